@@ -180,7 +180,12 @@ public record MetricInfo(
      * Counts the uses of the setting that its first label names. A series that stays at zero gives
      * a warning.
      */
-    SETTING_USES(null);
+    SETTING_USES(null),
+    /**
+     * Counts the occasions on which the settings act that name it in {@link ActsAfter}. A series
+     * exists only once it has counted.
+     */
+    OCCASIONS(null);
 
     private final @Nullable String usualEnding;
 

@@ -54,6 +54,7 @@ public final class Emulation implements AutoCloseable {
   private RunningVariants variants = new RunningVariants(null);
   private RunOptions options = RunOptions.DEFAULT;
   private RunListener listener = RunListener.NONE;
+  private EarlyEnd earlyEnd = EarlyEnd.NEVER;
   private @Nullable Jvms jvms;
   private int ownJvms = 1;
   private boolean isBrief;
@@ -222,6 +223,17 @@ public final class Emulation implements AutoCloseable {
     return this;
   }
 
+  /** Lets {@link #run} end before the scenario's duration. Variants do not inherit it. */
+  public Emulation earlyEnd(EarlyEnd newEarlyEnd) {
+    earlyEnd = newEarlyEnd;
+    return this;
+  }
+
+  /** The times at which {@link #run} may end, and its test. */
+  public EarlyEnd earlyEnd() {
+    return earlyEnd;
+  }
+
   /** The run options. */
   public RunOptions options() {
     return options;
@@ -281,7 +293,9 @@ public final class Emulation implements AutoCloseable {
    * @throws UnsupportedScenarioException if the scenario needs a feature that cannot be emulated
    */
   public RunResult run() {
-    return start().runToEnd();
+    start();
+    earlyEnd.times().forEach(time -> advanceTo(time).running().completeIf(earlyEnd.isEnough()));
+    return runToEnd();
   }
 
   // ---- stepwise execution

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -313,6 +314,19 @@ public final class Run implements AutoCloseable {
     return engine.cpuUse();
   }
 
+  /** Completes the run now if its result so far, without the checks at an end, passes a test. */
+  synchronized void completeIf(Predicate<RunResult> isEnough) {
+    if (isOver()) {
+      return;
+    }
+    List<MissedFault> unmet = unmetFaults();
+    RunResult.Findings findings =
+        judges.findings(Ending.COMPLETED, method.missed(), unmet, false, Checks.NONE);
+    if (isEnough.test(result(Ending.COMPLETED, findings, engine.messages(), engine.work(), null))) {
+      ending = Ending.COMPLETED;
+    }
+  }
+
   /** Aborts the run at its current time. */
   synchronized void giveUp() {
     if (!isOver()) {
@@ -481,10 +495,19 @@ public final class Run implements AutoCloseable {
         judges.findings(
             how, method.finish(), unmetFaults(), ports != null && ports.isTooLate(), checks);
     journal.end(now, how, findings.verdict());
+    return result(how, findings, messages, work, ports);
+  }
+
+  private RunResult result(
+      Ending how,
+      RunResult.Findings findings,
+      MessageCounts messages,
+      WorkCounts work,
+      @Nullable PortReport ports) {
     return new RunResult(
         arrivals.into(scenario),
         options.shards(engine.shards()).pace(ports == null ? options.pace() : new Pace(1)),
-        new RunResult.End(how, Duration.ofNanos(now), clock.elapsed(), failure),
+        new RunResult.End(how, Duration.ofNanos(engine.nowNanos()), clock.elapsed(), failure),
         findings,
         new RunResult.Recording(
             engine.traceHash(),

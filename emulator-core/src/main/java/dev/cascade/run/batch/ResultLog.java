@@ -213,6 +213,7 @@ public final class ResultLog implements AutoCloseable {
         scenario.merged(),
         String.join("+", scenario.active()),
         scenario.timing().toString(),
+        emulation.earlyEnd().times().toString(),
         List.of(options.clock(), options.checked(), options.failFast()).toString());
   }
 

@@ -248,6 +248,11 @@ public final class Method {
     return byStep(missed);
   }
 
+  /** The faults that had reached nothing at the last look. */
+  public List<MissedFault> missed() {
+    return byStep(misses.all());
+  }
+
   /** Asks the engine which faults have met something since. */
   public void lookAgain() {
     misses.lookAgain();

@@ -3,6 +3,8 @@ package dev.cascade.run.remote;
 import dev.cascade.mesh.InBytes;
 import dev.cascade.mesh.Mesh;
 import dev.cascade.mesh.MeshBrokenException;
+import dev.cascade.mesh.OutBytes;
+import dev.cascade.run.EarlyEnd;
 import dev.cascade.run.Emulation;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,18 +22,20 @@ final class RunClient implements AutoCloseable {
   private long sent;
   private @Nullable RuntimeException ended;
 
+  private record Answer(boolean isFinal, InBytes result) {}
+
   /** A run that the other JVM has not answered yet. */
   private static final class Pending {
-    private byte @Nullable [] result;
+    private @Nullable Answer result;
     private @Nullable RuntimeException failure;
 
-    synchronized void answer(byte @Nullable [] newResult, @Nullable RuntimeException newFailure) {
+    synchronized void answer(@Nullable Answer newResult, @Nullable RuntimeException newFailure) {
       result = newResult;
       failure = newFailure;
       notifyAll();
     }
 
-    synchronized byte[] await() {
+    synchronized Answer await() {
       while (result == null) {
         if (failure != null) {
           throw failure;
@@ -43,7 +47,9 @@ final class RunClient implements AutoCloseable {
           throw new CancellationException("The thread was interrupted while it waited for a run.");
         }
       }
-      return result;
+      Answer taken = result;
+      result = null;
+      return taken;
     }
   }
 
@@ -86,7 +92,11 @@ final class RunClient implements AutoCloseable {
    * @throws ReturnedException if it cannot do this run
    */
   byte[] run(Emulation emulation) {
-    byte[] task = emulation.task().write();
+    EarlyEnd early = emulation.earlyEnd();
+    OutBytes task = new OutBytes();
+    task.bytes(emulation.task().write());
+    task.number(early.times().size());
+    early.times().forEach(time -> task.number(time.toNanos()));
     Pending run = new Pending();
     long number;
     synchronized (this) {
@@ -96,18 +106,32 @@ final class RunClient implements AutoCloseable {
       number = ++sent;
       pending.put(number, run);
     }
-    mesh.send(1, RunServer.request(RunServer.RUN, number, task));
-    emulation.onStop(() -> stop(number));
+    mesh.send(1, RunServer.request(RunServer.RUN, number, task.take()));
+    emulation.onStop(() -> send(RunServer.STOP, number));
     try {
-      return run.await();
+      Answer answer = run.await();
+      for (; !answer.isFinal(); answer = run.await()) {
+        boolean isEnough = true; // frees the other JVM's thread if the test throws
+        try {
+          isEnough =
+              early
+                  .isEnough()
+                  .test(
+                      ResultFormat.read(
+                          answer.result().bytes(), emulation.scenario(), emulation.options()));
+        } finally {
+          send(isEnough ? RunServer.COMPLETE : RunServer.CONTINUE, number);
+        }
+      }
+      return answer.result().bytes();
     } finally {
       emulation.onStop(() -> {});
     }
   }
 
-  private void stop(long number) {
+  private void send(int kind, long number) {
     try {
-      mesh.send(1, RunServer.request(RunServer.STOP, number, new byte[0]));
+      mesh.send(1, RunServer.request(kind, number, new byte[0]));
     } catch (MeshBrokenException lost) {
       // the run has ended with its JVM
     }
@@ -119,16 +143,15 @@ final class RunClient implements AutoCloseable {
       while (true) {
         InBytes in = new InBytes(mesh.receive(1));
         long number = in.number();
-        boolean isDone = in.number() == RunServer.DONE;
-        byte[] content = in.bytes();
+        long kind = in.number();
         Pending run;
         synchronized (this) {
-          run = pending.remove(number);
+          run = kind == RunServer.PAUSED ? pending.get(number) : pending.remove(number);
         }
-        if (run != null && isDone) {
-          run.answer(content, null);
+        if (run != null && kind != RunServer.RETURNED) {
+          run.answer(new Answer(kind == RunServer.DONE, in), null);
         } else if (run != null) {
-          run.answer(null, new ReturnedException(new String(content, StandardCharsets.UTF_8)));
+          run.answer(null, new ReturnedException(new String(in.bytes(), StandardCharsets.UTF_8)));
         }
       }
     } catch (MeshBrokenException broken) {

@@ -4,16 +4,22 @@ import dev.cascade.mesh.InBytes;
 import dev.cascade.mesh.Mesh;
 import dev.cascade.mesh.MeshBrokenException;
 import dev.cascade.mesh.OutBytes;
+import dev.cascade.run.EarlyEnd;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.EmulationFactory;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.RunTask;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,17 +29,28 @@ import org.slf4j.LoggerFactory;
  * it gives up those under way.
  */
 final class RunServer {
-  /** Begins a request: a run, by its number and {@link RunTask}. */
+  /** Begins a request: a run, by its number, its {@link RunTask} and its times to pause. */
   static final int RUN = 1;
 
   /** Begins a request: ends the run of this number early; its result is sent all the same. */
   static final int STOP = 2;
 
+  /** Begins a request: the paused run of this number goes on. */
+  static final int CONTINUE = 3;
+
+  /** Begins a request: the paused run of this number is complete. */
+  static final int COMPLETE = 4;
+
+  /**
+   * Follows the number in an answer: the result so far of a run that waits for one of these two.
+   */
+  static final int PAUSED = 3;
+
   /** Follows the number in an answer: the result as {@link ResultFormat} writes it. */
   static final int DONE = 1;
 
   /** Follows the number in an answer: why this JVM cannot do the run. */
-  private static final int RETURNED = 2;
+  static final int RETURNED = 2;
 
   private static final Logger LOG = LoggerFactory.getLogger(RunServer.class);
 
@@ -64,6 +81,7 @@ final class RunServer {
   private static final class Order {
     private @Nullable Emulation emulation;
     private boolean isStopped;
+    private final BlockingQueue<Boolean> isEnough = new ArrayBlockingQueue<>(1);
 
     synchronized void begin(Emulation newEmulation) {
       emulation = newEmulation;
@@ -119,7 +137,7 @@ final class RunServer {
         if (kind == RUN) {
           accept(number, in.bytes());
         } else {
-          stop(number);
+          direct(number, kind);
         }
       }
     } finally {
@@ -135,11 +153,13 @@ final class RunServer {
     threads.execute(() -> answer(number, order, task));
   }
 
-  private void stop(long number) {
+  private void direct(long number, long kind) {
     synchronized (orders) {
       Order order = orders.get(number);
-      if (order != null) {
+      if (order != null && kind == STOP) {
         order.stop();
+      } else if (order != null) {
+        order.isEnough.add(kind == COMPLETE);
       }
     }
   }
@@ -147,7 +167,7 @@ final class RunServer {
   private void answer(long number, Order order, byte[] task) {
     byte[] answer;
     try {
-      answer = answer(number, DONE, run(order, task));
+      answer = answer(number, DONE, run(number, order, new InBytes(task)));
     } catch (RuntimeException | Error failed) { // the coordinator repeats it, and tells the user
       LOG.debug("A run failed.", failed);
       answer = answer(number, RETURNED, failed.toString().getBytes(StandardCharsets.UTF_8));
@@ -170,12 +190,25 @@ final class RunServer {
     return out.take();
   }
 
-  private byte[] run(Order order, byte[] task) {
-    RunTask read = RunTask.read(task);
+  private byte[] run(long number, Order order, InBytes task) {
+    RunTask read = RunTask.read(task.bytes());
+    List<Duration> pauses =
+        LongStream.range(0, task.number()).mapToObj(i -> Duration.ofNanos(task.number())).toList();
     try (Emulation emulation = emulations.emulation(read)) {
       order.begin(emulation);
-      RunResult result = emulation.run();
+      RunResult result =
+          emulation.earlyEnd(new EarlyEnd(pauses, soFar -> ask(number, order, soFar))).run();
       return ResultFormat.write(read.isBrief() ? result.brief() : result);
+    }
+  }
+
+  private boolean ask(long number, Order order, RunResult soFar) {
+    mesh.send(0, answer(number, PAUSED, ResultFormat.write(soFar)));
+    try {
+      return order.isEnough.take();
+    } catch (InterruptedException ended) {
+      Thread.currentThread().interrupt();
+      return false; // the run is stopped
     }
   }
 

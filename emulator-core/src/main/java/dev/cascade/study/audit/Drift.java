@@ -31,6 +31,7 @@ record Drift(Observation usual, Observation control) {
             : first;
     return new Observation(
         null,
+        false,
         longer.flows().stream()
             .map(
                 one ->
@@ -53,7 +54,8 @@ record Drift(Observation usual, Observation control) {
         causes.sustainedBy(),
         longer.callSeconds(),
         causes.events(),
-        longer.upsets());
+        longer.upsets(),
+        longer.occasions());
   }
 
   private static MessageCounts sameQueue(Observation run, MessageCounts queue) {

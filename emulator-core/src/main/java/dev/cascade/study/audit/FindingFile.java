@@ -27,9 +27,14 @@ final class FindingFile {
   /** The file; its limits come from an undisturbed run at full size. */
   static String of(Spot spot, String title, Subject subject, Observation undisturbed, Lab lab) {
     Effect effect = spot.smallest();
+    // With a remedy, a stuck rollout must have the time to end.
+    int length =
+        effect.upsets().stuck().isEmpty()
+            ? effect.length()
+            : lab.times.length(effect.disturbance(), Timetable.LONG_RECOVERY);
     ScenarioPatch patch =
         lab.times
-            .patch(effect.disturbance(), effect.length())
+            .patch(effect.disturbance(), length)
             .set("seed", lab.seed)
             .set("metadata.title", YamlWriter.inFlow(title));
     List<String> violated = effect.violated();

@@ -1,12 +1,9 @@
 package dev.cascade.study.audit;
 
-import dev.cascade.run.Emulation;
-import dev.cascade.run.batch.Batch;
-import dev.cascade.run.batch.Evaluation;
-import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
-import dev.cascade.run.batch.Variant;
-import dev.cascade.scenario.ScenarioException;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.study.audit.RunStore.Plan;
+import dev.cascade.study.audit.RunStore.Run;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,15 +11,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs experiments within a budget, each only once. */
+/** Judges experiments within a budget of runs. */
 final class Lab {
-  /** One run: its length counts from the start of the triggers. */
-  private record Run(Subject subject, Disturbance disturbance, long seed, int length) {}
-
   /**
    * An experiment on a system.
    *
@@ -52,16 +47,11 @@ final class Lab {
   /** The seed of the search; those after it confirm. */
   final long seed;
 
+  final RunStore store;
+
   private final Runner runner;
-  private final Map<Run, Observation> seen = new LinkedHashMap<>();
-
-  private final Map<Run, Long> events = new LinkedHashMap<>();
-
   private @Nullable Reductions reductions;
-  private Audit.Listener listener = new Audit.Listener() {};
   private int limit;
-  private int runs;
-  private double work;
 
   /** The time that is kept for later stages, if the runner has a limit. */
   private Duration keptTime = Duration.ZERO;
@@ -72,20 +62,22 @@ final class Lab {
     this.times = times;
     this.seed = seed;
     this.limit = limit;
+    this.store = new RunStore(runner, times, subject -> undisturbed(subject, seed));
   }
 
   int runs() {
-    return runs;
+    return store.runs;
   }
 
   /** The work of all runs so far, as a {@link Cost} counts it. */
   double work() {
-    return work;
+    return store.work;
   }
 
   /** The events of a system's undisturbed run, at the usual length; 0 if it was not done. */
   long events(Subject subject) {
-    return events.getOrDefault(undisturbed(subject, seed), 0L)
+    RunStore.Kept usual = store.kept.get(undisturbed(subject, seed));
+    return (usual == null ? 0 : usual.events())
         * (times.start() + times.length(Disturbance.NONE, Timetable.RECOVERY))
         / (times.start() + undisturbedLength(subject));
   }
@@ -99,7 +91,7 @@ final class Lab {
   }
 
   void listener(Audit.Listener newListener) {
-    listener = newListener;
+    store.listener = newListener;
   }
 
   /** Switches to reduced systems for all experiments that are not asked for at full size. */
@@ -124,7 +116,7 @@ final class Lab {
 
   /** Does some work with a share of the runs and of the time that are left. */
   void within(double share, Runnable stage) {
-    within(runs + (int) (share * (limit - runs)), share, stage);
+    within(runs() + (int) (share * (limit - runs())), share, stage);
   }
 
   /** Does some work until this many runs are done in all, with a share of the time that is left. */
@@ -145,7 +137,7 @@ final class Lab {
   }
 
   boolean isSpent() {
-    return runs >= limit || runner.isStopped() || isLate();
+    return runs() >= limit || runner.isStopped() || isLate();
   }
 
   private boolean isLate() {
@@ -171,7 +163,7 @@ final class Lab {
   @Nullable Observation usual(Subject subject, long itsSeed) {
     Run run = undisturbed(subject, itsSeed);
     observe(List.of(run));
-    return seen.get(run);
+    return store.get(run);
   }
 
   /** The undisturbed run of the system on which an experiment is run. */
@@ -211,7 +203,7 @@ final class Lab {
   }
 
   /**
-   * Runs experiments side by side, and again for longer where the harm had not ended.
+   * Runs experiments side by side, each until its harm has ended or is known to last.
    *
    * @param listener hears each result as soon as it is final
    * @return in the order of the trials; it lacks those that the budget did not reach
@@ -221,46 +213,36 @@ final class Lab {
     // In portions, so that a budget also reaches the long runs, and results come early.
     for (int from = 0; from < trials.size(); from += PORTION) {
       List<Trial> some = trials.subList(from, Math.min(trials.size(), from + PORTION));
-      Map<Trial, Integer> lengths = new LinkedHashMap<>();
-      some.forEach(trial -> lengths.put(trial, firstLength(trial)));
-      observe(
-          Stream.concat(
-                  some.stream().map(trial -> undisturbed(standIn(trial), trial.seed())),
-                  runs(lengths).stream())
-              .toList());
-      lengthen(lengths, Timetable.RECOVERY, effect -> !effect.hasRecovered());
-      lengthen(lengths, Timetable.LONG_RECOVERY, Effect::isUnsettled);
-      lengths.forEach(
-          (trial, length) ->
-              judged(trial, length)
-                  .flatMap(effect -> withoutDrift(trial, effect))
-                  .flatMap(effect -> withoutRestart(trial, effect))
-                  .ifPresent(
-                      effect -> {
-                        effects.put(trial, effect);
-                        listener.accept(effect);
-                      }));
+      lengths(
+              some,
+              trial ->
+                  IntStream.of(
+                      firstLength(trial),
+                      usualLength(trial),
+                      times.length(trial.disturbance(), Timetable.LONG_RECOVERY)))
+          .forEach(
+              (trial, length) ->
+                  judged(trial, length)
+                      .flatMap(effect -> withoutDrift(trial, effect))
+                      .flatMap(effect -> withoutRestart(trial, effect))
+                      .ifPresent(
+                          effect -> {
+                            effects.put(trial, effect);
+                            listener.accept(effect);
+                          }));
     }
     return effects;
   }
 
-  /**
-   * The first run of each experiment, without the longer one; enough to see that harm has ended.
-   */
+  /** Runs experiments for the usual length; enough to see that harm has ended. */
   Map<Trial, Effect> glances(List<Trial> trials) {
-    observe(
-        trials.stream()
-            .flatMap(
-                trial ->
-                    Stream.of(
-                        undisturbed(standIn(trial), trial.seed()), run(trial, usualLength(trial))))
-            .toList());
     Map<Trial, Effect> effects = new LinkedHashMap<>();
-    trials.forEach(
-        trial ->
-            judged(trial, usualLength(trial))
-                .flatMap(effect -> withoutRestart(trial, effect))
-                .ifPresent(effect -> effects.put(trial, effect)));
+    lengths(trials, trial -> IntStream.of(usualLength(trial)))
+        .forEach(
+            (trial, length) ->
+                judged(trial, length)
+                    .flatMap(effect -> withoutRestart(trial, effect))
+                    .ifPresent(effect -> effects.put(trial, effect)));
     return effects;
   }
 
@@ -272,7 +254,7 @@ final class Lab {
 
   private Optional<Observation> observed(Run run) {
     observe(List.of(run));
-    return Optional.ofNullable(seen.get(run));
+    return Optional.ofNullable(store.get(run));
   }
 
   /** Such a run of several systems, without undisturbed ones; it lacks those beyond the budget. */
@@ -281,35 +263,70 @@ final class Lab {
     List<Run> wanted =
         subjects.stream().map(one -> new Run(one, disturbance, itsSeed, length)).toList();
     run(wanted);
-    return wanted.stream().flatMap(run -> Stream.ofNullable(seen.get(run))).toList();
+    return wanted.stream().flatMap(run -> Stream.ofNullable(store.get(run))).toList();
   }
 
-  /** In a large system a run ends soon after its trigger, unless something has to start again. */
+  /**
+   * A run may end soon after its trigger, unless something has to start again. A small system also
+   * waits for the users' timeouts, and for all that can do harm late.
+   */
   private int firstLength(Trial trial) {
     Disturbance disturbance = trial.disturbance();
-    return reductions == null || disturbance.waitsForStarts()
-        ? usualLength(trial)
-        : times.briefLength(disturbance);
+    if (disturbance.waitsForStarts() || largeEvents == Long.MAX_VALUE) {
+      return usualLength(trial);
+    }
+    if (reductions != null) {
+      return times.briefLength(disturbance);
+    }
+    Observation usual = store.get(undisturbed(trial.subject(), seed));
+    Scenario scenario = trial.subject().scenario();
+    boolean passes =
+        !disturbance.isPermanent()
+            && (disturbance.seconds() > 0 || disturbance.family() == Disturbance.Family.ROLLOUT);
+    return passes
+            && usual != null
+            && usual.queues().isEmpty()
+            && scenario.thresholds().isEmpty()
+            && scenario.properties().stream().allMatch(one -> one.forDuration() == null)
+        ? times.length(disturbance, Timetable.BRIEF_RECOVERY)
+        : usualLength(trial);
   }
 
   private int usualLength(Trial trial) {
     return times.length(trial.disturbance(), Timetable.RECOVERY);
   }
 
-  /** Runs those again for longer that have not shown enough. */
-  private void lengthen(Map<Trial, Integer> lengths, int recovery, Predicate<Effect> isOpen) {
-    lengths.replaceAll(
-        (trial, length) -> {
-          int longer = times.length(trial.disturbance(), recovery);
-          return longer > length && judged(trial, length).filter(isOpen).isPresent()
-              ? longer
-              : length;
-        });
-    observe(runs(lengths));
+  /** Runs each experiment to the first of its lengths that shows enough, and returns that. */
+  private Map<Trial, Integer> lengths(List<Trial> trials, Function<Trial, IntStream> choices) {
+    observe(trials.stream().map(trial -> undisturbed(standIn(trial), trial.seed())).toList());
+    Map<Trial, Plan> plans = new LinkedHashMap<>();
+    for (Trial trial : trials) {
+      Observation usual = store.get(undisturbed(standIn(trial), trial.seed()));
+      if (usual != null) {
+        plans.put(
+            trial,
+            new Plan(
+                choices.apply(trial).distinct().mapToObj(length -> run(trial, length)).toList(),
+                (run, seen) ->
+                    isOpen(trial, judged(trial, run, seen, usual, UnchangedRelease.NONE))));
+      }
+    }
+    store.run(List.copyOf(plans.values()), this::isSpent);
+    Map<Trial, Integer> lengths = new LinkedHashMap<>();
+    plans.forEach((trial, plan) -> lengths.put(trial, store.reached(plan).length()));
+    return lengths;
   }
 
-  private List<Run> runs(Map<Trial, Integer> lengths) {
-    return lengths.entrySet().stream().map(one -> run(one.getKey(), one.getValue())).toList();
+  private boolean isOpen(Trial trial, Effect effect) {
+    if (effect.length() < usualLength(trial)) {
+      return !effect.hasRecovered() || effect.isUnsettled();
+    }
+    boolean neverStarts =
+        largeEvents < Long.MAX_VALUE
+            && trial.disturbance().family() == Disturbance.Family.SLOW_START
+            && effect.upsets().isLooping()
+            && effect.harms().isEmpty();
+    return effect.isUnsettled() && !neverStarts;
   }
 
   private Run run(Trial trial, int length) {
@@ -321,8 +338,8 @@ final class Lab {
     if (effect.length() <= usualLength(trial)) {
       return Optional.of(effect);
     }
-    Observation usual = seen.get(undisturbed(standIn(trial), trial.seed()));
-    Observation first = seen.get(run(trial, usualLength(trial)));
+    Observation usual = store.get(undisturbed(standIn(trial), trial.seed()));
+    Observation first = store.get(run(trial, usualLength(trial)));
     if (usual == null || first == null || !Drift.mayExplain(effect, usual)) {
       return Optional.of(effect);
     }
@@ -342,8 +359,12 @@ final class Lab {
       return Optional.of(effect);
     }
     Subject subject = standIn(trial);
+    Trial restart = new Trial(subject, unchanged, seed, true);
     UnchangedRelease first =
-        observed(new Run(subject, unchanged, seed, usualLength(trial)))
+        Optional.ofNullable(
+                lengths(List.of(restart), one -> IntStream.of(firstLength(one), usualLength(trial)))
+                    .get(restart))
+            .map(length -> store.get(run(restart, length)))
             .map(UnchangedRelease::new)
             .orElse(null);
     if (first == null) {
@@ -365,26 +386,29 @@ final class Lab {
   }
 
   private Optional<Effect> judged(Trial trial, int length) {
-    return judged(trial, length, seen.get(run(trial, length)), UnchangedRelease.NONE);
+    return judged(trial, length, store.get(run(trial, length)), UnchangedRelease.NONE);
   }
 
   private Optional<Effect> judged(
       Trial trial, int length, @Nullable Observation observation, UnchangedRelease control) {
     Run run = run(trial, length);
-    Observation usual = seen.get(undisturbed(run.subject(), run.seed()));
-    if (observation == null || usual == null) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        Effect.of(
-            run.disturbance(),
-            usual.problem() == null ? observation : usual,
-            usual,
-            control,
-            trial.subject(),
-            times,
-            run.length(),
-            !run.subject().equals(trial.subject())));
+    Observation usual = store.get(undisturbed(run.subject(), run.seed()));
+    return observation == null || usual == null
+        ? Optional.empty()
+        : Optional.of(judged(trial, run, observation, usual, control));
+  }
+
+  private Effect judged(
+      Trial trial, Run run, Observation seen, Observation usual, UnchangedRelease control) {
+    return Effect.of(
+        run.disturbance(),
+        usual.problem() == null ? seen : usual,
+        usual,
+        control,
+        trial.subject(),
+        times,
+        run.length(),
+        !run.subject().equals(trial.subject()));
   }
 
   /**
@@ -392,47 +416,13 @@ final class Lab {
    */
   private void observe(List<Run> wanted) {
     run(wanted.stream().map(run -> undisturbed(run.subject(), seed)).toList());
-    run(wanted.stream().filter(run -> seen.containsKey(undisturbed(run.subject(), seed))).toList());
+    run(
+        wanted.stream()
+            .filter(run -> store.get(undisturbed(run.subject(), seed)) != null)
+            .toList());
   }
 
-  /** Each run begins as soon as its scenario is read, while this thread reads the next. */
   private void run(List<Run> wanted) {
-    Map<Run, Batch<Observation>> begun = new LinkedHashMap<>();
-    try {
-      for (Run run : wanted) {
-        if (!seen.containsKey(run) && !begun.containsKey(run) && !isSpent()) {
-          try {
-            begun.put(run, start(run));
-            runs++;
-          } catch (ScenarioException unfit) {
-            seen.put(run, Observation.failed(unfit.problems().get(0).message()));
-          }
-        }
-      }
-      begun.forEach((run, batch) -> batch.forEach(finished -> keep(run, finished)));
-    } finally {
-      begun.values().forEach(Batch::close);
-    }
-  }
-
-  private Batch<Observation> start(Run run) {
-    Disturbance disturbance = run.disturbance();
-    Emulation emulation = run.subject().staged(times.patch(disturbance, run.length()));
-    Observation standard = seen.get(undisturbed(run.subject(), seed));
-    String name = disturbance.triggers().isEmpty() ? "undisturbed" : disturbance.words();
-    return runner.start(
-        List.of(new Variant(name, any -> emulation.withSeed(run.seed()))),
-        List.of(seed),
-        Evaluation.of(
-            Observation.class,
-            (variant, result) ->
-                Observation.of(result, times.start(), disturbance.seconds(), standard)));
-  }
-
-  private void keep(Run run, Finished<Observation> finished) {
-    seen.put(run, finished.value());
-    events.put(run, finished.result().recording().events());
-    work += Cost.work((double) finished.result().recording().events(), run.subject());
-    listener.onRun(events.size(), work);
+    store.run(wanted.stream().map(Plan::new).toList(), this::isSpent);
   }
 }

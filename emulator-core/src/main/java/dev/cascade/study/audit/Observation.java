@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * The little that an audit keeps of a run.
  *
  * @param problem why the run shows nothing; null if it was whole and its faults reached something
+ * @param endedEarly whether a limit or a defect ended the run, so that its result is unknown
  * @param queues the messages of each queue, broker and consumer
  * @param violated the names of the violated properties
  * @param saturated the parts that ran out of capacity in the worst episode, the earliest first
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Observation(
     @Nullable String problem,
+    boolean endedEarly,
     List<Counts> flows,
     List<MessageCounts> queues,
     List<String> violated,
@@ -60,9 +62,9 @@ record Observation(
     List<Episode.Sustainer> sustainedBy,
     Map<String, Double> callSeconds,
     List<String> events,
-    Upsets upsets) {
+    Upsets upsets,
+    Occasions occasions) {
   private static final int MAX_EVENTS = 20;
-  private static final String CUT_SHORT = "the run ended by ";
 
   /**
    * The requests of a flow that ended in each bucket from the start of the triggers.
@@ -113,8 +115,13 @@ record Observation(
   }
 
   static Observation failed(String problem) {
+    return failed(problem, false);
+  }
+
+  private static Observation failed(String problem, boolean endedEarly) {
     return new Observation(
         problem,
+        endedEarly,
         List.of(),
         List.of(),
         List.of(),
@@ -126,7 +133,8 @@ record Observation(
         List.of(),
         Map.of(),
         List.of(),
-        Upsets.NONE);
+        Upsets.NONE,
+        Occasions.NONE);
   }
 
   /**
@@ -137,7 +145,7 @@ record Observation(
    */
   static Observation of(RunResult result, int start, int seconds, @Nullable Observation usual) {
     if (!result.end().ending().isWhole()) {
-      return failed(CUT_SHORT + result.end().ending().word());
+      return failed("the run ended by " + result.end().ending().word(), true);
     }
     if (!result.findings().missedFaults().isEmpty()) {
       return failed(result.findings().missedFaults().get(0).reason());
@@ -172,6 +180,7 @@ record Observation(
     Episode worst = answer.episodes().isEmpty() ? null : answer.episodes().get(0);
     return new Observation(
         null,
+        false,
         flows,
         MessageCounts.of(result, Duration.ofSeconds(start), Duration.ofSeconds(Timetable.BUCKET)),
         result.findings().properties().stream()
@@ -189,7 +198,8 @@ record Observation(
         worst == null ? List.of() : worst.sustainedBy(),
         calls,
         events(result, start),
-        Upsets.of(result, metrics, start));
+        Upsets.of(result, metrics, start),
+        Occasions.of(result, metrics));
   }
 
   private static List<String> events(RunResult result, int start) {
@@ -322,11 +332,6 @@ record Observation(
         queue.lost(),
         queue.late(),
         Collections.nCopies(queue.accepted().size(), 0));
-  }
-
-  /** Whether a limit or a defect ended the run, so that its result is unknown. */
-  boolean endedEarly() {
-    return problem != null && problem.startsWith(CUT_SHORT);
   }
 
   /** The counts of another system's flow, also if its load has another name here. */

@@ -19,11 +19,11 @@ record Timetable(int warmup, int start, int grace) {
   /** The time in which requests are counted together. */
   static final int BUCKET = 5;
 
-  /** The time after a trigger that a first run covers. */
+  /** The time after a trigger that a run usually covers. */
   static final int RECOVERY = 45;
 
-  /** The same in a large system, where a run without harm in its last 10 s is not continued. */
-  private static final int BRIEF_RECOVERY = 15;
+  /** The same for a run that has no harm in its last 10 s by then. */
+  static final int BRIEF_RECOVERY = 15;
 
   /** The length of a busy system's undisturbed run. */
   static final int GLIMPSE = 20;

@@ -23,9 +23,15 @@ import java.util.TreeSet;
  *     end
  * @param refusing the parts that turned requests away for lack of room
  * @param isUnderWay whether a rollout has not ended, or a container was restarted and may be again
+ * @param isLooping whether probes have killed a pod twice in a rollout that has made none ready
  */
-record Upsets(List<String> killed, List<String> stuck, List<String> refusing, boolean isUnderWay) {
-  static final Upsets NONE = new Upsets(List.of(), List.of(), List.of(), false);
+record Upsets(
+    List<String> killed,
+    List<String> stuck,
+    List<String> refusing,
+    boolean isUnderWay,
+    boolean isLooping) {
+  static final Upsets NONE = new Upsets(List.of(), List.of(), List.of(), false, false);
 
   /** An eviction that is refused for longer than a replacement needs to start is blocked. */
   private static final Duration BLOCKED = Duration.ofSeconds(75);
@@ -34,6 +40,8 @@ record Upsets(List<String> killed, List<String> stuck, List<String> refusing, bo
     SeriesStore store = result.recording().series();
     long endNanos = store.timeNanos(store.ticks() - 1);
     Set<String> killed = new TreeSet<>();
+    Map<String, Integer> kills = new TreeMap<>();
+    Set<String> gotReady = new TreeSet<>();
     boolean hasRestarts = false;
     Set<String> rollingOut = new TreeSet<>();
     Map<String, Long> refusedSince = new TreeMap<>();
@@ -49,8 +57,10 @@ record Upsets(List<String> killed, List<String> stuck, List<String> refusing, bo
           hasRestarts |= !entry.fields().getOrDefault("reason", "").equals("crash");
           if (entry.fields().getOrDefault("reason", "").matches("liveness|startup")) {
             killed.add(deploymentOf(pod));
+            kills.merge(pod, 1, Integer::sum);
           }
         }
+        case "pod-ready" -> gotReady.add(deploymentOf(pod));
         case "rollout-started" -> rollingOut.add(deployment);
         case "rollout-completed" -> rollingOut.remove(deployment);
         case "eviction-refused" -> refusedSince.putIfAbsent(pod, entry.timeNanos());
@@ -75,11 +85,19 @@ record Upsets(List<String> killed, List<String> stuck, List<String> refusing, bo
         refusing.add(CallSite.label(metrics.owner(series)));
       }
     }
+    // A container that has failed its probe is restarted only after its grace period.
+    hasRestarts |=
+        metrics.series(store, MetricInfo.Role.OCCASIONS).stream()
+            .anyMatch(series -> "probe".equals(series.key().label("reason")));
+    kills.values().removeIf(count -> count < 2);
     return new Upsets(
         List.copyOf(killed),
         List.copyOf(stuck),
         List.copyOf(refusing),
-        hasRestarts || !rollingOut.isEmpty());
+        hasRestarts || !rollingOut.isEmpty(),
+        kills.keySet().stream()
+            .map(Upsets::deploymentOf)
+            .anyMatch(one -> rollingOut.contains(one) && !gotReady.contains(one)));
   }
 
   static String deploymentOf(String pod) {
@@ -92,7 +110,8 @@ record Upsets(List<String> killed, List<String> stuck, List<String> refusing, bo
         without(killed, other.killed),
         without(stuck, other.stuck),
         without(refusing, other.refusing),
-        isUnderWay);
+        isUnderWay,
+        isLooping);
   }
 
   private static List<String> without(List<String> all, List<String> others) {

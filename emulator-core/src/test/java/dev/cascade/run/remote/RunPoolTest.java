@@ -6,6 +6,7 @@ import dev.cascade.mesh.LocalMesh;
 import dev.cascade.mesh.Mesh;
 import dev.cascade.mesh.MeshBrokenException;
 import dev.cascade.node.WireMessage;
+import dev.cascade.run.EarlyEnd;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Ending;
 import dev.cascade.run.Jvms;
@@ -100,6 +101,30 @@ class RunPoolTest {
       assertThat(hashes(pool, 20, new CountDownLatch(1))).isEqualTo(hashesHere(20));
     }
     assertThat(notices).isEmpty();
+  }
+
+  @Test
+  void runInAnotherJvmGoesOnUntilItHasShownEnough() {
+    List<Duration> times =
+        List.of(Duration.ofSeconds(10), Duration.ofSeconds(20), Duration.ofSeconds(30));
+    List<Duration> asked = new CopyOnWriteArrayList<>();
+    Emulation emulation =
+        emulation(1)
+            .earlyEnd(
+                new EarlyEnd(
+                    times, soFar -> asked.add(soFar.end().virtualTime()) && asked.size() == 2));
+    try (Jvms jvms = Jvms.threads(2);
+        RunClient client =
+            new RunClient(jvms.workers().one(EmulationWorker.task(new RunServer.Terms(1, 1))))) {
+      new Thread(client::listen).start();
+
+      RunResult result =
+          ResultFormat.read(client.run(emulation), emulation.scenario(), emulation.options());
+
+      assertThat(asked).isEqualTo(times.subList(0, 2));
+      assertThat(result.end().virtualTime()).isEqualTo(times.get(1));
+      assertThat(result.end().ending()).isEqualTo(Ending.COMPLETED);
+    }
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.cascade.models.http.Headers;
 import dev.cascade.models.http.Methods;
 import dev.cascade.models.http.Retries;
 import dev.cascade.models.limit.Take;
+import dev.cascade.node.ActsAfter;
 import dev.cascade.node.Demand;
 import dev.cascade.node.Facility;
 import dev.cascade.node.Meaning;
@@ -76,6 +77,7 @@ public record Call(
     @Means(Meaning.RETRIES)
         @JsonPropertyDescription(
             "Retry policy for failed attempts; they are never repeated if absent.")
+        @ActsAfter(counter = CallMeter.FAILURES, by = "target")
         @Nullable Retries retries,
     @Means(Meaning.POOL)
         @JsonPropertyDescription(
@@ -91,6 +93,7 @@ public record Call(
     @Means(Meaning.FALLBACK)
         @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription("Lets the request succeed even if this call fails.")
+        @ActsAfter(counter = CallMeter.FAILURES, by = "target")
         boolean fallback,
     @JsonPropertyDescription(
             "Cost to the server of answering without this call's result, such as reading an old"

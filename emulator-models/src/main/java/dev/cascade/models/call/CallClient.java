@@ -439,6 +439,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
 
   /** Handles a denied permit: only a retry with backoff can find the breaker in another state. */
   private void failFast(OpenCall call) {
+    CallMeter.failed(env, config);
     if (config.retries() == null || config.retries().backoff() == null) {
       endUnlessOthersRun(call, CallEnding.CIRCUIT_OPEN);
     } else {
@@ -552,6 +553,7 @@ public final class CallClient extends AbstractBehavior<CallClient.Command> {
       end(call, last); // without spending a token of the retry budget
       return;
     }
+    CallMeter.failed(env, config);
     int failed = call.attemptsMade - call.waits;
     switch (retrier.decide(failed - 1, failure)) {
       case RETRY -> resend(call, last, retrier.waitNanos(failed, outcome));

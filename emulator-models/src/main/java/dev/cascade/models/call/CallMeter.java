@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class CallMeter implements OutlierDetector.Listener {
   private static final String[] LABELS = {"service", "call", "target", "path"};
 
+  static final String FAILURES = "http_client_target_failures_total";
+
   static final List<MetricInfo> DOCUMENTATION =
       List.of(
           MetricInfo.counter(
@@ -97,6 +99,9 @@ final class CallMeter implements OutlierDetector.Listener {
               "http_client_calls_left_open",
               "Calls that have their result, while some of their replicas have yet to answer.",
               with("process")),
+          MetricInfo.counter(
+                  FAILURES, "Failures for which a retry or a fallback was considered.", "target")
+              .role(MetricInfo.Role.OCCASIONS),
           DnsClient.STALE);
 
   static final EventInfo EJECTED =
@@ -187,10 +192,16 @@ final class CallMeter implements OutlierDetector.Listener {
     duration.recordNanos(nanos);
     if (ending != CallEnding.SUCCESS) {
       failed.increment();
+      failed(env, call);
       if (call.fallback()) {
         fallbacks.increment();
       }
     }
+  }
+
+  /** Counts an occasion for a call's retries or its fallback. */
+  static void failed(Env<?> env, Call call) {
+    env.metrics().counter(FAILURES, "target", call.target()).increment();
   }
 
   void reacted(Reaction reaction) {

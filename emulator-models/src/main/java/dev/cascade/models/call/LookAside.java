@@ -245,6 +245,7 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
   private void look(Lookup lookup) {
     long now = env.monotonicNanos();
     if (now >= lookup.giveUpNanos()) {
+      CallMeter.failed(env, call);
       lookup.make().then().accept(CallEnding.TIMEOUT);
       return;
     }

@@ -12,6 +12,7 @@ import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.workload.ProgramLog;
 import dev.cascade.models.workload.Stateful;
+import dev.cascade.node.ActsAfter;
 import dev.cascade.node.Meaning;
 import dev.cascade.node.Means;
 import dev.cascade.node.Reference;
@@ -69,12 +70,14 @@ public record DeploymentConfig(
     @JsonProperty(defaultValue = "exit")
         @JsonPropertyDescription(
             "Reaction of the program to the SIGTERM after its pod's deletion or a failed probe. The default is the signal's default action.")
+        @ActsAfter(counter = PodDocumentation.STOPS, by = "name")
         Sigterm onSigterm,
     @Means(Meaning.SHUTDOWN)
         @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription(
             "Time from a pod's deletion or a failed probe to the SIGTERM, as with a preStop hook that sleeps. The"
                 + " grace period limits it.")
+        @ActsAfter(counter = PodDocumentation.STOPS, by = "name")
         Duration preStop,
     @JsonPropertyDescription(
             "Containers that each pod starts in this order, before its program unless they wait for"
@@ -82,6 +85,7 @@ public record DeploymentConfig(
         List<SidecarConfig> sidecars,
     @JsonPropertyDescription(
             "Work of the program before it listens. Without it, the program listens at once.")
+        @ActsAfter(counter = PodDocumentation.STARTS, by = "name")
         @Nullable StartupConfig startup,
     @Scales(Scaling.UNFIT)
         @JsonPropertyDescription(
@@ -91,11 +95,13 @@ public record DeploymentConfig(
         @JsonPropertyDescription(
             "Probe that decides whether the program has started. The other probes wait for its"
                 + " success, and its failure restarts the container; omit it for none.")
+        @ActsAfter(counter = PodDocumentation.STARTS, by = "name")
         @Nullable ProbeConfig startupProbe,
     @Means(Meaning.SHUTDOWN)
         @JsonPropertyDescription(
             "Time from a pod's deletion or a failed probe to the kill, preStop included, but at least 2 s after the SIGTERM. Without it, the node's"
                 + " podStop applies.")
+        @ActsAfter(counter = PodDocumentation.STOPS, by = "name")
         @Nullable Duration terminationGracePeriod,
     @Means(Meaning.ROLLOUT)
         @JsonProperty(defaultValue = "{}")

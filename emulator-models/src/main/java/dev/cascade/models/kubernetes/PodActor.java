@@ -382,6 +382,10 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
   // ---- stopping the program, after a failed probe or a deletion (kuberuntime: killContainer)
 
   private void beginGracePeriod() {
+    String reason = state == State.STOPPING ? "probe" : "deleted";
+    env.metrics()
+        .counter(PodDocumentation.STOPS, "service", spec.service(), "reason", reason)
+        .increment();
     Duration grace = spec.template().gracePeriod(host.config().podStop());
     Duration hook = Collections.min(List.of(spec.template().preStop(), grace));
     schedule(Due.SIGTERM, hook);

@@ -6,6 +6,9 @@ import java.util.List;
 
 /** Metrics and events of kubelets and their pods. */
 final class PodDocumentation {
+  static final String STARTS = "kubelet_program_starts_total";
+  static final String STOPS = "kubelet_program_stops_total";
+
   private PodDocumentation() {}
 
   static List<MetricInfo> metrics() {
@@ -24,6 +27,17 @@ final class PodDocumentation {
                 "service",
                 "reason")
             .role(MetricInfo.Role.RESTARTS),
+        MetricInfo.counter(
+                STARTS,
+                "Programs that a kubelet started, or adopted after its own restart.",
+                "service")
+            .role(MetricInfo.Role.OCCASIONS),
+        MetricInfo.counter(
+                STOPS,
+                "Programs whose grace period began, by reason: deleted, or a failed probe.",
+                "service",
+                "reason")
+            .role(MetricInfo.Role.OCCASIONS),
         MetricInfo.gauge(
             "kubelet_pod_status_backlog", "Pods whose status waits for the kubelet's kubeApiQps."),
         MetricInfo.counter(

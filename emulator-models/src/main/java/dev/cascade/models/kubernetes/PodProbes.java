@@ -60,6 +60,7 @@ final class PodProbes {
   }
 
   private void beginFirst() {
+    env.metrics().counter(PodDocumentation.STARTS, "service", pod.service()).increment();
     ProbeConfig startup = pod.template().startupProbe();
     ProbeConfig readiness = pod.template().readiness();
     if (startup != null) {
