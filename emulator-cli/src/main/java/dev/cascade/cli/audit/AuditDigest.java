@@ -55,8 +55,7 @@ public final class AuditDigest {
     long accepted = report.findings().stream().filter(one -> one.accepted() != null).count();
     omit(accepted, "accepted finding");
     omit(report.findings().size() - accepted - open.size(), "other finding");
-    // Those that rank below a linter's are speculative, and only their questions get room.
-    List<Finding> first = open.stream().takeWhile(one -> !AuditWords.isFolded(one)).toList();
+    List<Finding> first = open.stream().filter(one -> AuditWords.leads(report, one)).toList();
     omit(
         open.stream().skip(first.size()).filter(one -> !AuditWords.isFolded(one)).count(),
         "possible finding");

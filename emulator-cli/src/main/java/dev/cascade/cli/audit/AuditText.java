@@ -118,6 +118,7 @@ public final class AuditText {
             : report.hasBaseline() && report.regressions().isEmpty() ? 0 : IN_FULL;
     for (int i = 0; i < Math.min(ranks.size(), inFull + IN_BRIEF); i++) {
       Finding finding = all.get(ranks.get(i) - 1);
+      inFull = isVerbose || AuditWords.leads(report, finding) ? inFull : Math.min(i, inFull);
       text.append(i <= inFull ? "\n" : "");
       String heading = heading(ranks.get(i), finding);
       Wrapping.of(heading, 5).forEach(line -> text.append(paint.bold(line)).append('\n'));

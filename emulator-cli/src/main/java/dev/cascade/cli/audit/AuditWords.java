@@ -272,4 +272,10 @@ public final class AuditWords {
   static List<String> edits(RemedyPatch patch) {
     return patch.edits().stream().map(RemedyPatch.Edit::words).toList();
   }
+
+  /** Whether a finding may be told in full; those that rank below a folded one are speculative. */
+  static boolean leads(AuditReport report, Finding finding) {
+    return finding.change() != null
+        || report.findings().stream().takeWhile(one -> !isFolded(one)).anyMatch(finding::equals);
+  }
 }

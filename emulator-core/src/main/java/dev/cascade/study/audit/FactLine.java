@@ -1,10 +1,10 @@
 package dev.cascade.study.audit;
 
 import dev.cascade.node.Profile;
-import dev.cascade.random.DurationText;
 import dev.cascade.scenario.config.YamlWriter;
-import java.time.Duration;
-import java.util.Optional;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +20,17 @@ final class FactLine {
         callee == null
             ? ofService(choice, known.outline)
             : ofCall(choice, YamlWriter.inFlow(callee.label()));
-    return fact == null || !known.isImported
-        ? null
-        : "services: {%s: {%s}}"
-            .formatted(
-                YamlWriter.inFlow(known.service(guess.owner())),
-                path(guess, known)
-                    .map(path -> "paths: {%s: {%s}}".formatted(YamlWriter.inFlow(path), fact))
-                    .orElse(fact));
+    if (fact == null || !known.isImported) {
+      return null;
+    }
+    String paths =
+        paths(guess, known).stream()
+            .map(path -> "%s: {%s}".formatted(YamlWriter.inFlow(path), fact))
+            .collect(Collectors.joining(", "));
+    return "services: {%s: {%s}}"
+        .formatted(
+            YamlWriter.inFlow(known.service(guess.owner())),
+            paths.isEmpty() ? fact : "paths: {" + paths + "}");
   }
 
   private static @Nullable String ofCall(Guess.Choice choice, String callee) {
@@ -59,8 +62,10 @@ final class FactLine {
               ? null
               : guess.key()
                   + ": "
-                  + DurationText.format(
-                      Duration.ofNanos((long) Guess.amount(choice.alternative())));
+                  + BigDecimal.valueOf((long) Guess.amount(choice.alternative()), 6)
+                      .stripTrailingZeros()
+                      .toPlainString()
+                  + "ms";
       case SLOTS ->
           !isProgram || !(guess.has(Key.WORKERS) || guess.has(Key.THREADS))
               ? null
@@ -69,38 +74,35 @@ final class FactLine {
     };
   }
 
-  /** The path that the fact belongs under; empty if it holds for the whole service. */
-  private static Optional<String> path(Guess guess, Knowledge known) {
+  /** The paths that the fact belongs under; none if it holds for the whole service. */
+  private static List<String> paths(Guess guess, Knowledge known) {
     Outline outline = known.outline;
     Part part = outline.parts.get(guess.owner());
-    if (part == null) {
-      return outline.flows().stream()
-          .filter(flow -> flow.load().equals(guess.owner()) && !known.lacksPaths(flow.load()))
-          .map(Flow::path)
-          .findFirst();
+    if (guess.topic() != Topic.PROBE && known.lacksPaths(guess.owner())) {
+      return List.of();
     }
-    // A call under a service is added to all its paths, and one under a path is taken from the
+    if (part == null) {
+      return known.flowsOf(guess.owner()).map(Flow::path).toList();
+    }
+    // A call under a service is added to all its paths, and one under paths is taken from the
     // others.
+    List<String> all = paths(part.operations().stream().filter(one -> outline.isAsked(part, one)));
     Part callee = guess.callee();
-    long paths =
-        callee == null
-            ? 1
-            : outline.calls.stream()
-                .filter(
-                    site ->
-                        site.caller().equals(part.name()) && outline.callees(site).contains(callee))
-                .flatMap(site -> Stream.ofNullable(site.endpoint()))
-                .filter(one -> outline.isAsked(part, one))
-                .map(one -> one.path)
-                .distinct()
-                .count();
-    boolean isOfAll =
-        known.lacksPaths(part.name())
-            || paths
-                >= part.operations().stream().filter(one -> outline.isAsked(part, one)).count();
-    return guess
-        .endpoint()
-        .filter(any -> guess.topic() == Topic.PROBE || !isOfAll)
-        .map(one -> one.get(Key.PATH).text());
+    List<String> own =
+        paths(
+            callee == null || guess.topic() == Topic.PROBE
+                ? guess.endpoint().stream()
+                : outline.calls.stream()
+                    .filter(
+                        site ->
+                            site.caller().equals(part.name())
+                                && outline.callees(site).contains(callee))
+                    .flatMap(site -> Stream.ofNullable(site.endpoint()))
+                    .filter(one -> outline.isAsked(part, one)));
+    return own.equals(all) ? List.of() : own;
+  }
+
+  private static List<String> paths(Stream<Setting> endpoints) {
+    return endpoints.map(one -> one.get(Key.PATH).text()).distinct().toList();
   }
 }

@@ -293,9 +293,7 @@ final class Findings {
                 .anyMatch(
                     one ->
                         one.guess().topic() == Topic.CALL && known.lacksPaths(one.guess().owner()))
-            || (entry.spot().kind() == Kind.DIRECT
-                && entry.spot().family() == Disturbance.Family.BURST
-                && subject.outline.isLoadGuessed()));
+            || known.isTriggerAssumed(entry.spot()));
   }
 
   private Finding finding(

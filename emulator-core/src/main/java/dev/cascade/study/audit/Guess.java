@@ -64,9 +64,18 @@ record Guess(
           isAlternative ? alternative : given,
           isAlternative ? given : alternative,
           isAlternative,
-          guess.topic.question(
-              known.renamed(CallSite.label(guess.owner)),
-              guess.callee == null ? null : guess.callee.label()),
+          known
+              .flowsOf(guess.owner)
+              .findFirst()
+              .filter(any -> known.isImported && guess.topic == Topic.RATE)
+              .map(
+                  flow ->
+                      "How many requests a second does %s get?"
+                          .formatted(known.words(flow, known.outline.flows())))
+              .orElse(
+                  guess.topic.question(
+                      CallSite.label(guess.owner),
+                      guess.callee == null ? null : guess.callee.label())),
           values().strip(),
           FactLine.of(this, known),
           guess.topic.condition(isAlternative ? alternative : given));

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the owner's parts and known calls from those that import made up or assumed. */
@@ -57,6 +58,21 @@ final class Knowledge {
         && one.parts().stream().noneMatch(this::isUseAssumed);
   }
 
+  /** Whether direct harm comes of import's nodes and load, or of a fault that spares the probes. */
+  boolean isTriggerAssumed(Spot spot) {
+    Part part = spot.part();
+    return spot.kind() == Kind.DIRECT
+        && switch (spot.family()) {
+          case LOST_ZONE, LOST_NODE -> true;
+          case BURST -> outline.isLoadGuessed();
+          case GRAY_REPLICA ->
+              part != null
+                  && part.outer().get(Key.READINESS).get(Key.PATH).isGiven()
+                  && spot.smallest().disturbance().triggers().get(0).addedSeconds() > 0;
+          default -> false;
+        };
+  }
+
   /** Import's reasons to distrust the model, as sentences. */
   List<String> incomplete() {
     return provenance.incomplete().stream()
@@ -90,7 +106,12 @@ final class Knowledge {
     if (!isImported || flow.hasMessages()) {
       return flow.words(all);
     }
-    return service(flow.load()) + (lacksPaths(flow.load()) ? "" : " " + flow.path());
+    String service = service(flow.load());
+    return lacksPaths(service) ? service : new Flow(service, flow.path()).words(all);
+  }
+
+  Stream<Flow> flowsOf(String load) {
+    return outline.flows().stream().filter(flow -> flow.load().equals(load));
   }
 
   /** A text with the owner's names in place of import's. */
@@ -110,22 +131,25 @@ final class Knowledge {
           ? "a node"
           : label;
     }
-    return service
-        + switch (Optional.ofNullable(outline.part(label))
-            .map(Part::kind)
-            .orElse(Profile.Kind.LOAD)) {
-          case LOAD -> "'s load";
-          case PROXY -> "'s balancer";
-          case WORKER -> "'s consumer";
-          default -> "'s queue";
-        };
+    return switch (Optional.ofNullable(outline.part(label))
+        .map(Part::kind)
+        .orElse(Profile.Kind.LOAD)) {
+      case LOAD -> "users";
+      case PROXY -> "the load balancer";
+      case WORKER -> service + "'s consumer";
+      default -> service + "'s queue";
+    };
   }
 
   /** Whether the code of a caller may treat a part's failure otherwise than the scenario does. */
   static boolean isNeedAssumed(Part part, Outline outline) {
-    return outline.calls.stream()
-        .filter(site -> outline.callees(site).contains(part))
-        .map(site -> site.get(Key.FALLBACK))
-        .anyMatch(fallback -> fallback.isGiven() && fallback.isGuess());
+    List<Setting> fallbacks =
+        outline.calls.stream()
+            .filter(site -> outline.callees(site).contains(part))
+            .map(site -> site.get(Key.FALLBACK))
+            .filter(Setting::isGiven)
+            .toList();
+    return fallbacks.stream().anyMatch(Setting::isGuess)
+        && fallbacks.stream().allMatch(one -> one.isGuess() || one.text().equals("true"));
   }
 }

@@ -25,7 +25,7 @@ public enum Lint {
           case ROLLOUT -> List.of(PRE_STOP, READINESS);
           case SLOW_START -> List.of(READINESS);
           case DRAIN -> List.of(SINGLE_REPLICA, PRE_STOP, READINESS);
-          case LOST_NODE, LOST_ZONE -> List.of(SINGLE_REPLICA);
+
           case WHOLE ->
               spot.needsPart() && !Ranking.defeatsFallback(spot, outline)
                   ? List.of(SINGLE_REPLICA)
