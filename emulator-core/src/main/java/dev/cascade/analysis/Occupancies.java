@@ -10,6 +10,7 @@ import dev.cascade.node.OccupancyMeter.SampleKey;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Reference;
 import dev.cascade.node.ResourceMetrics;
+import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.graph.SystemGraph;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 final class Occupancies {
   private final RunSeries run;
   private final List<LimitUse> all = new ArrayList<>();
+
+  /** Null until it is needed: finding them parses the scenario. */
+  private @Nullable List<GuessedValue> guesses;
 
   Occupancies(RunSeries run) {
     this.run = run;
@@ -94,8 +98,11 @@ final class Occupancies {
         Pattern.compile(
             "(?:topology|.*\\.deployments)\\.%s\\..*?([^.]+)\\.timeout"
                 .formatted(Pattern.quote(owner)));
+    if (guesses == null) {
+      guesses = run.result().scenario().guesses();
+    }
     boolean isGuess =
-        run.result().scenario().guesses().stream()
+        guesses.stream()
             .filter(guess -> guess.value().equals("none"))
             .flatMap(guess -> guess.paths().stream())
             .map(timeout::matcher)

@@ -70,6 +70,7 @@ final class SampleAudits {
         caveats,
         50,
         80,
+        0,
         false,
         hasBaseline,
         systemText);

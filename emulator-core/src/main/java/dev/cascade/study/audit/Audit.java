@@ -109,7 +109,8 @@ public final class Audit {
   }
 
   /**
-   * Searches on smaller systems if a run has more events than this; never with the largest long.
+   * Searches on smaller systems if a run has more events than this; never with the largest long,
+   * with which no run ends early either.
    */
   public Audit largeFrom(long events) {
     largeEvents = events;
@@ -159,8 +160,10 @@ public final class Audit {
     AuditRun.Wishes wishes =
         new AuditRun.Wishes(
             baseline, baselineProblem, runs, budget != null, remedies, accepted, only);
-    return baseline == null || baselineProblem != null
-        ? new AuditRun(lab, subject, wishes, listener).run(AuditRun.Focus.NONE)
-        : new Gate(lab, baseline, subject, wishes, listener).run(listsAll);
+    AuditReport report =
+        baseline == null || baselineProblem != null
+            ? new AuditRun(lab, subject, wishes, listener).run(AuditRun.Focus.NONE)
+            : new Gate(lab, baseline, subject, wishes, listener).run(listsAll);
+    return AuditReportCopy.of(report).reusedRuns(lab.store.reused).build(); // also the gate's
   }
 }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param caveats sentences on gaps that put the whole audit in doubt, and on the facts that it
  *     lacks
  * @param findingRuns the runs until findings and headroom were complete
+ * @param reusedRuns those of the runs that were not done, as an earlier one had their result
  * @param isReduced whether experiments were run on smaller systems; each finding tells its own size
  * @param hasBaseline whether findings were compared with another system's
  * @param systemText the audited system as a scenario, to serve as a later baseline
@@ -47,6 +48,7 @@ public record AuditReport(
     List<String> caveats,
     int findingRuns,
     int runs,
+    int reusedRuns,
     boolean isReduced,
     boolean hasBaseline,
     String systemText) {

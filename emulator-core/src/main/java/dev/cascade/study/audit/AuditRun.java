@@ -558,6 +558,7 @@ final class AuditRun {
         List.copyOf(caveats),
         findingRuns == 0 ? lab.runs() : findingRuns,
         lab.runs(),
+        lab.store.reused,
         effects.stream().anyMatch(Effect::isReduced),
         wishes.baseline() != null || wishes.baselineProblem() != null,
         subject.document().text());

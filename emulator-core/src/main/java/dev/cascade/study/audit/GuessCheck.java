@@ -146,7 +146,7 @@ final class GuessCheck {
     }
     Effect telling = telling();
     Lab.Trial trial = new Lab.Trial(variant, telling.disturbance(), lab.seed);
-    Effect effect = lab.glances(List.of(trial)).get(trial);
+    Effect effect = lab.glance(trial);
     if (effect == null) {
       return false;
     }

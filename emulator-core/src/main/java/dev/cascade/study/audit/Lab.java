@@ -234,10 +234,23 @@ final class Lab {
     return effects;
   }
 
-  /** Runs experiments for the usual length; enough to see that harm has ended. */
+  /**
+   * Runs an experiment until it has recovered, but no longer than usual; null if the budget is
+   * spent.
+   */
+  @Nullable Effect glance(Trial trial) {
+    return glances(List.of(trial), one -> IntStream.of(firstLength(one), usualLength(one)))
+        .get(trial);
+  }
+
+  /** Runs experiments for the usual length, so that their shares of harm can be compared. */
   Map<Trial, Effect> glances(List<Trial> trials) {
+    return glances(trials, trial -> IntStream.of(usualLength(trial)));
+  }
+
+  private Map<Trial, Effect> glances(List<Trial> trials, Function<Trial, IntStream> choices) {
     Map<Trial, Effect> effects = new LinkedHashMap<>();
-    lengths(trials, trial -> IntStream.of(usualLength(trial)))
+    lengths(trials, choices)
         .forEach(
             (trial, length) ->
                 judged(trial, length)

@@ -64,6 +64,7 @@ final class RunStore {
   private final Timetable times;
   private final Function<Subject, Run> standard;
   private final Map<List<Subject>, Optional<Occasions>> separating = new LinkedHashMap<>();
+  private final Map<Subject, List<String>> assumedUnlimited = new LinkedHashMap<>();
   private int finished;
 
   /** Creates a store in which a system's standard run says what is slow in its others. */
@@ -109,7 +110,7 @@ final class RunStore {
   }
 
   /** Takes the missing stages from other systems' runs; returns whether that ends the plan. */
-  private synchronized boolean reuse(Plan plan) {
+  private boolean reuse(Plan plan) {
     while (!kept.containsKey(reached(plan))) {
       Run run = reached(plan);
       Optional<Kept> twin = kept.values().stream().filter(one -> serves(one, run)).findFirst();
@@ -135,7 +136,7 @@ final class RunStore {
             : Objects.equals(standardOf(done.source()), standardOf(run)));
   }
 
-  private synchronized @Nullable Observation standardOf(Run run) {
+  private @Nullable Observation standardOf(Run run) {
     return get(standard.apply(run.subject()));
   }
 
@@ -149,7 +150,19 @@ final class RunStore {
         .computeIfAbsent(
             List.of(one.subject(), other.subject()),
             any -> Occasions.separating(one.subject().scenario(), other.subject().scenario()))
-        .filter(any -> released(one).equals(released(other)));
+        .filter(any -> released(one).equals(released(other)))
+        .filter(any -> assumedUnlimited(one.subject()).equals(assumedUnlimited(other.subject())));
+  }
+
+  /** The paths of the missing limits that an observation's sentences call assumed. */
+  private List<String> assumedUnlimited(Subject subject) {
+    return assumedUnlimited.computeIfAbsent(
+        subject,
+        any ->
+            subject.scenario().guesses().stream()
+                .filter(guess -> guess.value().equals("none"))
+                .flatMap(guess -> guess.paths().stream())
+                .toList());
   }
 
   /** The settings that a release is laid over. Any of them may decide whether it changes a part. */
@@ -189,32 +202,33 @@ final class RunStore {
     TreeMap<Duration, Run> byEnd = new TreeMap<>();
     stages.forEach(run -> byEnd.put(Duration.ofSeconds(times.start() + run.length()), run));
     Map<Integer, Observation> seen = new TreeMap<>();
-    Function<RunResult, Run> observe =
+    Function<RunResult, Run> stage =
+        result -> Objects.requireNonNull(byEnd.ceilingEntry(result.end().virtualTime())).getValue();
+    Function<RunResult, Course> observe =
         result -> {
-          Run run =
-              Objects.requireNonNull(byEnd.ceilingEntry(result.end().virtualTime())).getValue();
+          Run run = stage.apply(result);
           if (result.end().ending() != Ending.COMPLETED || !seen.containsKey(run.length())) {
             seen.put(
                 run.length(), Observation.of(result, times.start(), disturbance.seconds(), usual));
           }
-          return run;
+          return new Course(seen);
         };
     emulation.earlyEnd(
         new EarlyEnd(
             List.copyOf(byEnd.headMap(byEnd.lastKey()).keySet()),
             soFar -> {
-              Run run = observe.apply(soFar);
+              Run run = stage.apply(soFar);
+              Observation latest =
+                  Objects.requireNonNull(observe.apply(soFar).stages().get(run.length()));
               synchronized (this) { // judging fills the caches of an outline
-                return !plan.isOpen().test(run, Objects.requireNonNull(seen.get(run.length())));
+                return !plan.isOpen().test(run, latest);
               }
             }));
     String name = disturbance.triggers().isEmpty() ? "undisturbed" : disturbance.words();
     return runner.start(
         List.of(new Variant(name, any -> emulation)),
         List.of(last.seed()),
-        Evaluation.of(
-            Course.class,
-            (variant, result) -> observe.andThen(any -> new Course(seen)).apply(result)));
+        Evaluation.of(Course.class, (variant, result) -> observe.apply(result)));
   }
 
   private void keep(Run first, Finished<Course> result) {
