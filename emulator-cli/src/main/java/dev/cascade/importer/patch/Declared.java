@@ -3,6 +3,7 @@ package dev.cascade.importer.patch;
 import dev.cascade.importer.Reading;
 import dev.cascade.importer.draft.Origin;
 import dev.cascade.importer.draft.Rendered;
+import dev.cascade.importer.repository.Stage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -167,5 +168,18 @@ record Declared(String source, @Nullable Rendered rendered, YamlText text, List<
     List<Path> files = new ArrayList<>(rendered.files());
     Collections.reverse(files);
     return Stream.concat(files.stream(), Stream.ofNullable(rendered.template())).toList();
+  }
+
+  /** A chart's values for production. Its other values also count where nothing was audited. */
+  static List<Path> productionValues(@Nullable Rendered rendered) {
+    Path template = rendered == null ? null : rendered.template();
+    return rendered == null || template == null
+        ? List.of()
+        : rendered.files().stream()
+            .filter(
+                file ->
+                    Stage.of(template.toAbsolutePath().relativize(file.toAbsolutePath()).toString())
+                        == Stage.PRODUCTION)
+            .toList();
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.importer.patch;
 
+
 import dev.cascade.importer.draft.Keys;
 import dev.cascade.importer.draft.Service;
 import dev.cascade.importer.patch.Declared.Slot;
@@ -304,7 +305,13 @@ final class FieldEdits {
   /** The first attempt takes the first slot of each edit, the next one the second, and so on. */
   private static Stream<Attempt> placed(
       Declared object, List<Edit> edits, Map<String, String> expected, Texts base) {
-    List<List<Slot>> slots = edits.stream().map(edit -> object.slots(edit.path(), base)).toList();
+    Comparator<Slot> productionFirst =
+        Comparator.comparing(
+            slot -> !Declared.productionValues(object.rendered()).contains(slot.file()));
+    List<List<Slot>> slots =
+        edits.stream()
+            .map(edit -> object.slots(edit.path(), base).stream().sorted(productionFirst).toList())
+            .toList();
     int most =
         slots.stream().anyMatch(List::isEmpty)
             ? 0

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -74,7 +75,41 @@ final class NumberEdits {
                     found(file, owner.texts().of(file), 0, owner.texts().of(file).length())
                         .stream())
             .sorted(Comparator.comparingLong(one -> -likeness(one, words)));
-    return Stream.concat(rendered == null ? near.stream() : Stream.of(), far).map(this::attempt);
+    return Stream.concat(rendered == null ? near.stream() : Stream.of(), far)
+        .map(
+            one ->
+                Declared.productionValues(rendered).stream()
+                    .flatMap(file -> override(one, file).stream())
+                    .findFirst()
+                    .orElseGet(() -> attempt(one)));
+  }
+
+  /**
+   * Sets a number of a chart's shared values in another file of values. A list cannot be overridden
+   * in part.
+   */
+  private Optional<Attempt> override(Found found, Path file) {
+    YamlText shared = new YamlText(found.text(), false);
+    List<String> path =
+        Declared.joined(List.of("0"), shared.nearest(List.of("0")).keysTo(found.number().start()));
+    YamlText own = new YamlText(owner.texts().of(file), false);
+    String text = found.replacement().text();
+    return !found.file().endsWith("values.yaml")
+            || own.root.at(path) != null
+            || !shared.nearest(path).value.equals(found.number().group())
+        ? Optional.empty()
+        : own.with(
+                path,
+                shared.nearest(path).isPlain && text.matches("[0-9]{1,9}")
+                    ? Integer.valueOf(text)
+                    : text)
+            .map(
+                edited ->
+                    new Attempt(
+                        owner.texts().with(file, edited),
+                        file,
+                        own.line(path),
+                        Map.of(key, found.replacement().expected())));
   }
 
   private Attempt attempt(Found found) {

@@ -242,4 +242,14 @@ final class YamlNode {
     }
     return node.kind == Kind.LIST ? items : entries;
   }
+
+  /** The keys that lead towards a character of the text, up to the first list. */
+  List<String> keysTo(int index) {
+    for (YamlNode child : children) {
+      if (child.key != null && child.start <= index && index < child.end) {
+        return Declared.joined(List.of(child.key.value), child.keysTo(index));
+      }
+    }
+    return List.of();
+  }
 }

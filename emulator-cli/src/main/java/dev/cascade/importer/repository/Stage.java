@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The purpose of a deployment as its path shows it, the likeliest to serve users first. */
-enum Stage {
+public enum Stage {
   PRODUCTION("prod|production|prd|live"),
   /** No word of the path tells. */
   UNMARKED(""),
@@ -37,7 +37,7 @@ enum Stage {
   }
 
   /** The last stage that a word of the path names: examples/production is an example. */
-  static Stage of(String path) {
+  public static Stage of(String path) {
     return words(path).stream()
         .map(Stage::ofWord)
         .filter(stage -> stage != UNMARKED)

@@ -90,8 +90,7 @@ class RenderedPatchTest {
         .isEqualTo("[chart/values-production.yaml] -replicaCount: 2 | +replicaCount: 3");
     assertThat(changes(files, "server.workers=8; resources.limits.cpu=500m; liveness.timeout=5s"))
         .isEqualTo(
-            "[chart/values.yaml] -workers: 4 | -resources: {} # yours | +workers: 8"
-                + " | +resources: # yours | +limits: | +cpu: 500m | +timeoutSeconds: 5");
+            "[chart/values-production.yaml] +livenessProbe: | +timeoutSeconds: 5 | +resources: | +limits: | +cpu: 500m | +gunicorn: | +workers: 8");
     assertThat(changes(files, "startupProbe={path: /health, failureThreshold: 30}"))
         .isEqualTo(
             "[chart/templates/web.yaml] +startupProbe: | +httpGet: | +path: /health | +port: http"
