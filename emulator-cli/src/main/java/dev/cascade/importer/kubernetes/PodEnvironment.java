@@ -96,7 +96,7 @@ final class PodEnvironment {
     container.items("volumeMounts").forEach(mount -> texts.addAll(files(mount)));
     texts.replaceAll(text -> expanded(text, variables));
     settings.addAll(texts);
-    if (container.location().equals(workload.main().location()) && workload.program().hasStack()) {
+    if (workload.hasStack(container)) {
       addClues(container, own, texts);
     }
   }

@@ -65,8 +65,30 @@ record Workload(Item item, Node pod, int replicas, Program program) {
         Comparator.comparing((Node container) -> !container.text("name").equals(chosen))
             .thenComparing(container -> !container.text("name").equals(item.name()))
             .thenComparing(this::isSidecar)
-            .thenComparing(container -> ports(container).isEmpty());
+            .thenComparing(container -> ports(container).isEmpty())
+            .thenComparing(
+                container ->
+                    !container.get("readinessProbe").or(container.get("livenessProbe")).exists())
+            .thenComparing(this::isProxy);
     return containers().stream().min(order).orElse(pod.get("spec", "containers"));
+  }
+
+  private boolean isProxy(Node container) {
+    return program.products.in(Products.baseName(container.text("image")), Product.Kind.PROXY)
+        != null;
+  }
+
+  /**
+   * Whether a container has the pod's workers and clients: the main one, or the only one behind a
+   * proxy.
+   */
+  boolean hasStack(Node container) {
+    return isProxy(main())
+        ? containers().stream()
+            .filter(one -> !isProxy(one) && !isSidecar(one))
+            .toList()
+            .equals(List.of(container))
+        : container.location().equals(main().location()) && program.hasStack();
   }
 
   boolean isSidecar(Node container) {

@@ -36,6 +36,7 @@ final class Charts {
    *
    * @param values the files of values by their environment, such as production-eu
    * @param samples the other files of values that lie in the chart
+   * @param beside those without an environment that lie near it; one alone counts
    * @param hasApplications whether it makes Argo CD install further charts
    */
   private record Chart(
@@ -43,7 +44,8 @@ final class Charts {
       int size,
       boolean hasApplications,
       Map<String, List<Path>> values,
-      List<Path> samples) {}
+      List<Path> samples,
+      List<Path> beside) {}
 
   private final Folder folder;
   private final List<Path> folders;
@@ -131,6 +133,7 @@ final class Charts {
         size + ChartCopy.dependencies(folder.view(), path).size() + (hasApplications ? 1 : 0),
         hasApplications,
         new TreeMap<>(),
+        new ArrayList<>(),
         new ArrayList<>());
   }
 
@@ -162,6 +165,16 @@ final class Charts {
       if (stage == Stage.UNMARKED || stage == Stage.EXAMPLE) {
         if (isInside && words.contains("values") && !own.contains("tests")) {
           chart.samples().add(file);
+        } else if (stage == Stage.UNMARKED
+            && owners.size() == 1
+            && folders.stream().noneMatch(one -> Folder.isIn(file, one))
+            && own.stream()
+                .allMatch(
+                    word ->
+                        FILLER.matcher(word).matches()
+                            || Stage.words(folder.name(chart.path())).contains(word))
+            && fits(Yaml.read(folder.view(), file), chart, false)) {
+          chart.beside().add(file);
         }
       } else if (fits(
           Yaml.read(folder.view(), file), chart, isInside && words.contains("values"))) {
@@ -221,7 +234,10 @@ final class Charts {
             Release.of(
                 folder.view(),
                 chart.path(),
-                values,
+                Stream.concat(
+                        chart.beside().stream().filter(any -> chart.beside().size() == 1),
+                        values.stream())
+                    .toList(),
                 values.isEmpty() ? chart.samples() : List.of()));
       }
       List<String> names = charts.stream().map(chart -> folder.name(chart.path())).toList();
