@@ -180,8 +180,7 @@ record CheckRun(
         draft.measuredBy,
         problems,
         Diagram.of(draft, loads),
-        Known.of(draft, loads, settings, origins, document.spec()),
-        origins);
+        Known.of(draft, loads, settings, origins, document.spec()));
   }
 
   /** Runs a scenario without the faults and checks that the user's values may add. */

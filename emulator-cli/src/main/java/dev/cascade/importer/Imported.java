@@ -50,8 +50,7 @@ public record Imported(
     String measuredBy,
     List<ScenarioProblem> valuesProblems,
     Diagram diagram,
-    Known known,
-    @JsonIgnore Origins origins) {
+    Known known) {
 
   public boolean isHealthy() {
     return isFaultless && incomplete.isEmpty();

@@ -24,6 +24,7 @@ import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.config.Tree;
 import java.io.File;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ public final class Importer {
   private final Consumer<String> progress;
   private List<String> deployments = List.of();
   private MetricSources metrics = MetricSources.FILES;
+  private UnaryOperator<Tree> editOfFacts = UnaryOperator.identity();
 
   /** Prepares an import with the bundled stacks. */
   public Importer(Path out, ScenarioReader reader, Consumer<String> progress) {
@@ -94,14 +96,27 @@ public final class Importer {
                 .flatMap(file -> CommittedFiles.read(file, view))
                 .map(ScenarioSource::text)
                 .orElse(null));
-    return run(sources, standardInput, view);
+    return written(plan(sources, standardInput, view, new Overlay(Map.of())), sources);
   }
 
-  /** The same with the files of this view, such as an earlier revision, and without its values. */
-  public Imported run(List<Path> sources, InputStream standardInput, FileView view) {
-    Imported imported =
-        new CheckRun(out, reader, table, corrections, progress)
-            .written(plan(sources, standardInput, view, new Overlay(Map.of())));
+  /**
+   * Reads the files of a view, such as an earlier revision, without its values and with edited
+   * facts.
+   */
+  public Planned planned(Path source, FileView view, UnaryOperator<Tree> edit) {
+    editOfFacts = edit;
+    Overlay overlay = new Overlay(Map.of());
+    return new Planned(
+        plan(List.of(source), InputStream.nullInputStream(), view, overlay), overlay.opened());
+  }
+
+  /** Completes the import of a source. */
+  public Imported written(Planned planned, Path source) {
+    return written(planned.plan, List.of(source));
+  }
+
+  private Imported written(Plan plan, List<Path> sources) {
+    Imported imported = new CheckRun(out, reader, table, corrections, progress).written(plan);
     new WholeFiles(WholeFiles.OTHER_OUT)
         .add(
             out.resolve(Recipe.NAME),
@@ -146,7 +161,8 @@ public final class Importer {
   }
 
   private Plan read(List<Path> sources, InputStream standardInput, FileView view, Overlay overlay) {
-    FactsFile facts = new FactsFile(sources, FactsFile.in(out, FileView.of(out)), view, overlay);
+    FactsFile facts =
+        new FactsFile(sources, FactsFile.in(out, FileView.of(out)), view, overlay, editOfFacts);
     Draft deployed = new Draft();
     Fit fit = new Fit(new Draft(), List.of());
     Merge merge;

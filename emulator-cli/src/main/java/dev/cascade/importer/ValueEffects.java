@@ -39,7 +39,7 @@ public final class ValueEffects {
   private final Map<String, Tree.Scalar> plain;
   private final Map<String, Tree.Scalar> corrected;
 
-  public ValueEffects(ScenarioDocument plain, ScenarioDocument corrected) {
+  ValueEffects(ScenarioDocument plain, ScenarioDocument corrected) {
     this.plain = leaves(plain);
     this.corrected = leaves(corrected);
   }
@@ -78,22 +78,24 @@ public final class ValueEffects {
     }
   }
 
-  private static Stream<String> differences(
+  /** The paths whose values differ. */
+  public static Stream<String> differences(
       Map<String, Tree.Scalar> one, Map<String, Tree.Scalar> other) {
     return Stream.concat(one.keySet().stream(), other.keySet().stream())
         .distinct()
         .filter(path -> !text(one, path).equals(text(other, path)));
   }
 
-  private static String text(Map<String, Tree.Scalar> leaves, String path) {
+  /** The value at a path; empty if there is none. */
+  public static String text(Map<String, Tree.Scalar> leaves, String path) {
     return Optional.ofNullable(leaves.get(path)).map(Tree.Scalar::text).orElse("");
   }
 
-  /** The settings that differ from another import's only without the values. */
-  public List<String> hiddenSince(ValueEffects old) {
-    return differences(old.plain, plain)
-        .filter(path -> text(old.corrected, path).equals(text(corrected, path)))
-        .toList();
+  /** The values of a scenario as they are written, by their paths. */
+  public static Map<String, Tree.Scalar> written(ScenarioDocument document) {
+    Map<String, Tree.Scalar> leaves = new LinkedHashMap<>();
+    document.spec().entries().forEach((key, entry) -> add(key, entry.value(), leaves));
+    return leaves;
   }
 
   /** Guesses are numbered in turn, so a corrected name may mean another setting after an import. */

@@ -65,10 +65,10 @@ class CommittedCorrectionsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void boundVariableIsJudgedWithTheFactsOfEitherSide(boolean areOld) throws Exception {
+  void boundVariableIsJudgedWithOldOrNewFacts(boolean areOld) throws Exception {
     String facts = TIMEOUT.formatted("$PATIENCE ms");
     shop("PATIENCE: 5000").write(FACTS, areOld ? facts : "").commit();
-    shop("PATIENCE: 200").write(FACTS, areOld ? "" : facts);
+    shop("PATIENCE: 200").write(FACTS, facts);
 
     assertThat(gate())
         .contains("compose.yaml:7, timeout of web for prices: 200ms → 5s")
@@ -76,12 +76,11 @@ class CommittedCorrectionsTest {
   }
 
   @Test
-  void changesOfAndUnderValuesAreNamed() throws Exception {
+  void eachSideHasItsOwnValues() throws Exception {
     shop("PRICES_TIMEOUT_MS: 5000").write(VALUES, CALLS + ".prices.timeout: 2s").commit();
     shop("PRICES_TIMEOUT_MS: 200").write(VALUES, CALLS + ".prices.timeout: 1s");
 
-    assertThat(gate())
-        .contains("prices.timeout: your values replace", "new values correct both sides");
+    assertThat(gate()).contains("shorter-timeout/web/prices", "2s → 1s");
   }
 
   @Test

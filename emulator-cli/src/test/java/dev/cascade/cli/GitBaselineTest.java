@@ -107,7 +107,7 @@ class GitBaselineTest {
         .extracting(JsonNode::asText)
         .containsExactly(
             "environment.COLOR of web: not emulated.",
-            "nginx.conf: import takes nothing from the changed lines.");
+            "nginx.conf: import takes nothing from location.client_max_body_size.");
   }
 
   @Test
@@ -309,5 +309,26 @@ class GitBaselineTest {
         .containsExactly(
             "Deployment web in a.yaml: a later object of the same name replaces it. Maybe audit that file alone?",
             "examples/70.yaml: not part of the imported deployment. Maybe choose another with --deployment?");
+  }
+
+  @Tag("incident")
+  @Test
+  void judgesAManifestThatItsRivalReplaces() throws IOException {
+    String one =
+        """
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: {name: %s}
+  spec: {template: {spec: {containers: [{name: a, image: acme/a, args: [gunicorn, -w4], ports: [{containerPort: 80}]}]}}}
+  """;
+    for (String name : new String[] {"old/a", "old/b", "new/b"}) {
+      write(name + ".yaml", one.formatted("web") + one.formatted("api"));
+    }
+    write("new/a.yaml", one.formatted("web").replace("-w4", "-w2") + one.formatted("api"));
+
+    JsonNode report = audit(repository.resolve("new"), repository.resolve("old").toString(), 1);
+
+    assertThat(report.at("/findings/0/id").asText()).isEqualTo("fewer-slots/web");
   }
 }

@@ -169,9 +169,7 @@ public final class AuditCommand implements Callable<Integer> {
     if (budget != null) {
       audit.budget(budget);
     }
-    if (baseline != null) {
-      sides.compare(audit, baseline);
-    }
+    sides.compare(audit);
     AuditReport report;
     CommandRunner runs = new CommandRunner(how.pool(output), output);
     try (runs) {

@@ -22,8 +22,6 @@ public record Facts(
     @JsonProperty(defaultValue = "{}")
         @JsonPropertyDescription("Facts about services that import finds.")
         ByName<Part> services) {
-  static final Facts NONE =
-      new Facts(null, new ByName<>(List.of()), List.of(), new ByName<>(List.of()));
 
   /** The JSON Schema of the file. */
   public static String schema() {

@@ -29,8 +29,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,9 @@ public final class FactsFile {
 
   public final Facts facts;
 
+  /** The facts as they are written. */
+  public final Tree tree;
+
   /** Null if there is no file, or it has only comments. */
   public final @Nullable ScenarioSource source;
 
@@ -60,10 +65,15 @@ public final class FactsFile {
   /**
    * Reads the file that is among the sources, or else committed nearest to one, or else the other.
    *
+   * @param edit changes the facts of a valid file
    * @throws ImportException if it is invalid
    */
   public FactsFile(
-      List<Path> sources, @Nullable ScenarioSource other, FileView view, Overlay overlay) {
+      List<Path> sources,
+      @Nullable ScenarioSource other,
+      FileView view,
+      Overlay overlay,
+      UnaryOperator<Tree> edit) {
     this.view = view;
     this.overlay = overlay;
     Map<Path, Path> files = new LinkedHashMap<>();
@@ -77,7 +87,14 @@ public final class FactsFile {
                 Stream.ofNullable(other))
             .toList();
     source = texts.isEmpty() ? null : texts.get(0);
-    facts = source == null ? Facts.NONE : bound(source);
+    Problems problems = new Problems();
+    Tree written =
+        source == null
+            ? Tree.emptyMapping(Location.of(COMMITTED))
+            : YamlParser.parse(source, problems);
+    Facts own = bound(written, problems);
+    tree = edit.apply(Objects.requireNonNull(written));
+    facts = tree.equals(written) ? own : bound(tree, problems);
     texts.stream()
         .filter(one -> !one.text().equals(texts.get(0).text()))
         .forEach(
@@ -110,9 +127,7 @@ public final class FactsFile {
         .orElse(null);
   }
 
-  private static Facts bound(ScenarioSource source) {
-    Problems problems = new Problems();
-    Tree tree = YamlParser.parse(source, problems);
+  private static Facts bound(@Nullable Tree tree, Problems problems) {
     Optional<Facts> bound = Optional.empty();
     if (tree instanceof Tree.Mapping) {
       bound = new RecordBinder(problems).bind(tree, Facts.class);

@@ -156,6 +156,9 @@ final class Probes {
     if (!asksServer) {
       used.remove("exec");
     }
+    if (!type.equals("httpGet")) {
+      used.remove("httpGet");
+    }
     workload.service().deployment.put(key, settings, probe.origin(List.copyOf(used.values())));
   }
 

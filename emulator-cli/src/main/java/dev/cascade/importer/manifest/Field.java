@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * One value of a file, for comparing two versions. Only {@code shown} is free of credentials.
@@ -27,7 +28,9 @@ public record Field(
   private static final Pattern BETWEEN_ARGUMENTS = Pattern.compile("[\\s?&;\"']++");
   private static final Pattern ARGUMENT = Pattern.compile("-[A-Za-z](?=[0-9])|-[^=]++|[^=]++(?==)");
   private static final Pattern KEY =
-      Pattern.compile("(\\s*+)[\"':]?+([\\w.-]{0,200}+).*+", Pattern.DOTALL);
+      Pattern.compile(
+          "(\\s*+)(?:- name: |- |export |ENV |ARG |variable )?+[\"':]?+([\\w.-]{0,200}+)[\"']?+\\s*+[:=]?+\\s*+(.*+)",
+          Pattern.DOTALL);
 
   /** Deeper lines count as indented this far, which bounds their names. */
   private static final int MAX_INDENT = 40;
@@ -51,10 +54,28 @@ public record Field(
         keys.put(indent, key.group(2));
         String dotted = String.join(".", keys.values());
         if (!line.strip().equals(key.group(2) + ":")) {
-          Field part =
-              parts.computeIfAbsent(dotted + " " + line.strip(), any -> part(shown, dotted));
-          part.value.add(line.strip());
-          part.places.add(Location.of(file(), number, 0));
+          // Any other line may be a part of a credential.
+          String last =
+              keys.values().stream()
+                  .skip(Math.max(0, keys.size() - 2))
+                  .collect(Collectors.joining("."));
+          boolean isShown =
+              !key.group(3).isEmpty() && Harmless.BUNDLED.isLimit(last) && Words.isName(last);
+          Field whole =
+              new Field(
+                  isShown ? (shown + " " + last).strip() : shown,
+                  dotted,
+                  List.of(key.group(3).split(" #", 2)[0]),
+                  List.of(),
+                  true);
+          for (Field argument : whole.arguments().values()) {
+            Field part =
+                parts.computeIfAbsent(
+                    dotted + " " + argument.value,
+                    any -> part(argument.shown.strip(), argument.name));
+            part.value.addAll(argument.value);
+            part.places.add(Location.of(file(), number, 0));
+          }
         }
       }
     }
@@ -98,9 +119,30 @@ public record Field(
                     && (at.column() == read.column() || at.column() == 0 || read.column() == 0));
   }
 
-  /** Readers name an assignment without its dashes, and a key of an ini file with its section. */
+  /**
+   * Readers name an assignment without its dashes, a key of an ini file with its section, and a
+   * sign of a stack by its word.
+   */
   public boolean isNamed(String read) {
     return !read.isEmpty()
-        && (name.equals(read) || ("." + read).endsWith("." + name.replaceFirst("^(-D|--)", "")));
+        && (name.equals(read)
+            || value.contains(read)
+            || ("." + read).endsWith("." + name.replaceFirst("^(-D|--)", "")));
+  }
+
+  /** Whether its value has a reference to a variable. */
+  public boolean uses(String variable) {
+    return value.stream()
+        .anyMatch(
+            word ->
+                word.contains("$")
+                    && Pattern.compile("\\$[{(]?" + Pattern.quote(variable) + "\\b")
+                        .matcher(word)
+                        .find());
+  }
+
+  /** Whether its value is a number, with or without a unit. */
+  public boolean isAmount() {
+    return String.join("", value).matches("[0-9]{1,12}(\\.[0-9]+)?[A-Za-z%]{0,3},?");
   }
 }

@@ -4,6 +4,7 @@ import dev.cascade.importer.draft.Input;
 import dev.cascade.importer.draft.Words;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.config.Tree;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The values in manifests and compose files that may matter, for comparing two versions. */
 public final class ManifestFields {
-  /** Fields that harmless.yaml lists only because import searches them. */
+  /** Fields whose texts have several arguments. */
   private static final Pattern SEARCHED =
       Pattern.compile("(.*\\.)?(command|args|env|envFrom|entrypoint|environment|env_file)(\\..*)?");
 
@@ -50,7 +51,11 @@ public final class ManifestFields {
   private final Map<String, Field> fields;
   private final Owner owner;
 
-  private ManifestFields(Owner owner, Map<String, Field> fields) {
+  /** Begins the shown names in a pod with several containers. */
+  private final String container;
+
+  private ManifestFields(Owner owner, Map<String, Field> fields, String container) {
+    this.container = container;
     this.owner = owner;
     this.fields = fields;
   }
@@ -73,7 +78,12 @@ public final class ManifestFields {
           .get("services")
           .entries()
           .forEach((name, service) -> add(new Owner("", "", name, 0), "compose", service, all));
-    } else if (kind.equals("ConfigMap") || !Harmless.BUNDLED.hasKind(kind)) {
+      document
+          .get("configs")
+          .entries()
+          .forEach((name, config) -> add(new Owner("config", "", name, 0), "config", config, all));
+    } else if (kind.matches("ConfigMap|Secret|PersistentVolumeClaim")
+        || !Harmless.BUNDLED.hasKind(kind)) {
       String name = HASH.matcher(document.text("metadata", "name")).replaceFirst("");
       Owner owner = new Owner(kind, document.text("metadata", "namespace"), name, 0);
       boolean isWholeName = !name.isEmpty() && name.equals(document.text("metadata", "name"));
@@ -90,7 +100,7 @@ public final class ManifestFields {
 
   private static void add(
       Owner owner, String scope, Node node, Map<Owner, Map<String, Field>> all) {
-    new ManifestFields(owner, all.computeIfAbsent(owner, any -> new LinkedHashMap<>()))
+    new ManifestFields(owner, all.computeIfAbsent(owner, any -> new LinkedHashMap<>()), "")
         .collect(new Unread.Name(scope, List.of()), List.of(), node, null);
   }
 
@@ -99,8 +109,13 @@ public final class ManifestFields {
    */
   private void collect(Unread.Name name, List<Step> path, Node node, @Nullable Node whole) {
     boolean isPlain = node.items().stream().noneMatch(item -> item.tree() instanceof Tree.Mapping);
-    String value = node.tree() instanceof Tree.Mapping || !isPlain ? "" : node.words();
-    if (!SEARCHED.matcher(name.path()).matches()
+    String value =
+        node.tree() instanceof Tree.Mapping || !isPlain
+            ? ""
+            : name.path().equals("environment")
+                ? node.words().replaceFirst("^[^=]*+=", "")
+                : node.words();
+    if (!Harmless.BUNDLED.isCompared(name.path())
         && Harmless.BUNDLED.hasField(name.scope(), name.path(), value)) {
       return;
     }
@@ -127,7 +142,10 @@ public final class ManifestFields {
           label.isEmpty()
               ? new Step(String.valueOf(i), "")
               : new Step(label, NAMED.matcher(key).matches() ? ifName(label) : "");
-      collect(name, and(path, item), items.get(i), key.equals("env") ? items.get(i) : whole);
+      boolean isOneOfSeveral =
+          key.equals("initContainers") || (key.equals("containers") && items.size() > 1);
+      (isOneOfSeveral ? new ManifestFields(owner, fields, ifName(label) + "'s ") : this)
+          .collect(name, and(path, item), items.get(i), key.equals("env") ? items.get(i) : whole);
     }
     if (!value.isEmpty() && (items.isEmpty() || !key.equals("environment"))) {
       List<Location> places =
@@ -143,14 +161,26 @@ public final class ManifestFields {
               ? whole.text("name")
               : id.substring(id.lastIndexOf('\n') + 1);
       Field field =
-          new Field(shown(path), own, List.of(HASH.matcher(value).replaceFirst("")), places, false);
+          new Field(
+              container + shown(path),
+              own,
+              List.of(HASH.matcher(value).replaceFirst("")),
+              places,
+              false);
       Map<String, Field> parts =
           value.strip().contains("\n") && !COMMANDS.contains(key)
               ? field.lines()
               : SEARCHED.matcher(name.path()).matches() || owner.kind().equals("ConfigMap")
                   ? field.arguments()
                   : Map.of("", field);
-      parts.forEach((part, one) -> fields.put(id + "\n" + part, one));
+      // A later compose file can override a value; both are compared.
+      parts.forEach(
+          (part, one) -> {
+            String free = id + "\n" + part;
+            fields.put(
+                fields.containsKey(free) ? free + "\n" + Path.of(one.file()).getFileName() : free,
+                one);
+          });
     }
   }
 
@@ -164,7 +194,7 @@ public final class ManifestFields {
 
   /** A key as the notes of import show it. */
   private static String shown(String group, String key) {
-    if (group.matches("environment|data")) {
+    if (group.matches("environment|data|stringData")) {
       return ifName(key);
     }
     String words = Unread.shown(key, group.matches("annotations|labels|sysctls|parameters"));

@@ -146,7 +146,17 @@ final class Recognition {
     for (int i = sources.commands.size() - 1; i >= 0; i--) {
       Command command = sources.commands.get(i).from(words.get(0)).orElse(null);
       if (command != null && command.then(configured).hasAll(rest)) {
-        Origin place = command.words().get(0).origin();
+        Clue program = command.words().get(0);
+        Origin place =
+            new Origin.Read(
+                program.file(),
+                program.line(),
+                Stream.concat(
+                        Stream.of(program),
+                        command.then(configured).words().stream()
+                            .filter(word -> Wildcard.matchesAny(rest, word.known())))
+                    .map(word -> new Origin.Value(word.file(), word.line(), 0, word.known()))
+                    .toList());
         return Stream.of(
             new Sign(stack, Strength.COMMAND, i * MANY + words.size(), place, command));
       }

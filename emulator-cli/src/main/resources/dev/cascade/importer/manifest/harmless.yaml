@@ -110,3 +110,42 @@ fields:
     - logging annotations (deploy.|)labels.(?!traefik.*(middlewares|loadbalancer.(?!server)))(?!caddy*(lb_|health_|timeout|fail_))*
     # A crashed program starts again in the scenario. Compose neither restarts nor avoids an unhealthy container.
     - restart=(always|unless-stopped|on-failure) deploy.restart_policy.condition=(any|on-failure) healthcheck
+
+# Which of the changes that import did not read the gate lists.
+changes:
+  # Fields above whose change counts all the same
+  compared:
+    - (*.|)(command|args|env|envFrom|entrypoint|environment|env_file)(.*|)
+    - healthcheck(.(interval|timeout|retries|start_period)|) shm_size ulimits.* restart
+    - annotations.*(body|buffer)-size affinity.* spec.progressDeadlineSeconds
+
+  # The next five lists have words of names, in lower case; a-b are two in a row.
+  # Variables, keys and flags that look like a limit
+  limits:
+    - '*timeout* time-out deadline ttl interval delay period grace(ful|) backoff wait idle keepalive keep-alive lifetime'
+    - max* min(imum|) limits? threshold size capacity quota burst rate(limit|) throttl* backlog buffers? batch prefetch
+    - retr(y|ies) tries attempts pool(size|) conn(ection|)s threads? workers processes concurren* parallel* replicas?
+    - (worker|desired|instance)-count scale cpus? mem(ory|) heap xm[xs]* go(memlimit|maxprocs|gc) nofile harakiri
+    - probe liveness readiness health-check pre-stop autoscal* hpa pdb breaker instance-(class|type) multi-az http-version
+  # Last words of those that hold a credential, a version or a text for people
+  texts:
+    - password passwd pass secrets? token (api|access|private|public|license|encryption|signing)-key key-base apikey salt credentials?
+    - user(name|) (?!group|cluster)*-id certs? certificates? cacert ca audience issuer scopes?
+    - version tag image digest sha(256|) checksum commit revision release
+    - title description label banner logo theme brand(ing|) locale language tz timezone contact (display|app|site|service)-name
+    - (from|support|admin|sender)-(email|address) e?mail-from (redirect|callback|logout)-ur[il]s? links? csp origins allowed-hosts
+  # Those that only feed monitoring, whatever else their names say
+  monitoring:
+    - panels dashboards?-json (alerts?|alerting|prometheus|recording)-(rules?|ya?ml) sentry-(dsn|env*) gtm resource-attributes
+  # Files that are no change unless they are deployed; in deployed ones and in such objects only limits count
+  unrelated:
+    - github circleci ci (azure|bitbucket)-pipelines cloudbuild skaffold tests? e2e fixtures? testdata locales? i18n openapi swagger lock
+    - grafana prometheus alertmanager dashboards alerts rbac chart-yaml crds
+  # Files that are not deployed, in which only limits count
+  aside:
+    - dev(el|elopment|) local staging stage stg preprod uat qa sandbox preview feature demo examples? samples? templates? tf tfvars
+
+  # Values, with _ between their words: versions, digests, mail addresses, sentences, files, and variables without a default
+  values:
+    - 'v?\d+.\d+.\d+([-+]*|) (sha\d+:|)[0-9a-f]{32,} [\w.+-]+@[\w-]+.[a-z.]+ [A-Z][a-z]+(_[A-Za-z,.!]+){2,}'
+    - '[\w./-]+.(pem|crt|key|png|svg|ico|css|html) \$\{\w+:?-?\} [_{}\[\](),|>-]{0,9}'

@@ -17,7 +17,9 @@ import dev.cascade.scenario.patch.PatchFormat;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -31,6 +33,67 @@ record Corrections(Overrides overrides) {
     return new Corrections(
         new Overrides(
             Stream.concat(committed, typed.values().stream()).toList(), typed.settings()));
+  }
+
+  /**
+   * Those of the baseline: its own committed values, and the new ones where it has none.
+   *
+   * @param now the committed file among these corrections
+   */
+  Corrections ofBaseline(Optional<ScenarioSource> old, Optional<ScenarioSource> now) {
+    List<ScenarioSource> all = new ArrayList<>(overrides.values());
+    old.ifPresent(
+        own -> {
+          // An unchanged list must not replace what a new value has put into it.
+          all.add(
+              now.isPresent() ? 1 : 0,
+              new ScenarioSource(
+                  own.name(), YamlWriter.write(parsed(old).without(sharedKeys(old, now)))));
+          all.add(0, own);
+        });
+    return new Corrections(new Overrides(all, overrides.settings()));
+  }
+
+  private static Mapping parsed(Optional<ScenarioSource> file) {
+    return file.map(one -> YamlParser.parse(one, new Problems())).orElse(null)
+            instanceof Mapping values
+        ? values
+        : Tree.emptyMapping(Location.of(""));
+  }
+
+  /** The keys to which two files give the same value. */
+  static List<String> sharedKeys(Optional<ScenarioSource> one, Optional<ScenarioSource> other) {
+    Mapping own = parsed(one);
+    Mapping theirs = parsed(other);
+    return own.entries().keySet().stream()
+        .filter(
+            key ->
+                YamlWriter.line(own.only(List.of(key)))
+                    .equals(YamlWriter.line(theirs.only(List.of(key)))))
+        .toList();
+  }
+
+  /** The same with other keys in the first file. */
+  Corrections renamed(Map<String, String> keys) {
+    List<ScenarioSource> all = new ArrayList<>(overrides.values());
+    Map<String, Mapping.Entry> entries = new LinkedHashMap<>();
+    files()
+        .get(0)
+        .entries()
+        .forEach((key, entry) -> entries.put(keys.getOrDefault(key, key), entry));
+    all.set(
+        0,
+        new ScenarioSource(
+            all.get(0).name(), YamlWriter.write(new Mapping(Location.of(""), entries))));
+    return new Corrections(new Overrides(all, overrides.settings()));
+  }
+
+  /** The same with a further setting, as of --set. */
+  Corrections and(String setting) {
+    return new Corrections(
+        new Overrides(
+            overrides.values(),
+            Stream.concat(overrides.settings().stream(), Stream.of(setting)).toList()));
   }
 
   /** All files as one, from which import derives other values, such as the size of a pool. */
@@ -141,7 +204,7 @@ record Corrections(Overrides overrides) {
     return file;
   }
 
-  private static ScenarioFile patchedIfItFits(ScenarioFile file, ScenarioPatch patch) {
+  static ScenarioFile patchedIfItFits(ScenarioFile file, ScenarioPatch patch) {
     try {
       return file.patched(patch);
     } catch (ScenarioException unfit) {

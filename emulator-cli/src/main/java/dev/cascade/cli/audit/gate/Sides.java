@@ -6,13 +6,11 @@ import dev.cascade.cli.option.ScenarioOptions;
 import dev.cascade.cli.process.Home;
 import dev.cascade.cli.process.Models;
 import dev.cascade.cli.process.UsageException;
-import dev.cascade.importer.Imported;
-import dev.cascade.importer.Origins;
-import dev.cascade.importer.ValueEffects;
+import dev.cascade.importer.Planned;
 import dev.cascade.importer.draft.FileView;
 import dev.cascade.importer.draft.ImportException;
+import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.draft.TemporaryFolder;
-import dev.cascade.importer.facts.FactsFile;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
@@ -20,7 +18,6 @@ import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.AuditReportCopy;
@@ -33,7 +30,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sides implements AutoCloseable {
   private final ScenarioReader reader = new ScenarioReader(Models.catalog());
   private final ScenarioOptions which;
-  private final List<String> deployments;
+  private List<String> deployments;
   private final Path path;
   private final boolean isImported;
   private final FileView view;
@@ -54,8 +50,8 @@ public final class Sides implements AutoCloseable {
   private Corrections corrections = new Corrections(Overrides.NONE);
   private Path scenarioFile;
   private @Nullable String comparedWith;
-  private @Nullable OldTree oldTree;
-  private Origins origins = new Origins(Map.of());
+  private @Nullable Planned planned;
+  private Consumer<Audit> against = audit -> {};
   private final List<String> unread = new ArrayList<>();
 
   /**
@@ -103,56 +99,33 @@ public final class Sides implements AutoCloseable {
     return isImported;
   }
 
-  /** The audited system with the user's values. */
+  /**
+   * The audited system with the user's values. It reads the baseline too, on which these depend.
+   */
   public ScenarioFile read(OutputOptions output) {
-    if (!isImported) {
-      return which.read(output);
+    ScenarioFile file = isImported ? importNew() : which.read(output);
+    if (comparedWith != null) {
+      against = comparison(comparedWith);
+      file = isImported ? corrected(sources(), corrections) : file;
     }
+    return which.experiment == null || !isImported ? file : file.experiment(which.experiment);
+  }
+
+  private ScenarioFile importNew() {
     corrections = Corrections.of(path, which.overrides(), notes);
     Sources sources = sources();
-    if (comparedWith != null && sources.facts().isEmpty()) {
-      takeOldFacts(comparedWith);
-    }
-    Imported imported = sources.imported(reader, corrections.text());
-    origins = imported.origins();
-    imported
+    planned = sources.planned(reader, corrections, facts -> facts);
+    sources
+        .imported(reader, corrections, planned)
         .warnings()
         .forEach(
-            one ->
-                notes.accept(
-                    (one.place().isEmpty()
-                            ? ""
-                            : one.place().replace(place("new") + File.separator, comparedWith + ":")
-                                + ": ")
-                        + one.text()));
+            one -> notes.accept((one.place().isEmpty() ? "" : one.place() + ": ") + one.text()));
     scenarioFile = sources.scenario();
     view.notes().forEach(note -> notes.accept(note.text()));
     sources.write(""); // so that an error names the user's own file and line
     ScenarioFile file = corrections.appliedTo(ScenarioSource.file(scenarioFile), reader);
     sources.write(corrections.text());
-    return which.experiment == null ? file : file.experiment(which.experiment);
-  }
-
-  private void takeOldFacts(String baseline) {
-    try {
-      Optional<Path> named = find(baseline);
-      FileView oldView =
-          named.isPresent()
-              ? FileView.of(named.get())
-              : new FileView(treeAt(baseline), List.of(path));
-      if (Sources.areAt(named.orElse(path), oldView)) {
-        sources().takeFactsOf(new Sources(named.orElse(path), oldView, deployments, place("old")));
-      }
-    } catch (BaselineException | ImportException | IOException | InvalidPathException unusable) {
-      // the comparison reports it
-    }
-  }
-
-  private OldTree treeAt(String revision) throws IOException {
-    if (oldTree == null) {
-      oldTree = OldTree.of(path, revision);
-    }
-    return oldTree;
+    return file;
   }
 
   private Sources sources() {
@@ -164,27 +137,37 @@ public final class Sides implements AutoCloseable {
     return temporary.path().resolve(side).resolve(Sources.nameOf(path, view));
   }
 
+  /** Gives an audit the baseline, if there is one. */
+  public void compare(Audit audit) {
+    against.accept(audit);
+  }
+
   /**
-   * Gives an audit its baseline: a file, a folder, a bundled scenario or else a git revision. One
-   * that is missing or invalid, as in the pull request that adds a system, is no error.
+   * Reads the baseline: a file, a folder, a bundled scenario or else a git revision. One that is
+   * missing or invalid, as in the pull request that adds a system, is no error.
    */
-  public void compare(Audit audit, String baseline) {
+  private Consumer<Audit> comparison(String baseline) {
     try {
       Optional<Path> named = find(baseline);
-      audit.against(named.isPresent() ? inFiles(named.get()) : atRevision(baseline));
+      Emulation old = named.isPresent() ? inFiles(named.get()) : atRevision(baseline);
+      return audit -> audit.against(old);
     } catch (ScenarioException invalid) {
-      audit.againstUnusable(located(invalid.problems().get(0).toString(), baseline));
+      return unusable(located(invalid.problems().get(0).toString(), baseline));
     } catch (ImportException unusable) {
-      audit.againstUnusable(
+      return unusable(
           "Importing %s fails. %s"
               .formatted(baseline, located(String.valueOf(unusable.getMessage()), baseline)));
     } catch (BaselineException unusable) {
-      audit.againstUnusable(String.valueOf(unusable.getMessage()));
+      return unusable(String.valueOf(unusable.getMessage()));
     } catch (IOException | InvalidPathException unreadable) {
-      audit.againstUnusable(
+      return unusable(
           baseline
               + ": It is neither a scenario nor the whole JSON of an audit, or cannot be read.");
     }
+  }
+
+  private static Consumer<Audit> unusable(String reason) {
+    return audit -> audit.againstUnusable(reason);
   }
 
   private static Optional<Path> find(String baseline) {
@@ -212,9 +195,9 @@ public final class Sides implements AutoCloseable {
   }
 
   private Emulation atRevision(String revision) throws IOException {
-    OldTree tree = treeAt(revision);
+    OldTree tree = OldTree.of(path, revision);
     if (isImported && tree.isUnchanged()) {
-      return corrected(sources());
+      return emulation(corrected(sources(), corrections));
     }
     FileView oldView = new FileView(tree, List.of(path));
     try {
@@ -232,48 +215,31 @@ public final class Sides implements AutoCloseable {
 
   private Emulation imported(Path old, FileView oldView) throws IOException {
     Sources before = sources().at(old, oldView, place("old"));
-    if (isImported && before.facts().isEmpty()) {
-      before.takeFactsOf(sources());
+    if (planned == null) {
+      before.imported(reader, corrections, before.planned(reader, corrections, facts -> facts));
+      return emulation(corrected(before, corrections));
     }
-    Origins earlier = before.imported(reader, corrections.text()).origins();
-    if (isImported) {
-      unread.addAll(UnreadChanges.of(before, earlier, sources(), origins));
-      addHiddenByValues(before);
+    SourceChanges changes = new SourceChanges(before, sources(), planned, corrections, reader);
+    Optional<String> rival = changes.changedRival();
+    if (rival.isPresent()) {
+      notes.accept(
+          "%s is audited alone, as a later file replaces its changed objects."
+              .formatted(Shown.name(rival.get())));
+      deployments = List.of(rival.get());
+      importNew();
+      return imported(old, oldView);
     }
-    return corrected(before);
+    before.imported(reader, changes.old.corrections, changes.old.planned);
+    unread.addAll(changes.notJudged);
+    corrections = changes.now.corrections;
+    return emulation(corrected(before, changes.old.corrections));
   }
 
-  /** The same values correct both sides, which hides their own change and those below them. */
-  private void addHiddenByValues(Sources before) {
-    if (before.committedValues().isPresent()
-        && !before.committedValues().equals(sources().committedValues())) {
-      unread.add(
-          ".cascade/values.yaml: its new values correct both sides. To have such a change judged, state it in %s."
-              .formatted(FactsFile.COMMITTED));
-    }
-    if (!corrections.overrides().equals(Overrides.NONE)) {
-      effects(sources())
-          .hiddenSince(effects(before))
-          .forEach(setting -> unread.add(setting + ": your values replace the changed setting."));
-    }
-  }
-
-  private ValueEffects effects(Sources imported) {
-    ScenarioFile plain = plain(imported);
-    return new ValueEffects(
-        ScenarioDocument.parse("", plain.text()),
-        ScenarioDocument.parse("", corrections.asFarAsTheyFit(plain).text()));
-  }
-
-  private ScenarioFile plain(Sources imported) {
+  private ScenarioFile corrected(Sources imported, Corrections own) {
     imported.write("");
     ScenarioFile plain = reader.read(imported.scenario());
-    imported.write(corrections.text());
-    return plain;
-  }
-
-  private Emulation corrected(Sources imported) {
-    return emulation(corrections.asFarAsTheyFit(plain(imported)));
+    imported.write(own.text());
+    return own.asFarAsTheyFit(plain);
   }
 
   private Emulation scenario(Path file) throws IOException {
@@ -312,7 +278,7 @@ public final class Sides implements AutoCloseable {
         : source;
   }
 
-  private static Emulation emulation(ScenarioFile file) {
+  static Emulation emulation(ScenarioFile file) {
     return Emulation.of(file, List.of(), 1);
   }
 

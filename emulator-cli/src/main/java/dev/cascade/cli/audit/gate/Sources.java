@@ -2,28 +2,24 @@ package dev.cascade.cli.audit.gate;
 
 import dev.cascade.importer.Imported;
 import dev.cascade.importer.Importer;
+import dev.cascade.importer.Planned;
 import dev.cascade.importer.deployment.Manifests;
 import dev.cascade.importer.draft.FileInput;
 import dev.cascade.importer.draft.FileView;
-import dev.cascade.importer.draft.Overlay;
 import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.facts.CommittedFiles;
-import dev.cascade.importer.facts.FactsFile;
 import dev.cascade.importer.repository.Repository;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
-import dev.cascade.scenario.config.Problems;
-import dev.cascade.scenario.config.YamlParser;
-import dev.cascade.scenario.config.YamlWriter;
+import dev.cascade.scenario.config.Tree;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 
 /**
  * A folder or a file that import reads.
@@ -60,38 +56,22 @@ record Sources(Path path, FileView view, List<String> deployments, Path out) {
     return importer;
   }
 
-  /** Imports them with the user's values. */
-  Imported imported(ScenarioReader reader, String corrections) {
-    write(corrections);
-    return importer(reader).run(List.of(path), InputStream.nullInputStream(), view);
+  /** Reads them with the user's values, and with an edit of their facts. */
+  Planned planned(ScenarioReader reader, Corrections corrections, UnaryOperator<Tree> facts) {
+    write(corrections.text());
+    return importer(reader).planned(path, view, facts);
   }
 
-  /** The text of their committed facts; empty if they have none. */
-  Optional<String> facts() {
-    return Optional.ofNullable(
-            new FactsFile(List.of(path), null, view, new Overlay(Map.of())).source)
-        .map(ScenarioSource::text);
+  /** Writes the scenario, and runs it for its properties. */
+  Imported imported(ScenarioReader reader, Corrections corrections, Planned planned) {
+    write(corrections.text());
+    return importer(reader).written(planned, path);
   }
 
-  /** Takes the facts of the other side, for lack of its own. */
-  void takeFactsOf(Sources other) {
-    other
-        .facts()
-        .ifPresent(
-            text ->
-                new WholeFiles("free some space there")
-                    .makingFolders()
-                    .add(out.resolve(FactsFile.NAME), text)
-                    .write());
-  }
-
-  /** Their committed values on one line; empty if they have none. */
-  Optional<String> committedValues() {
+  Optional<ScenarioSource> committedValues() {
     return CommittedFiles.nearest(path, "values", view).stream()
         .findFirst()
-        .flatMap(file -> CommittedFiles.read(file, view))
-        .map(source -> YamlParser.parse(source, new Problems()))
-        .map(YamlWriter::line);
+        .flatMap(file -> CommittedFiles.read(file, view));
   }
 
   /** Replaces the values that the imported scenario merges in. */
@@ -139,5 +119,10 @@ record Sources(Path path, FileView view, List<String> deployments, Path out) {
   /** The file that {@link #imported} writes. */
   Path scenario() {
     return out.resolve("scenario.yaml");
+  }
+
+  /** The names that --deployment offers. */
+  List<String> offered() throws IOException {
+    return view.isFolder(path) ? new Repository(view, path, values()).names() : List.of();
   }
 }

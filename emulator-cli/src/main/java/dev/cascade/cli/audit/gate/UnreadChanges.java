@@ -1,10 +1,18 @@
 package dev.cascade.cli.audit.gate;
 
-import dev.cascade.importer.Origins;
+import dev.cascade.importer.Planned;
+import dev.cascade.importer.draft.Clues.Clue;
+import dev.cascade.importer.draft.FileInput;
 import dev.cascade.importer.draft.FileView;
+import dev.cascade.importer.draft.ImportException;
+import dev.cascade.importer.draft.Input;
 import dev.cascade.importer.draft.Origin;
+import dev.cascade.importer.draft.Overlay;
+import dev.cascade.importer.draft.Rendered;
 import dev.cascade.importer.manifest.Documents;
 import dev.cascade.importer.manifest.Field;
+import dev.cascade.importer.manifest.Harmless;
+import dev.cascade.importer.manifest.Harmless.Listed;
 import dev.cascade.importer.manifest.ManifestFields;
 import dev.cascade.importer.manifest.ManifestFields.Owner;
 import dev.cascade.importer.repository.Repository;
@@ -15,14 +23,20 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the changes of the user's files that did not reach the scenario. It quotes no value. */
 final class UnreadChanges {
@@ -34,35 +48,95 @@ final class UnreadChanges {
 
   /** Files that count only through what is rendered from them. */
   private static final Pattern RENDERED =
-      Pattern.compile("(?i).*(values[^/]*\\.ya?ml|values/.*\\.ya?ml|templates/.*\\.(ya?ml|tpl))");
+      Pattern.compile(
+          "(?i).*(values[^/]*\\.ya?ml(\\.gotmpl)?|values/.*\\.ya?ml|templates/.*\\.(ya?ml|tpl))");
+
+  /** Further files that may hold a limit. */
+  private static final Pattern OTHER =
+      Pattern.compile(
+          "(?i).*(\\.(ya?ml|toml|hcl|bicep)(\\.\\w+)?|Dockerfile[^/]*|(entrypoint|start)[^/]*\\.sh|(config|settings|task.?def)[^/]*\\.json)");
+
+  /** Sentences that bind a variable; each searches all services. */
+  private static final int MAX_BINDINGS = 20;
+
+  /** Names in one sentence, limits first; the comment cuts a text at 1,000 characters. */
+  private static final int MAX_NAMES = 10;
 
   /** One side: its files, and the scenario that was imported from them. */
-  private static final class Side {
+  static final class Side {
     final Path root;
     final FileView view;
     final List<String> outside;
     final Repository.Contents contents;
     final Map<Owner, Map<String, Field>> fields;
+    final Planned planned;
 
-    final Origins origins;
+    /** The files that are compared field by field, and those that a tool has rendered. */
+    final Set<Path> parsed = new TreeSet<>();
+
+    final Set<Path> rendered = new TreeSet<>();
 
     /** The values behind the settings in which the other side differs, by their files. */
     final Map<Path, List<Origin.Value>> consumed = new LinkedHashMap<>();
 
-    Side(Sources sources, Origins own, Origins other) throws IOException {
-      root = sources.path();
+    Side(Sources sources, Planned planned, List<Origin.Value> values) throws IOException {
+      this.planned = planned;
       view = sources.view();
+      root = sources.path();
       outside = sources.outside();
       contents = sources.contents();
-      fields = ManifestFields.of(contents.manifests());
-      origins = own;
-      for (Origin.Value value : own.consumedBeyond(other)) {
-        consumed.computeIfAbsent(absolute(value.file()), any -> new ArrayList<>()).add(value);
+      List<Input> inputs = new ArrayList<>(contents.manifests());
+      for (Input input : inputs) {
+        if (input instanceof Rendered made) {
+          Stream.concat(made.files().stream(), Stream.ofNullable(made.template()))
+              .map(Overlay::real)
+              .forEach(rendered::add);
+        } else {
+          parsed.add(absolute(input.name()));
+        }
       }
+      for (Path file : planned.opened) {
+        if (String.valueOf(file.getFileName()).matches(".*compose.*\\.ya?ml") && parsed.add(file)) {
+          inputs.add(new FileInput(file, view));
+        }
+      }
+      fields = ManifestFields.of(inputs);
+      values.forEach(
+          value ->
+              consumed
+                  .computeIfAbsent(absolute(value.file()), any -> new ArrayList<>())
+                  .add(value));
     }
 
     private static Path absolute(String file) {
-      return Path.of(file).toAbsolutePath().normalize();
+      return Overlay.real(Path.of(file));
+    }
+
+    /** Whether a consumed value refers to a variable. That of a workload is its own. */
+    boolean passesOn(Field variable, @Nullable Owner owner) {
+      Stream<Map<String, Field>> objects =
+          fields.entrySet().stream()
+              .filter(
+                  one ->
+                      owner == null
+                          || owner.equals(one.getKey())
+                          || owner.kind().equals("ConfigMap")
+                          || one.getKey().kind().equals("ConfigMap"))
+              .map(Map.Entry::getValue);
+      Stream<Map<String, Field>> files =
+          consumed.keySet().stream()
+              .filter(file -> !parsed.contains(file))
+              .map(file -> Field.linesOf(file.toString(), text(file)));
+      return !consumed.isEmpty()
+          && variable.name().matches("[A-Z]\\w+")
+          && Stream.concat(objects, files)
+              .anyMatch(
+                  all -> {
+                    Set<String> users = new TreeSet<>(all.keySet());
+                    users.removeIf(
+                        path -> !Objects.requireNonNull(all.get(path)).uses(variable.name()));
+                    return !users.isEmpty() && !consumed(all, users).isEmpty();
+                  });
     }
 
     /** The changed paths whose values it consumed. A text with several changes proves none. */
@@ -90,25 +164,42 @@ final class UnreadChanges {
       return paths;
     }
 
-    /** The names of the files in its folder, with slashes. */
-    List<String> files() throws IOException {
-      return view.isFolder(root) ? Repository.filesIn(view, root) : List.of();
+    Path file(String name) {
+      return (view.isFolder(root) ? root.resolve(name) : root.resolveSibling(name)).normalize();
     }
 
-    boolean leavesOut(String file) {
-      return contents.leftOut().contains(root.resolve(file).normalize());
+    /** The names of the files that import has read as settings, with slashes. */
+    List<String> opened() {
+      return planned.opened.stream()
+          .filter(file -> !parsed.contains(file))
+          .map(file -> Overlay.real(file("")).relativize(file).toString().replace('\\', '/'))
+          .toList();
     }
 
-    Map<String, Field> lines(String name) throws IOException {
-      Path file = root.resolve(name);
-      if (!view.isFile(file)) {
-        return Map.of();
+    /** Empty if there is no such file. */
+    String text(Path file) {
+      try (InputStream bytes =
+          view.isFile(file) ? view.open(file) : InputStream.nullInputStream()) {
+        return new String(bytes.readNBytes(ScenarioSource.MAX_BYTES), StandardCharsets.ISO_8859_1);
+      } catch (IOException unreadable) {
+        return "";
       }
-      try (InputStream bytes = view.open(file)) {
-        return Field.linesOf(
-            file.toString(),
-            new String(bytes.readNBytes(ScenarioSource.MAX_BYTES), StandardCharsets.ISO_8859_1));
+    }
+
+    /** The fields of a manifest of another deployment; the lines of any other file. */
+    Map<String, Field> values(String name) {
+      Path file = file(name);
+      Map<String, Field> all = new LinkedHashMap<>();
+      if (contents.leftOut().contains(file)) {
+        try {
+          ManifestFields.of(List.of(new FileInput(file, view)))
+              .forEach((owner, own) -> own.forEach((path, field) -> all.put(owner + path, field)));
+          return all;
+        } catch (ImportException template) {
+          // compared by its lines
+        }
       }
+      return Field.linesOf(file.toString(), text(file));
     }
 
     List<String> texts() {
@@ -121,22 +212,20 @@ final class UnreadChanges {
 
   private final Side old;
   private final Side now;
-  private final List<String> sentences = new ArrayList<>();
+  private int bindings;
 
-  private UnreadChanges(Side old, Side now) {
+  /** One for each object or file. */
+  final List<String> sentences = new ArrayList<>();
+
+  /** The names of the files with a changed object that a later one replaces. */
+  final Set<String> replaced = new TreeSet<>();
+
+  UnreadChanges(Side old, Side now) throws IOException {
     this.old = old;
     this.now = now;
-  }
-
-  /** One sentence for each object or file; both sides must have been imported. */
-  static List<String> of(Sources old, Origins before, Sources now, Origins after)
-      throws IOException {
-    UnreadChanges changes =
-        new UnreadChanges(new Side(old, before, after), new Side(now, after, before));
-    changes.compareOutside();
-    both(changes.now.fields.keySet(), changes.old.fields.keySet()).forEach(changes::compare);
-    changes.compareFiles();
-    return changes.sentences;
+    compareOutside();
+    both(now.fields.keySet(), old.fields.keySet()).forEach(this::compare);
+    compareFiles();
   }
 
   /** Whether a file's name suggests that it describes or configures a deployment. */
@@ -152,7 +241,7 @@ final class UnreadChanges {
         String sentence =
             "%s: only the %s side leaves it out, as it leads outside the repository or the named folder. Maybe copy it in?"
                 .formatted(name, now.outside.contains(name) ? "new" : "old");
-        if (!old.origins.hasValuesOf(now.origins)) {
+        if (!old.planned.origins.hasValuesOf(now.planned.origins)) {
           throw new BaselineException(sentence);
         }
         sentences.add(sentence);
@@ -170,27 +259,61 @@ final class UnreadChanges {
     Map<String, Field> before = old.fields.getOrDefault(owner, Map.of());
     Map<String, Field> after = now.fields.getOrDefault(owner, Map.of());
     String name = (owner.kind() + " " + owner.name()).strip();
+
+    Listed listed =
+        owner.kind().matches("Job|Secret") ? Listed.LIMITS : Harmless.BUNDLED.listedIn(name, true);
+    List<Field> unread = unread(before, after, listed, owner);
+    if (unread.isEmpty() || (owner.replaced() > 0 && after.isEmpty())) {
+      return;
+    }
     if (owner.replaced() > 0) {
-      compareReplaced(name, before, after);
-      return;
-    }
-    List<String> unread = unread(before, after);
-    if (!old.fields.containsKey(owner) || !now.fields.containsKey(owner)) {
-      if (!owner.isPartOrHarmless() && unread.size() == before.size() + after.size()) {
-        sentences.add(
-            "%s is %s.".formatted(name, old.fields.containsKey(owner) ? "removed" : "new"));
-      }
-      return;
-    }
-    if (!unread.isEmpty()) {
+      String file =
+          after
+              .values()
+              .iterator()
+              .next()
+              .file()
+              .replaceFirst("^" + Pattern.quote(now.root.normalize() + File.separator), "");
+      replaced.add(file);
       sentences.add(
-          "%s of %s: not emulated."
-              .formatted(String.join(", ", new LinkedHashSet<>(unread)), name));
+          "%s in %s: a later object of the same name replaces it. Maybe audit that file alone?"
+              .formatted(name, file));
+    } else if ((old.fields.containsKey(owner) && now.fields.containsKey(owner))
+        || owner.kind().equals("ConfigMap")) {
+      sentences.add(
+          "%s of %s: not emulated.%s".formatted(names(unread), name, binding(unread, null)));
+    } else if (!owner.isPartOrHarmless()
+        && old.consumed(before, before.keySet()).isEmpty()
+        && now.consumed(after, after.keySet()).isEmpty()) {
+      sentences.add("%s is %s.".formatted(name, old.fields.containsKey(owner) ? "removed" : "new"));
     }
   }
 
-  /** The names of the changed values, less those that either side consumed. */
-  private List<String> unread(Map<String, Field> before, Map<String, Field> after) {
+  private static String names(List<Field> fields) {
+    List<String> names =
+        fields.stream()
+            .sorted(Comparator.comparing(one -> !Harmless.BUNDLED.matters(one, Listed.LIMITS)))
+            .map(one -> one.shown().isEmpty() ? "some changed lines" : one.shown())
+            .distinct()
+            .toList();
+    return String.join(", ", names.stream().limit(MAX_NAMES).toList())
+        + (names.size() > MAX_NAMES ? " and %d more".formatted(names.size() - MAX_NAMES) : "");
+  }
+
+  private String binding(List<Field> fields, @Nullable Clue file) {
+    return fields.stream()
+        .filter(one -> Harmless.BUNDLED.matters(one, Listed.LIMITS) && bindings++ < MAX_BINDINGS)
+        .flatMap(
+            one -> now.planned.binding(one, file).or(() -> old.planned.binding(one, null)).stream())
+        .distinct()
+        .limit(3)
+        .map(" "::concat)
+        .collect(Collectors.joining());
+  }
+
+  /** The changed values that matter, less those that either side consumed. */
+  private List<Field> unread(
+      Map<String, Field> before, Map<String, Field> after, Listed listed, @Nullable Owner owner) {
     Map<String, Field> changed = new LinkedHashMap<>(after);
     before.forEach(
         (path, field) ->
@@ -201,46 +324,102 @@ final class UnreadChanges {
     if (!changed.isEmpty()) {
       Stream.of(old.consumed(before, changed.keySet()), now.consumed(after, changed.keySet()))
           .flatMap(List::stream)
+          // A scenario has no ports, so a setting explains only that one comes or goes.
+          .filter(
+              path ->
+                  !(path.endsWith("\nport\n")
+                      && before.containsKey(path)
+                      && after.containsKey(path)))
           .forEach(changed::remove);
     }
-    return changed.values().stream().map(Field::shown).toList();
+    // A number that both sides have may be a limit under any name.
+    Set<String> numbers = amounts(before);
+    numbers.retainAll(amounts(after));
+    changed
+        .entrySet()
+        .removeIf(
+            one ->
+                Stream.of(one.getValue(), before.getOrDefault(one.getKey(), one.getValue()))
+                    .noneMatch(
+                        field ->
+                            Harmless.BUNDLED.matters(
+                                field,
+                                field.isAmount() && numbers.contains(field.name())
+                                    ? Listed.ALL
+                                    : listed)));
+    return changed.values().stream()
+        .filter(one -> !old.passesOn(one, owner) && !now.passesOn(one, owner))
+        .toList();
   }
 
-  private void compareReplaced(String name, Map<String, Field> before, Map<String, Field> after) {
-    if (!after.isEmpty() && !values(before).equals(values(after))) {
-      String file = after.values().iterator().next().file();
-      sentences.add(
-          "%s in %s: a later object of the same name replaces it. Maybe audit that file alone?"
-              .formatted(
-                  name,
-                  file.replaceFirst(
-                      "^" + Pattern.quote(now.root.normalize() + File.separator), "")));
-    }
-  }
-
-  private static Map<String, List<String>> values(Map<String, Field> fields) {
-    Map<String, List<String>> values = new LinkedHashMap<>();
-    fields.forEach((path, field) -> values.put(path, field.value()));
-    return values;
+  private static Set<String> amounts(Map<String, Field> fields) {
+    return fields.values().stream()
+        .filter(Field::isAmount)
+        .map(Field::name)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private void compareFiles() throws IOException {
-    if (!old.view.isFolder(old.root) || !now.view.isFolder(now.root)) {
-      return;
+    Set<String> opened = new TreeSet<>(old.opened());
+    opened.addAll(now.opened());
+    Set<String> names = new TreeSet<>(opened);
+    if (old.view.isFolder(old.root) && now.view.isFolder(now.root)) {
+      names.addAll(Repository.filesIn(old.view, old.root));
+      names.addAll(Repository.filesIn(now.view, now.root));
     }
-    Set<String> names = new TreeSet<>(now.files());
-    names.addAll(old.files());
-    boolean rendersAlike = old.texts().equals(now.texts());
     for (String name : names) {
-      boolean isOutside = now.leavesOut(name) || (rendersAlike && RENDERED.matcher(name).matches());
-      if ((isOutside || SETTINGS.matcher(name).matches())
-          && !unread(old.lines(name), now.lines(name)).isEmpty()) {
-        sentences.add(
-            name
-                + (isOutside
-                    ? ": not part of the imported deployment. Maybe choose another with --deployment?"
-                    : ": import takes nothing from the changed lines."));
+      boolean isLeftOut =
+          Stream.of(old, now).anyMatch(side -> side.contents.leftOut().contains(side.file(name)));
+      boolean isOutside = !opened.contains(name) && (isLeftOut || RENDERED.matcher(name).matches());
+      boolean isSettings =
+          isOutside
+              || SETTINGS.matcher(name).matches()
+              || (opened.contains(name) && !name.matches(".*(Dockerfile.*|\\.sh)"));
+      if ((isSettings || opened.contains(name) || OTHER.matcher(name).matches())
+          && !has(name, side -> side.parsed)) {
+        boolean isDeployed = opened.contains(name) || has(name, side -> side.rendered);
+        Listed listed = Harmless.BUNDLED.listedIn(name, isDeployed);
+        boolean isAside = !isSettings || listed == Listed.LIMITS;
+        // A new file beside the deployment changes none of its limits.
+        if (listed != Listed.NONE
+            && (isDeployed || !isAside || old.view.isFile(old.file(name)))
+            && !old.text(old.file(name)).equals(now.text(now.file(name)))) {
+          compareFile(name, isAside ? Listed.LIMITS : Listed.ALL, isOutside);
+        }
       }
+    }
+  }
+
+  private boolean has(String name, Function<Side, Set<Path>> files) {
+    return Stream.of(old, now)
+        .anyMatch(side -> files.apply(side).contains(Overlay.real(side.file(name))));
+  }
+
+  private void compareFile(String name, Listed listed, boolean isOutside) {
+    List<Field> unread = new ArrayList<>(unread(old.values(name), now.values(name), listed, null));
+    if (has(name, side -> side.rendered) && !old.texts().equals(now.texts())) {
+      // Its changes count through the manifests, except for a limit that shows in none of them.
+      Map<String, Integer> lines = new TreeMap<>();
+      old.texts().forEach(line -> lines.merge(line, -1, Integer::sum));
+      now.texts().forEach(line -> lines.merge(line, 1, Integer::sum));
+      lines.values().removeIf(count -> count == 0);
+      unread.removeIf(
+          one -> {
+            String value = String.join("", one.value());
+            return !Harmless.BUNDLED.matters(one, Listed.LIMITS)
+                || !one.isAmount()
+                || lines.keySet().stream()
+                    .anyMatch(Pattern.compile("(?<![\\w.])" + value + "(?![0-9.])").asPredicate());
+          });
+    }
+    if (!unread.isEmpty()) {
+      Clue file = new Clue(name, now.text(now.file(name)), now.file(name).toString(), 0);
+      sentences.add(
+          name
+              + (isOutside && !has(name, side -> side.rendered)
+                  ? ": not part of the imported deployment. Maybe choose another with --deployment?"
+                  : ": import takes nothing from %s.%s"
+                      .formatted(names(unread), binding(unread, file))));
     }
   }
 }

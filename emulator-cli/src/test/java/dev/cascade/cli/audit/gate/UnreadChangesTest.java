@@ -2,8 +2,6 @@ package dev.cascade.cli.audit.gate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.importer.PlannedOrigins;
-import dev.cascade.importer.draft.FileView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,18 +84,12 @@ class UnreadChangesTest {
 
   @TempDir Path folder = Path.of("");
 
-  private Sources side(String name, String text) throws IOException {
-    Path file = Files.writeString(folder.resolve(name + ".yaml"), text);
-    return new Sources(file, FileView.of(file), List.of(), folder.resolve(name));
+  private Path side(String name, String text) throws IOException {
+    return Files.writeString(folder.resolve(name + ".yaml"), text);
   }
 
   private String unread(String before, String after) throws IOException {
-    Sources old = side("old", before);
-    Sources now = side("new", after);
-    return String.join(
-            " ",
-            UnreadChanges.of(
-                old, PlannedOrigins.of(old.path()), now, PlannedOrigins.of(now.path())))
+    return String.join(" ", Compared.of(side("old", before), side("new", after)).listed())
         .replace(": not emulated.", "");
   }
 
@@ -112,7 +104,7 @@ class UnreadChangesTest {
     "15, 14, env.DB_URL of Deployment web",
     "18, 19, command of Deployment web",
     "16, 17, requests.ephemeral-storage of Deployment web",
-    "21, 22, data.application.yaml of ConfigMap settings",
+    "21, 22, data.application.yaml uploads.max of ConfigMap settings",
     "23, 25, target.averageUtilization of HorizontalPodAutoscaler web",
     "24, 25, target.averageUtilization of HorizontalPodAutoscaler web",
     "26, 27, annotations.limit-rps of Ingress web",
