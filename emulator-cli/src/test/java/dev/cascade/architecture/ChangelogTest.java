@@ -50,6 +50,7 @@ class ChangelogTest {
           "the unserved share of a load",
           "a full bulkhead is no longer",
           "the workers of a paused process",
+          "`audit` pairs no faults where",
           "`audit` varies whether a guessed call",
           "`audit` compares a release with one",
           "`recoversWithin`, `recovered` and",

@@ -189,7 +189,7 @@ class AuditRemediesScenarioTest {
         .satisfies(
             finding -> {
               assertThat(finding.title()).isEqualTo("Faults of files reach users");
-              assertThat(finding.dependsOn()).isNotEmpty();
+              assertThat(finding.dependsOn()).as("2s still fill its one thread").isEmpty();
               assertThat(finding.sentences())
                   .noneMatch(sentence -> sentence.contains("%") || sentence.contains("also holds"));
             });

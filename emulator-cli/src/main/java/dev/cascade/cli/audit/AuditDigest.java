@@ -188,8 +188,4 @@ public final class AuditDigest {
   private static String printable(String words) {
     return words.replaceAll("\\p{C}", "?");
   }
-
-  public static Digest of(AuditReport report, java.util.Collection<String> unused, Paint paint) {
-    return of(report, paint);
-  }
 }

@@ -214,10 +214,7 @@ public final class AuditCommand implements Callable<Integer> {
     AuditFolder folder = new AuditFolder(place.path(), report);
     String page = place.path().resolve(AuditFolder.PAGE).toString();
     if (output.isOneScreen()) {
-      output
-          .screen()
-          .print(
-              AuditDigest.of(report, scenario.metadata().doubts().values(), output.paint()), page);
+      output.screen().print(AuditDigest.of(report, output.paint()), page);
     } else if (output.isText()) {
       Comparison comparison = report.comparison();
       if (comparison == null || output.verbose || listsAll) {

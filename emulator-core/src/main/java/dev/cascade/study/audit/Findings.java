@@ -289,10 +289,10 @@ final class Findings {
   private boolean isSpeculative(Entry entry) {
     return known.isImported
         && (!entry.alternatives().isEmpty()
-            || entry.check().decisive.stream()
-                .anyMatch(
-                    one ->
-                        one.guess().topic() == Topic.CALL && known.lacksPaths(one.guess().owner()))
+            || Stream.concat(
+                    entry.check().decisive.stream().map(Guess.Choice::guess),
+                    entry.untested().stream().filter(any -> entry.spot().isPlain()))
+                .anyMatch(one -> one.topic() == Topic.CALL && known.lacksPaths(one.owner()))
             || known.isTriggerAssumed(entry.spot()));
   }
 

@@ -67,10 +67,16 @@ final class Knowledge {
           case BURST -> outline.isLoadGuessed();
           case GRAY_REPLICA ->
               part != null
-                  && part.outer().get(Key.READINESS).get(Key.PATH).isGiven()
+                  && noticesSlowness(part.outer().get(Key.READINESS))
                   && spot.smallest().disturbance().triggers().get(0).addedSeconds() > 0;
           default -> false;
         };
+  }
+
+  private static boolean noticesSlowness(Setting probe) {
+    return probe.get(Key.PATH).isGiven()
+        && probe.get(Key.PERIOD).seconds(0) * probe.get(Key.FAILURE_THRESHOLD).number(1)
+            < Timetable.FAULT;
   }
 
   /** Import's reasons to distrust the model, as sentences. */

@@ -27,7 +27,7 @@ final class Ranking {
   /**
    * What decides a finding's rank.
    *
-   * @param isQuestion whether an alternative of an assumption ends it
+   * @param isQuestion whether an alternative of an assumption ends it, or is untested
    * @param isAlternative whether only such an alternative has it
    */
   record Traits(Spot spot, boolean isQuestion, boolean isAlternative) {}
@@ -44,7 +44,10 @@ final class Ranking {
         Comparator.comparing(
             all::get,
             byTier
-                .thenComparing(one -> one.spot().kind() != Kind.DIRECT && one.isQuestion())
+                .thenComparing(
+                    one ->
+                        one.isQuestion()
+                            && (one.spot().kind() != Kind.DIRECT || one.spot().isPlain()))
                 .thenComparingInt(
                     one -> isLoadGuessed ? OF_SETTINGS.indexOf(one.spot().family()) : 0)));
     // The same weakness at a further part tells less than another weakness.
