@@ -102,6 +102,11 @@ final class ServerLimits {
   }
 
   void settle(Need need) {
+    // A measured use is that of the whole process, which the model would put into the heap.
+    if (List.of(Model.SERVICE, Model.WORKER, Model.CONSUMER, Model.BROKER).contains(model)
+        && config.get("memory.base") == null) {
+      config.merge(reader.heap());
+    }
     if (model == Model.DATABASE || model == Model.POOLER) {
       reader.database().ifPresent(this::settleDatabase);
     } else if (model != Model.SERVICE && model != Model.WORKER) {

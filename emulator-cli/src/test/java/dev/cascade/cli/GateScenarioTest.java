@@ -260,7 +260,7 @@ class GateScenarioTest {
     String changed =
         MANIFESTS
                 .replace("value: red", "value: secret-blue")
-                .replace("memory: 1Gi", "memory: 128Mi")
+                .replace("cpu: 200m", "cpu: 100m")
                 .replace("      containers:", "      priorityClassName: low\n      containers:")
             + "---\n"
             + MANIFESTS.replace("web", "admin");
@@ -273,7 +273,7 @@ class GateScenarioTest {
             "could not be judged",
             "env.COLOR",
             "priorityClassName",
-            "1Gi → 128Mi",
+            "200m → 100m",
             "without a baseline: admin")
         .doesNotContain("secret-blue", "othing is new or worse");
     assertThat(said.out().lines().filter(line -> !line.contains(folder.toString())))

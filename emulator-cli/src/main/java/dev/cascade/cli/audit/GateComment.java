@@ -4,6 +4,7 @@ import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Paint;
 import dev.cascade.study.audit.AuditReport;
 import dev.cascade.study.audit.Comparison;
+import dev.cascade.study.audit.Comparison.Margin;
 import dev.cascade.study.audit.Finding;
 import dev.cascade.study.audit.Remedy;
 import dev.cascade.study.audit.RemedyPatch;
@@ -59,12 +60,25 @@ public final class GateComment {
             .filter(unused -> regressions.stream().anyMatch(one -> one.id().equals(unused.id())))
             .map(unused -> unused.words()));
     headroom();
-    list(
-        "Changed, and not worse",
-        comparison.changes().stream()
-            .filter(change -> change.verdict() == Comparison.Verdict.PASSED)
-            .map(Comparison.Changed::words));
+    list("Tighter, without objection", passed(Margin.LESS));
+    list("Changed, and not worse", Stream.concat(passed(Margin.KEPT), passed(Margin.MORE)));
     list("Not judged", comparison.notJudged().stream());
+  }
+
+  private Stream<String> passed(Margin margin) {
+    return comparison.changes().stream()
+        .filter(change -> change.margin() == margin)
+        .map(
+            change ->
+                change.words()
+                    + (change.shown().isEmpty() ? "" : ". " + String.join(" ", change.shown())));
+  }
+
+  private boolean isOnlyRoomier() {
+    return !comparison.changes().isEmpty()
+        && passed(Margin.MORE).count() == comparison.changes().size()
+        && comparison.notJudged().isEmpty()
+        && report.findings().stream().allMatch(finding -> finding.change() == null);
   }
 
   private boolean isSilent() {
@@ -81,6 +95,9 @@ public final class GateComment {
     int open = comparison.notJudged().size();
     if (open == 0 && report.findings().stream().anyMatch(finding -> finding.change() != null)) {
       return "No objection: all that is new or worse is accepted.";
+    }
+    if (open == 0 && passed(Margin.LESS).findAny().isPresent()) {
+      return "No objection, but the system bears less than before.";
     }
     if (open == 0) {
       return report.experiments().isEmpty()
@@ -149,9 +166,9 @@ public final class GateComment {
     }
   }
 
-  /** Empty if nothing has changed. */
+  /** Empty if nothing has changed, or only CPU and memory have grown. */
   String markdown() {
-    if (isSilent()) {
+    if (isSilent() || isOnlyRoomier()) {
       return "";
     }
     StringBuilder text =

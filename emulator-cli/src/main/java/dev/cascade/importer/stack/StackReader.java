@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,21 @@ public final class StackReader {
    * @param found null if nothing reveals it
    */
   public record Client(@Nullable Found found, Keys stated) {}
+
+  private static final Pattern MAX_HEAP = Pattern.compile("-Xmx([0-9]{1,7})([mMgG])");
+
+  /** Variables that the JVM reads first, then those that start scripts put on its command line. */
+  private static final List<String> JVM_OPTIONS =
+      List.of(
+          "JAVA_TOOL_OPTIONS",
+          "JDK_JAVA_OPTIONS",
+          "JAVA_OPTS",
+          "JAVA_OPTIONS",
+          "JVM_OPTS",
+          "CATALINA_OPTS",
+          "ES_JAVA_OPTS",
+          "OPENSEARCH_JAVA_OPTS",
+          "KAFKA_HEAP_OPTS");
 
   private final StackTable table;
   private final Service service;
@@ -74,6 +91,28 @@ public final class StackReader {
             .map(pattern -> pattern.strip().split("\\s", 2)[0])
             .anyMatch(
                 name -> sources.commands.stream().anyMatch(one -> one.from(name).isPresent()));
+  }
+
+  /**
+   * The size of its JVM's heap, if -Xmx gives one. A later flag wins, and a command's comes last.
+   */
+  public Keys heap() {
+    Keys keys = new Keys();
+    Stream.concat(sources.variables(JVM_OPTIONS).map(Command::of), sources.commands.stream())
+        .flatMap(command -> command.words().stream())
+        .forEach(
+            word -> {
+              Matcher size = MAX_HEAP.matcher(word.known());
+              long mebi =
+                  size.matches()
+                      ? Long.parseLong(size.group(1)) << (size.group(2).matches("[gG]") ? 10 : 0)
+                      : 0;
+              if (mebi >= 16 && mebi <= 1 << 20) { // what the model accepts
+                keys.put(
+                    "memory.heap.size", mebi + "Mi", word.part("-Xmx", word.text(), 0).origin());
+              }
+            });
+    return keys;
   }
 
   /** The arguments, variables and keys of mounted files whose names fit a pattern. */

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A small scenario with one part of a system, and stand-ins for its users and its callee. There a
@@ -105,9 +106,35 @@ final class Bench {
     return entry(name, "service", replicas, config);
   }
 
+  /** Adds a server that limits nothing, and calls the callee with each of these settings. */
+  Bench client(String name, String... calls) {
+    return server(
+        name,
+        1,
+        ROOMY,
+        "{path: %s, calls: %s}"
+            .formatted(
+                PATH,
+                IntStream.range(0, calls.length)
+                    .mapToObj(
+                        i ->
+                            "{name: call-%d, target: %s, path: %s, timeout: none, %s}"
+                                .formatted(i, CALLEE, PATH, calls[i]))
+                    .toList()));
+  }
+
+  static String work(String key, double seconds) {
+    return "{path: %s, %s: %s}".formatted(PATH, key, Timetable.text(seconds));
+  }
+
+  /** A limit without rounding; ten years stand for none. */
+  static String limit(double seconds) {
+    return Double.isFinite(seconds) ? Math.round(1000 * seconds) + "ms" : "3650d";
+  }
+
   /** Adds a callee that takes this long for any number of requests. */
   Bench callee(boolean isDatabase, int replicas, double seconds) {
-    String operation = "{path: %s, hold: %s}".formatted(PATH, Timetable.text(seconds));
+    String operation = work("hold", seconds);
     return isDatabase
         ? entry(
             CALLEE,
@@ -118,20 +145,22 @@ final class Bench {
   }
 
   /** Adds even arrivals, which make the edge of a limit sharp. */
-  Bench load(String name, String target, String path, double perSecond, double patience) {
+  Bench load(
+      String name, String target, String path, double perSecond, double patience, int retries) {
     loads.add(
-        "{name: %s, executor: constant-arrival-rate, arrivals: constant, pick: round-robin, target: %s, path: %s, rate: %s/s, timeout: %s}"
+        "{name: %s, executor: constant-arrival-rate, arrivals: constant, pick: round-robin, target: %s, path: %s, rate: %s/s, timeout: %s%s}"
             .formatted(
                 name,
                 YamlWriter.inFlow(target),
                 path,
                 number(perSecond),
-                Timetable.text(patience)));
+                Timetable.text(patience),
+                retries == 0 ? "" : ", retries: {max: " + retries + "}"));
     return this;
   }
 
   Bench users(String target, double perSecond, double patience) {
-    return load(USERS, target, PATH, perSecond, patience);
+    return load(USERS, target, PATH, perSecond, patience, 0);
   }
 
   /**

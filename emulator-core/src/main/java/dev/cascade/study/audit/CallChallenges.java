@@ -1,18 +1,22 @@
 package dev.cascade.study.audit;
 
 import dev.cascade.node.Profile;
+import dev.cascade.random.DurationText;
 import dev.cascade.study.audit.ChangedPart.Side;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Derives the answers that lie between a part's old and new timeouts, or its retries. */
+/** Derives the answers that lie between a part's old and new timeouts. */
 final class CallChallenges {
-  /** Our choices: a time is at most this far beyond the new limit, and that at most an hour. */
-  private static final double BEYOND = 1.5;
+  private static final double NONE = Double.POSITIVE_INFINITY;
 
-  private static final double LONGEST_SECONDS = 3600;
+  /** A longer limit is not tried; our choice. */
+  static final double LONGEST_SECONDS = 3600;
 
   /** Limits that differ by less are too close for a time of two digits. */
   private static final double LEAST_RATIO = 1.15;
@@ -20,14 +24,20 @@ final class CallChallenges {
   /** A timeout that grows by this factor holds threads so much longer that it is tried. */
   private static final double MUCH_LONGER = 4;
 
-  /** Slow requests that are under way at once: fewer than any usual pool holds. */
-  private static final double AT_ONCE = 0.5;
+  /** Slow requests that are under way at once: one connection serves two for each. */
+  private static final double AT_ONCE = 0.4;
 
   /** The number of slow requests in a run, at least. */
   private static final int REQUESTS = 12;
 
   private static final double QUICK_SECONDS = 0.01;
   private static final double RATE = 10;
+
+  /** Seconds after which Linux itself gives up connecting, with tcp_syn_retries 6. */
+  private static final double LONGEST_CONNECT = 131;
+
+  /** A time to try, and whether its failure is an objection. */
+  private record Wait(double seconds, String words, boolean objects) {}
 
   private final ChangedPart part;
 
@@ -37,112 +47,207 @@ final class CallChallenges {
 
   static void addTo(ChangedPart part) {
     CallChallenges calls = new CallChallenges(part);
-    String timeouts = "call\\.(timeout|totalTimeout)";
-    String retries = "call\\.retries\\.(max|retryOn)";
-    if (part.now.part().kind() == Profile.Kind.PROXY) {
-      timeouts = "(routes\\.)?timeout";
-      retries = "retries\\.(max|retryOn|statuses)";
+    for (Difference change :
+        part.take("(call\\.|routes\\.)?(timeout|totalTimeout|retries\\.perTryTimeout)")) {
+      CallPair.of(part, change).forEach(pair -> calls.addTimeout(change, pair));
     }
-    for (Difference change : part.take(timeouts)) {
-      calls.pairs(change).forEach(pair -> calls.addTimeout(change, pair));
+    for (Difference change : part.take("(call\\.|routes\\.)?connectTimeout")) {
+      CallPair.of(part, change).stream().limit(1).forEach(pair -> calls.addConnect(change, pair));
     }
-    for (Difference change : part.take(retries)) {
-      calls.pairs(change).stream().limit(1).forEach(pair -> calls.addRetries(change, pair));
-    }
+    part.take("call\\.connectionPool\\.pendingTimeout|queryWaitTimeout")
+        .forEach(calls::addPoolWait);
     part.take("workerTimeout|statementTimeout").forEach(calls::addOwnLimit);
-  }
-
-  private List<CallPair> pairs(Difference change) {
-    List<CallPair> pairs = CallPair.of(part, change);
-    if (pairs.isEmpty()) {
-      part.leaveOpen(List.of(change), "no request makes this call on both sides");
+    part.take("keepAliveTimeout").forEach(calls::addKeepAlive);
+    for (Difference change : part.take("upstreamIdleTimeout|call\\.connectionPool\\.idleTimeout")) {
+      for (CallPair pair : CallPair.of(part, change)) {
+        calls.addRace(
+            change,
+            part.label(),
+            pair.callee(),
+            side -> idle(pair.of(side)),
+            side ->
+                side.system().outline.callees(pair.of(side)).stream()
+                    .mapToDouble(CallChallenges::keepAlive)
+                    .min()
+                    .orElse(0));
+      }
     }
-    return pairs;
   }
 
-  private static double limit(CallSite site) {
-    return Math.min(site.timeoutSeconds(), site.longestSeconds());
+  /** The time after which one attempt ends. */
+  static double limit(CallSite site) {
+    return Stream.of(site.get(Key.TOTAL_TIMEOUT), site.get(Key.RETRIES).get(Key.PER_TRY_TIMEOUT))
+        .mapToDouble(one -> one.seconds(NONE))
+        .reduce(site.timeoutSeconds(), Math::min);
   }
 
   private void addTimeout(Difference change, CallPair pair) {
-    if (limit(pair.now()) > limit(pair.old())) {
+    double old = part.all.wasGuess(change.setting()) ? NONE : limit(pair.old());
+    double now = limit(pair.now());
+    if (now > old) {
       addHang(change, pair);
       return;
     }
-    Setting fallback = pair.now().get(Key.FALLBACK);
-    if (limit(pair.now()) == limit(pair.old())
-        || (Differences.isStated(fallback) && fallback.text().equals("true"))) {
-      return;
+    if (now == old
+        && (change.key().endsWith("totalTimeout") || now < pair.now().timeoutSeconds())
+        && seconds(change.after()) < seconds(change.before())
+        && pair.now().retries() >= Math.max(1, pair.old().retries())) {
+      part.leaveOpen(List.of(change), "it only limits the time for retries");
     }
-    double[] others =
+    Outline outline = part.now.system().outline;
+    DoubleStream others =
         DoubleStream.concat(
-                statedBefore(),
-                part.old.system().outline.callees(pair.old()).stream()
-                    .mapToDouble(callee -> stated(callee.config().get(Key.WORKER_TIMEOUT))))
-            .toArray();
-    Double seconds = between(change, limit(pair.old()), limit(pair.now()), others);
-    if (seconds != null) {
-      String callee = pair.callee();
+            statedBefore(),
+            part.old.system().outline.callees(pair.old()).stream()
+                .mapToDouble(callee -> stated(callee.config().get(Key.WORKER_TIMEOUT))));
+    Wait wait =
+        between(
+            change,
+            old,
+            now,
+            others,
+            Need.ofAnswer(
+                outline.callees(pair.now()), pair.now().path(), outline.nestedIn(pair.now())));
+    Setting fallback = pair.now().get(Key.FALLBACK);
+    if (wait != null && Differences.isStated(fallback) && fallback.text().equals("true")) {
+      wait =
+          new Wait(wait.seconds(), wait.words() + " (counting the fallback as a failure)", false);
+    }
+    add(
+        change,
+        wait,
+        "gives up on " + pair.callee(),
+        pair.callee() + " needs %s to respond",
+        (side, seconds) -> pair.caller(side).callee(pair.asksDatabase(), 1, seconds));
+  }
+
+  private void addConnect(Difference change, CallPair pair) {
+    ToDoubleFunction<Side> limit = side -> pair.of(side).get(Key.CONNECT_TIMEOUT).seconds(NONE);
+    double old = limit.applyAsDouble(part.old);
+    double now = limit.applyAsDouble(part.now);
+    // Only the run knows the default of a proxy, so it gets a time just below the old limit.
+    if (!pair.now().isCall() && !pair.now().get(Key.CONNECT_TIMEOUT).isGiven()) {
+      now = Math.min(old, LONGEST_CONNECT) * ChangedPart.MODEST;
+    }
+    Wait wait =
+        between(
+            change,
+            old,
+            now,
+            DoubleStream.of(LONGEST_CONNECT, pair.old().isCall() ? limit(pair.old()) : NONE),
+            Need.NONE);
+    if (wait != null) {
+      add(
+          change,
+          wait,
+          "gives up on " + pair.callee(),
+          "connecting to " + pair.callee() + " takes %s",
+          (side, any) ->
+              (pair.now().isCall()
+                      ? new Bench(side.system())
+                          .client(
+                              part.label(),
+                              "connectTimeout: " + Bench.limit(limit.applyAsDouble(side)))
+                      : pair.caller(side, NONE))
+                  .callee(false, 1, QUICK_SECONDS),
+          late("latency", wait.seconds() / 2)); // each way
+    }
+  }
+
+  private static Trigger late(String action, double seconds) {
+    return new Trigger(action, Bench.CALLEE, null, Map.of("latency", Timetable.text(seconds)), 0);
+  }
+
+  private static double seconds(String written) {
+    return written.matches(DurationText.PATTERN)
+        ? DurationText.parse(written).toNanos() / 1e9
+        : NONE;
+  }
+
+  /** Each request takes the only connection, and then waits for it. */
+  private void addPoolWait(Difference change) {
+    double old = seconds(change.before());
+    double now = seconds(change.after());
+    add(
+        change,
+        between(change, old, now, statedBefore(), Need.NONE),
+        "stops waiting for a connection",
+        "all connections of the pool are busy for %s",
+        (side, seconds) -> {
+          String pool =
+              "connectionPool: {name: one, maxConnections: 1, pendingTimeout: %s}"
+                  .formatted(Bench.limit(side.equals(part.old) ? old : now));
+          return new Bench(side.system())
+              .client(part.label(), "await: false, " + pool, pool)
+              .callee(false, 1, seconds);
+        });
+  }
+
+  private void add(
+      Difference change,
+      @Nullable Wait wait,
+      String verb,
+      String condition,
+      BiFunction<Side, Double, Bench> bench,
+      Trigger... triggers) {
+    if (wait != null) {
+      double seconds = wait.seconds();
       // A proxy's timeout is the same for all its routes, unless they have their own.
       part.challenge(
               "shorter-timeout",
               change.callee(),
               List.of(change),
-              "%s gives up on %s earlier".formatted(part.label(), callee))
+              "%s %s earlier".formatted(part.label(), verb))
+          .objectingIf(wait.objects())
           .add(
-              "%s needs %s to respond, and users wait for it"
-                  .formatted(callee, Timetable.text(seconds)),
+              condition.replace("%s", wait.words()) + ", and users wait for it",
               side ->
-                  pair.caller(side)
-                      .callee(pair.asksDatabase(), 1, seconds)
-                      .users(part.label(), AT_ONCE / seconds, 10 * seconds + 1),
-              length(seconds));
+                  bench
+                      .apply(side, seconds)
+                      .users(part.label(), Math.min(RATE, AT_ONCE / seconds), 10 * seconds + 1),
+              Math.max(2 * Timetable.BUCKET, seconds * REQUESTS / AT_ONCE),
+              triggers);
     }
   }
 
-  private static double length(double seconds) {
-    return Math.max(2 * Timetable.BUCKET, seconds * REQUESTS / AT_ONCE);
-  }
-
   private static double stated(Setting timeout) {
-    return Differences.isStated(timeout)
-        ? timeout.seconds(Double.POSITIVE_INFINITY)
-        : Double.POSITIVE_INFINITY;
+    return Differences.isStated(timeout) ? timeout.seconds(NONE) : NONE;
   }
 
   /** The stated limits of the baseline's requests on their way to the part, and in it. */
   private DoubleStream statedBefore() {
-    Outline outline = part.old.system().outline;
     return DoubleStream.concat(
         DoubleStream.of(stated(part.old.part().config().get(Key.WORKER_TIMEOUT))),
-        outline.calls.stream()
-            .filter(site -> outline.callees(site).contains(part.old.part()))
-            .mapToDouble(
-                site ->
-                    Differences.isStated(site.get(Key.TIMEOUT))
-                        ? limit(site)
-                        : Double.POSITIVE_INFINITY)
+        part.old.callers().stream()
+            .mapToDouble(site -> Differences.isStated(site.get(Key.TIMEOUT)) ? limit(site) : NONE)
             .max()
             .stream());
   }
 
-  /** A time that the baseline bore with all its limits, and the new one does not; or null. */
-  private @Nullable Double between(Difference change, double old, double now, double[] others) {
-    double borne = Math.min(old, DoubleStream.of(others).min().orElse(old));
+  /**
+   * A time that the baseline bore with all its limits, or null. A first limit gets the stated need.
+   */
+  private @Nullable Wait between(
+      Difference change, double old, double now, DoubleStream others, Need need) {
+    double borne = others.reduce(old, Math::min);
     if (borne <= now) {
       return null;
     }
-    String reason =
-        Double.isInfinite(old)
-            ? "it had no known limit, and the files do not tell how long requests take"
-            : now > LONGEST_SECONDS
-                ? "no run reaches a limit this high"
-                : borne < LEAST_RATIO * now ? ChangedPart.TOO_CLOSE : null;
-    if (reason != null) {
-      part.leaveOpen(List.of(change), reason);
+    if (now > LONGEST_SECONDS || borne < LEAST_RATIO * now) {
+      part.leaveOpen(
+          List.of(change), now > LONGEST_SECONDS ? ChangedPart.TOO_HIGH : ChangedPart.TOO_CLOSE);
       return null;
     }
-    return Math.min(BEYOND * now, (now + borne) / 2);
+    boolean isFirst = Double.isInfinite(old) && Differences.isStated(change.setting());
+    if (isFirst && need.amount() > now) {
+      double seconds = Math.min(need.amount(), ChangedPart.between(borne, now));
+      return new Wait(seconds, Timetable.text(seconds) + need.source(), true);
+    }
+    double seconds = ChangedPart.between(borne, now);
+    // A default that comes back contradicts the file that had lifted it.
+    boolean wasLifted =
+        !isFirst && change.before().equals("none") && !part.all.isGuess(change.setting());
+    return new Wait(seconds, Timetable.text(seconds), Double.isFinite(old) || wasLifted);
   }
 
   /** A longer wait is tried where nobody is left to want the answer. */
@@ -180,33 +285,31 @@ final class CallChallenges {
                         Bench.program(part.now.part()),
                         pair.endpoint(side, "/hang", Map.of()) + ", {path: " + Bench.PATH + "}")
                     .callee(pair.asksDatabase(), 1, 100 * fill)
-                    .load("bench-callers", part.label(), "/hang", slots / fill, old + 1)
+                    .load("bench-callers", part.label(), "/hang", slots / fill, old + 1, 0)
                     .users(part.label(), Math.min(RATE, 20 / old), old + 1),
             4 * fill + 30);
   }
 
   private void addOwnLimit(Difference change) {
-    double old = part.old.part().config().named(change.key()).seconds(Double.POSITIVE_INFINITY);
-    double now = part.now.part().config().named(change.key()).seconds(Double.POSITIVE_INFINITY);
-    Double seconds = between(change, old, now, statedBefore().toArray());
-    if (seconds == null) {
-      return;
-    }
-    String operation = "{path: %s, hold: %s}".formatted(Bench.PATH, Timetable.text(seconds));
-    boolean isDatabase = part.now.part().kind() == Profile.Kind.DATABASE;
-    part.challenge(
-            "shorter-timeout", null, List.of(change), part.label() + " ends long requests earlier")
-        .add(
-            "a request needs %s, and users wait for it".formatted(Timetable.text(seconds)),
-            side ->
-                alone(side, isDatabase, operation)
-                    .users(part.label(), AT_ONCE / seconds, 10 * seconds + 1),
-            length(seconds));
+    Part own = part.now.part();
+    List<CallSite> calls =
+        part.now.system().outline.calls.stream()
+            .filter(site -> site.caller().equals(own.name()))
+            .toList();
+    Wait wait =
+        between(
+            change,
+            seconds(change.before()),
+            seconds(change.after()),
+            statedBefore(),
+            Need.ofAnswer(List.of(own), null, calls));
+    add(change, wait, "ends long requests", "a request needs %s", this::alone);
   }
 
-  private Bench alone(Side side, boolean isDatabase, String operation) {
+  private Bench alone(Side side, double seconds) {
     Bench bench = new Bench(side.system());
-    if (!isDatabase) {
+    String operation = Bench.work("hold", seconds);
+    if (side.part().kind() != Profile.Kind.DATABASE) {
       return bench.server(part.label(), 1, Bench.program(side.part()), operation);
     }
     Map<String, String> config = Bench.keys(side.part().config(), "replication", "levels");
@@ -214,39 +317,76 @@ final class CallChallenges {
     return bench.entry(part.label(), "database", 1, config);
   }
 
-  private void addRetries(Difference change, CallPair pair) {
-    if (change.key().endsWith(".max") && pair.now().retries() > pair.old().retries()) {
-      part.leaveOpen(
-          List.of(change),
-          "whether more retries overload %s depends on its load".formatted(pair.callee()));
-      return;
-    }
-    Map<String, String> share = Bench.pairs("share", "30%", "status", "503");
-    addFailure(
-        change,
-        pair,
-        "%s fails 30 %% of its requests for a while".formatted(pair.callee()),
-        new Trigger("error", Bench.CALLEE, null, share, Timetable.FAULT));
-    addFailure(
-        change,
-        pair,
-        "one of two replicas of %s refuses connections".formatted(pair.callee()),
-        new Trigger("crash", Bench.CALLEE, "server", 1, Map.of(), Timetable.FAULT, false, null));
+  private static double keepAlive(Part server) {
+    return server.config().get(Key.KEEP_ALIVE_TIMEOUT).seconds(0);
   }
 
-  private void addFailure(Difference change, CallPair pair, String condition, Trigger trigger) {
+  /** The time for which a caller keeps an idle connection; 0 if it is not known to. */
+  private static double idle(CallSite site) {
+    return site.call()
+        .get(Key.UPSTREAM_IDLE_TIMEOUT)
+        .seconds(site.get(Key.CONNECTION_POOL).get(Key.IDLE_TIMEOUT).seconds(0));
+  }
+
+  /**
+   * Where no caller is known to keep connections, a stated time was meant for a balancer outside.
+   */
+  private void addKeepAlive(Difference change) {
+    double old = keepAlive(part.old.part());
+    double now = keepAlive(part.now.part());
+    if (now < old) {
+      boolean wasStated = Differences.isStated(part.old.part().config().named(change.key()));
+      double idle =
+          part.now.callers().stream()
+              .mapToDouble(CallChallenges::idle)
+              .filter(time -> time > 0 && time < old)
+              .max()
+              .orElse(wasStated ? ChangedPart.between(old, now) : NONE);
+      addRace(change, "a caller", part.label(), any -> idle, side -> keepAlive(side.part()));
+    }
+  }
+
+  /**
+   * Each request is under way for 3 % of the idle time, in the middle of which the server closes.
+   */
+  private void addRace(
+      Difference change,
+      String caller,
+      String server,
+      ToDoubleFunction<Side> idle,
+      ToDoubleFunction<Side> keepAlive) {
+    double closes = keepAlive.applyAsDouble(part.now);
+    double kept = idle.applyAsDouble(part.now);
+    if (closes == 0
+        || closes > LONGEST_SECONDS
+        || kept == 0
+        || (kept >= closes && idle.applyAsDouble(part.old) >= keepAlive.applyAsDouble(part.old))) {
+      part.leaveOpen(List.of(change), "the files show no new race for idle connections");
+      return;
+    }
     part.challenge(
-            "fewer-retries",
+            "keep-alive-race",
             change.callee(),
             List.of(change),
-            "%s hides fewer failures of %s".formatted(part.label(), pair.callee()))
+            server + " closes connections that are still in use")
         .add(
-            condition,
-            side ->
-                pair.caller(side)
-                    .callee(false, 2, QUICK_SECONDS)
-                    .users(part.label(), 4 * RATE, Timetable.FAULT),
-            Timetable.FAULT + 2 * Timetable.BUCKET,
-            trigger);
+            "%s keeps idle connections for %s, and requests that are not retried come just as %s closes them after %s"
+                .formatted(caller, Timetable.text(kept), server, Timetable.text(closes)),
+            side -> {
+              Map<String, String> program = Bench.threads(REQUESTS, 1);
+              program.put(
+                  "keepAliveTimeout",
+                  Bench.limit(Math.max(QUICK_SECONDS, keepAlive.applyAsDouble(side))));
+              return new Bench(side.system())
+                  .client(
+                      part.label(),
+                      "connectionPool: {maxConnections: 1, idleTimeout: %s}"
+                          .formatted(
+                              Bench.limit(Math.max(QUICK_SECONDS, idle.applyAsDouble(side)))))
+                  .server(Bench.CALLEE, 1, program, Bench.work("hold", 0))
+                  .users(part.label(), 1 / (1.015 * closes), closes);
+            },
+            3 * REQUESTS * closes,
+            late("delay", 0.03 * closes));
   }
 }

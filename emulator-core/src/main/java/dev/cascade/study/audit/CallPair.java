@@ -11,14 +11,19 @@ import java.util.stream.Stream;
 
 /** A call or a proxy's route in both versions of a part. */
 record CallPair(ChangedPart part, CallSite old, CallSite now) {
-  /** The calls that a changed setting may belong to. */
+  /** The calls that a changed setting may belong to; without any, it is left open. */
   static List<CallPair> of(ChangedPart part, Difference change) {
-    return sites(part.now).stream()
-        .map(CallPair::callee)
-        .filter(callee -> change.callee() == null || callee.equals(change.callee()))
-        .distinct()
-        .flatMap(callee -> to(part, callee).stream())
-        .toList();
+    List<CallPair> pairs =
+        sites(part.now).stream()
+            .map(CallPair::callee)
+            .filter(callee -> change.callee() == null || callee.equals(change.callee()))
+            .distinct()
+            .flatMap(callee -> to(part, callee).stream())
+            .toList();
+    if (pairs.isEmpty()) {
+      part.leaveOpen(List.of(change), "no request makes this call on both sides");
+    }
+    return pairs;
   }
 
   /** Where their numbers differ, only the most patient ones are compared. */
@@ -87,6 +92,15 @@ record CallPair(ChangedPart part, CallSite old, CallSite now) {
 
   /** A bench with the caller, whose own threads limit nothing; it lacks callee and users. */
   Bench caller(Side side) {
+    return caller(
+        side,
+        Math.min(
+            of(side).timeoutSeconds(),
+            of(side).get(Key.TOTAL_TIMEOUT).seconds(Double.POSITIVE_INFINITY)));
+  }
+
+  /** The same with this timeout, if it is a proxy. */
+  Bench caller(Side side, double timeout) {
     Bench bench = new Bench(side.system());
     CallSite site = of(side);
     if (site.isCall()) {
@@ -97,9 +111,9 @@ record CallPair(ChangedPart part, CallSite old, CallSite now) {
         .filter(
             key -> site.get(key).isGiven() && !site.get(key).path.equals(site.call().get(key).path))
         .forEach(key -> proxy.put(key.text, site.get(key).written()));
-    double timeout = site.timeoutSeconds();
+
     proxy.put("target", Bench.CALLEE);
-    proxy.put("timeout", Double.isFinite(timeout) ? Math.round(1000 * timeout) + "ms" : "none");
+    proxy.put("timeout", Double.isFinite(timeout) ? Bench.limit(timeout) : "none");
     return bench.entry(part.label(), "balancer", 1, proxy);
   }
 }

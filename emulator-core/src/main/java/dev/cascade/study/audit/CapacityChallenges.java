@@ -33,6 +33,7 @@ final class CapacityChallenges {
   private static final double MOST_HOLD = 20;
 
   private static final String SLOTS = "workers|threads|maxInFlight|style|preset";
+  private static final String REQUEST = "resources\\.requests\\.cpu";
   private static final String CPU = "resources\\.limits\\.cpu";
 
   /**
@@ -42,9 +43,9 @@ final class CapacityChallenges {
    */
   private record Replicas(String name, int old, int now, List<Difference> causes, String state) {}
 
-  /** A bench at a rate, with this time for each request and this patience of its users. */
+  /** A bench without its users, for this time of each request and this rate. */
   private interface Stage {
-    Bench of(Side side, int replicas, double seconds, double perSecond, double patience);
+    Bench of(Side side, int replicas, double seconds, double perSecond);
   }
 
   private final ChangedPart part;
@@ -57,8 +58,7 @@ final class CapacityChallenges {
     CapacityChallenges capacity = new CapacityChallenges(part);
     switch (part.now.part().kind()) {
       case SERVER, WORKER, PROXY, POOLER -> capacity.addAll();
-      case DATABASE, CACHE -> capacity.addCpu(new Replicas("", 1, 1, List.of(), ""), true);
-      default -> {}
+      default -> capacity.addCpu(new Replicas("", 1, 1, List.of(), ""), true);
     }
     capacity.addConnections();
   }
@@ -93,6 +93,9 @@ final class CapacityChallenges {
     if (part.now.part().isPod() && part.all.isGuess(part.now.part().outer().get(Key.REPLICAS))) {
       part.leaveOpen(most.causes(), "the new number is an assumption");
       most = new Replicas("", most.now(), most.now(), List.of(), "");
+    }
+    if (most.now() < 1) {
+      part.leaveOpen(most.causes(), "no file tells whether it is still needed");
     }
     add(most, true);
     if (hpa(part.old).isGiven() && hpa(part.now).isGiven()) {
@@ -130,6 +133,9 @@ final class CapacityChallenges {
   /** The load at which the old autoscaler has just reached its most pods. */
   private void addTarget() {
     List<Difference> causes = part.take("hpa\\.averageUtilization");
+    if (target(part.now) > target(part.old)) {
+      causes = part.take("hpa\\.averageUtilization|" + REQUEST);
+    }
     int old = Math.min(most(part.old), most(part.now));
     if (!causes.isEmpty() && target(part.old) > 0 && target(part.now) > 0) {
       int now =
@@ -143,7 +149,7 @@ final class CapacityChallenges {
 
   /** The cores that each pod uses where its autoscaler is content. */
   private static double target(Side side) {
-    Setting resources = side.part().outer().get(Key.RESOURCES);
+    Setting resources = side.resources();
     Setting request = resources.get(Key.REQUESTS).get(Key.CPU);
     Setting share = hpa(side).get(Key.AVERAGE_UTILIZATION);
     double given = share.number(0);
@@ -171,10 +177,13 @@ final class CapacityChallenges {
           ofSlots,
           CapacityChallenges::slots,
           "each request or job takes %s",
-          (side, count, seconds, rate, patience) ->
+          (side, count, seconds, rate) ->
               new Bench(side.system())
-                  .server(part.label(), count, Bench.program(side.part()), work("hold", seconds))
-                  .users(part.label(), rate, patience));
+                  .server(
+                      part.label(),
+                      count,
+                      Bench.program(side.part()),
+                      Bench.work("hold", seconds)));
     }
     if (!part.changes(CPU).isEmpty() ? isWhole || !bySlots : isOtherCount && !bySlots) {
       addCpu(replicas, isWhole);
@@ -182,10 +191,6 @@ final class CapacityChallenges {
     if (isWhole) {
       addPools(replicas);
     }
-  }
-
-  private static String work(String key, double seconds) {
-    return "{path: %s, %s: %s}".formatted(Bench.PATH, key, Timetable.text(seconds));
   }
 
   /** The product of its preset, without a variant such as gunicorn's kind of worker. */
@@ -207,13 +212,7 @@ final class CapacityChallenges {
   }
 
   private static double cpuLimit(Side side) {
-    Part own = side.part();
-    double cores =
-        (own.isPod() ? own.outer() : own.config())
-            .get(Key.RESOURCES)
-            .get(Key.LIMITS)
-            .get(Key.CPU)
-            .cores();
+    double cores = side.resources().get(Key.LIMITS).get(Key.CPU).cores();
     return cores > 0 ? cores : Double.POSITIVE_INFINITY;
   }
 
@@ -234,15 +233,14 @@ final class CapacityChallenges {
         own,
         side -> Math.min(limit.applyAsDouble(side), threads.applyAsDouble(side)),
         "each request or job needs %s of CPU" + (hasLimit ? "" : ", with a core for each replica"),
-        (side, count, seconds, rate, patience) -> {
+        (side, count, seconds, rate) -> {
           Map<String, String> program = Bench.threads(threads.applyAsDouble(side), 1);
           double cores = limit.applyAsDouble(side);
           if (Double.isFinite(cores)) {
             program.put("resources", "{limits: {cpu: %dm}}".formatted(Math.round(1000 * cores)));
           }
           return new Bench(side.system())
-              .server(part.label(), count, program, work("cpu", seconds))
-              .users(part.label(), rate, patience);
+              .server(part.label(), count, program, Bench.work("cpu", seconds));
         });
   }
 
@@ -250,7 +248,7 @@ final class CapacityChallenges {
     for (Difference change : part.take("call\\.connectionPool\\.maxConnections")) {
       CallPair calls = CallPair.of(part, change).stream().findFirst().orElse(null);
       if (calls == null) {
-        part.leaveOpen(List.of(change), "no request makes this call");
+
         continue;
       }
       if (change.setting().number(0)
@@ -273,15 +271,14 @@ final class CapacityChallenges {
             return Math.min(slots(side), each * side.part().processes());
           },
           "each call to " + change.callee() + " takes %s",
-          (side, count, seconds, rate, patience) ->
+          (side, count, seconds, rate) ->
               new Bench(side.system())
                   .server(
                       part.label(),
                       count,
                       Bench.program(side.part()),
                       calls.endpoint(side, Bench.PATH, Map.of("timeout", "none")))
-                  .callee(calls.asksDatabase(), 1, seconds)
-                  .users(part.label(), rate, patience));
+                  .callee(calls.asksDatabase(), 1, seconds));
     }
   }
 
@@ -302,14 +299,13 @@ final class CapacityChallenges {
           List.of(change),
           units,
           "each request holds one of these connections for %s",
-          (side, count, seconds, rate, patience) ->
+          (side, count, seconds, rate) ->
               new Bench(side.system())
                   .server(
                       part.label(),
                       count,
                       Bench.threads(Math.min(units.applyAsDouble(side), 2 * rate * seconds), 1),
-                      work("hold", seconds))
-                  .users(part.label(), rate, patience));
+                      Bench.work("hold", seconds)));
     }
   }
 
@@ -336,8 +332,8 @@ final class CapacityChallenges {
     }
     double each = units.applyAsDouble(part.now);
     double now = each * replicas.now() / common;
-    double old =
-        Math.min(MOST_RATIO * now, units.applyAsDouble(part.old) * replicas.old() / common);
+    double all = units.applyAsDouble(part.old) * replicas.old() / common;
+    double old = Math.min(MOST_RATIO * now, all);
     if (old <= now) {
       return;
     }
@@ -346,8 +342,7 @@ final class CapacityChallenges {
     double seconds =
         round(Math.max(Math.max(least, Math.min(1, old / USUAL_RATE)), old / MAX_RATE));
     if (old < LEAST_RATIO * now || seconds > MOST_HOLD) {
-      part.leaveOpen(
-          causes, seconds > MOST_HOLD ? "no run reaches a limit this high" : ChangedPart.TOO_CLOSE);
+      part.leaveOpen(causes, seconds > MOST_HOLD ? ChangedPart.TOO_HIGH : ChangedPart.TOO_CLOSE);
       return;
     }
     double alone = seconds / Math.min(1, Math.min(each, units.applyAsDouble(part.old)));
@@ -365,11 +360,19 @@ final class CapacityChallenges {
             new Challenge.Rates(
                 between * common,
                 below * common,
-                stage.of(part.now, count.applyAsInt(part.now), seconds, below, patience)))
+                stage
+                    .of(part.now, count.applyAsInt(part.now), seconds, below)
+                    .users(part.label(), below, patience),
+                replicas.name().isEmpty()))
+        .objectingIf(
+            (float) (now / all) <= ChangedPart.MODEST && !causes.equals(part.changes(REQUEST)))
         .add(
             replicas.state().replace("it has", part.label() + " has")
                 + cost.replace("%s", Timetable.text(seconds)),
-            side -> stage.of(side, count.applyAsInt(side), seconds, between, patience),
+            side ->
+                stage
+                    .of(side, count.applyAsInt(side), seconds, between)
+                    .users(part.label(), between, patience),
             // The backlog must outgrow the users' patience.
             2 * patience + 10 + patience / (between / below * BORNE - 1));
   }

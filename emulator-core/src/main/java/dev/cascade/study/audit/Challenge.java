@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param condition what it assumes, as a clause after "If"
  * @param seconds the length of its runs, from the start of the triggers
  * @param rates null unless it compares capacities
+ * @param objects whether a worse run is an objection; if not, its loss is only told
  */
 record Challenge(
     String id,
@@ -22,14 +23,16 @@ record Challenge(
     Bench after,
     List<Trigger> triggers,
     int seconds,
-    @Nullable Rates rates) {
+    @Nullable Rates rates,
+    boolean objects) {
   /**
    * The requests a second of a comparison of capacities.
    *
    * @param between those of both benches
    * @param lighter the new side with a rate below its capacity
+   * @param hasAllPods whether the headroom of the system shows this capacity
    */
-  record Rates(double between, double below, Bench lighter) {}
+  record Rates(double between, double below, Bench lighter, boolean hasAllPods) {}
 
   Part part() {
     return causes.get(0).part();

@@ -28,6 +28,9 @@ final class ChallengeRun {
   /** Why the runs do not decide it; null if they do. */
   @Nullable String undecided;
 
+  /** What the runs showed, as a sentence. */
+  String shown;
+
   /** Whether that is for lack of runs. */
   boolean isCutShort;
 
@@ -38,6 +41,7 @@ final class ChallengeRun {
   ChallengeRun(Lab lab, Challenge challenge) {
     this.lab = lab;
     this.challenge = challenge;
+    this.shown = "Not worse if %s.".formatted(challenge.condition());
   }
 
   /** The finding, if the new side is worse with every seed. */
@@ -62,7 +66,8 @@ final class ChallengeRun {
       if (!isWorse(both.get(0), both.get(1))) {
         if (!seeds.isEmpty()) {
           undecided = "it is worse with only some seeds";
-        } else if (failures(both.get(1)) > 0 || isKilled(both.get(1))) {
+        } else if (isKilled(both.get(1))
+            || WORSE_FACTOR * failures(both.get(1)) > failures(both.get(0))) {
           undecided = "both versions are about equally affected if " + challenge.condition();
         }
         return null;
@@ -70,6 +75,7 @@ final class ChallengeRun {
       first = seeds.isEmpty() ? both : first;
       seeds.add(seed);
     }
+    shown = "If %s, %s".formatted(challenge.condition(), outcome(first.get(0), first.get(1)));
     return finding(now, first.get(0), first.get(1), accepted.get(challenge.id()));
   }
 
@@ -94,7 +100,10 @@ final class ChallengeRun {
   }
 
   private static Observation.@Nullable Counts users(Observation seen) {
-    return seen.of(new Flow(Bench.USERS, Bench.PATH));
+    return seen.flows().stream()
+        .filter(one -> one.flow().load().equals(Bench.USERS))
+        .findFirst()
+        .orElse(null);
   }
 
   private static int failures(Observation seen) {
@@ -202,7 +211,7 @@ final class ChallengeRun {
         List.of(),
         List.of(
             causes.stream().map(Difference::words).collect(Collectors.joining("; ", "", ".")),
-            "If %s, %s".formatted(challenge.condition(), outcome(before, after))),
+            shown),
         seeds,
         true,
         List.of(),

@@ -2,15 +2,35 @@ package dev.cascade.study.audit;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The two versions of a part whose settings differ, and the challenges that these call for. */
 final class ChangedPart {
   /** One version, with the system around it. */
-  record Side(Subject system, Part part) {}
+  record Side(Subject system, Part part) {
+    Setting resources() {
+      return (part.isPod() ? part.outer() : part.config()).get(Key.RESOURCES);
+    }
+
+    List<CallSite> callers() {
+      return system.outline.calls.stream()
+          .filter(site -> system.outline.callees(site).contains(part))
+          .toList();
+    }
+  }
+
+  /** A cut that leaves more than this share is modest: a rollout's default leaves as much. */
+  static final double MODEST = 0.75;
+
+  /** The multiple of a known use that is room enough: what two zones of three must bear. */
+  static final double ROOM = 1.5;
+
+  static final String TOO_HIGH = "no run reaches a limit this high";
 
   private static final String UNTRIED = "no experiment reaches this limit";
   static final String TOO_CLOSE = "the two values are too close to tell apart";
@@ -22,6 +42,9 @@ final class ChangedPart {
 
   /** Why each change is not judged, unless a run objects to it. */
   final Map<Difference, String> open = new LinkedHashMap<>();
+
+  /** The changes that only give it more CPU or memory. */
+  final Set<Difference> roomier = new LinkedHashSet<>();
 
   private final List<Difference> changes;
 
@@ -36,6 +59,11 @@ final class ChangedPart {
 
   String label() {
     return now.part().label();
+  }
+
+  /** A value above the new limit and below the old one, by half of the new at most; our choice. */
+  static double between(double old, double now) {
+    return Math.min(1.5 * now, (now + old) / 2);
   }
 
   /** The changes of these keys. */
@@ -59,12 +87,18 @@ final class ChangedPart {
     return new Draft(name + "/" + label() + (callee == null ? "" : "/" + callee), causes, title);
   }
 
+  /** The same without a callee; the title has a place for the part's label. */
+  Draft challenge(String name, List<Difference> causes, String title) {
+    return challenge(name, null, causes, title.formatted(label()));
+  }
+
   /** A challenge that lacks its experiment. */
   final class Draft {
     private final String id;
     private final List<Difference> causes;
     private final String title;
     private Challenge.@Nullable Rates rates;
+    private boolean objects = true;
 
     private Draft(String id, List<Difference> causes, String title) {
       this.id = id;
@@ -74,6 +108,11 @@ final class ChangedPart {
 
     Draft at(Challenge.Rates newRates) {
       rates = newRates;
+      return this;
+    }
+
+    Draft objectingIf(boolean isFair) {
+      objects = isFair;
       return this;
     }
 
@@ -89,7 +128,8 @@ final class ChangedPart {
               bench.apply(now),
               List.of(triggers),
               (int) Math.ceil(seconds / Timetable.BUCKET) * Timetable.BUCKET,
-              rates));
+              rates,
+              objects));
     }
   }
 }

@@ -1,9 +1,11 @@
 package dev.cascade.study.audit;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a system differs from its baseline.
@@ -18,7 +20,7 @@ public record Comparison(
   public enum Verdict {
     /** A finding is new or worse because of it. */
     WORSE,
-    /** It tightens no limit that counts, and no experiment is worse. */
+    /** There is no objection to it. */
     PASSED,
     /** It is among those that were not judged. */
     OPEN;
@@ -29,6 +31,19 @@ public record Comparison(
     }
   }
 
+  /** What a change that has passed does to the room of its part. */
+  public enum Margin {
+    /** It only gives more CPU or memory. */
+    @JsonProperty("more")
+    MORE,
+    /** No run showed a loss. */
+    @JsonProperty("kept")
+    KEPT,
+    /** A run showed a loss that is modest, or contradicts nothing that is stated. */
+    @JsonProperty("less")
+    LESS
+  }
+
   /**
    * One changed setting.
    *
@@ -36,6 +51,8 @@ public record Comparison(
    * @param setting its path in the scenario
    * @param before its old value; {@code none} if it had none
    * @param words its owner, name and both values
+   * @param margin null unless it has passed
+   * @param shown what its benches showed without an objection, in sentences
    */
   public record Changed(
       String part,
@@ -44,7 +61,9 @@ public record Comparison(
       String before,
       String after,
       Verdict verdict,
-      String words) {}
+      String words,
+      @Nullable Margin margin,
+      List<String> shown) {}
 
   /** Whether there is nothing to tell. */
   public boolean hasNoChange() {

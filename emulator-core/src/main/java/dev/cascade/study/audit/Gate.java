@@ -4,6 +4,7 @@ import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.YamlWriter;
+import dev.cascade.study.audit.Comparison.Margin;
 import dev.cascade.study.audit.Comparison.Verdict;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,10 +17,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the changes from a baseline to a system (docs/gate.md). A system whose load is known gets
- * a whole audit. One whose load is a guess gets only the experiments that its changes can affect.
+ * Judges the changes from a baseline to a system (docs/gate.md). A system whose load and costs are
+ * known gets a whole audit. Any other gets only the experiments that its changes can affect.
  */
 final class Gate {
+  /** A challenge whose new side was worse. */
+  private record Loss(Challenge challenge, Finding finding, String shown) {}
+
   private final Lab lab;
   private final Subject old;
   private final Subject now;
@@ -27,12 +31,18 @@ final class Gate {
   private final Audit.Listener listener;
   private final Differences differences;
   private final boolean isImported;
-  private final boolean isLoadGuessed;
+  private final boolean isFocused;
 
-  private final List<Finding> objections = new ArrayList<>();
+  /** The parts that get requests at a known rate. */
+  private final List<String> loaded;
+
+  private final Map<String, Finding> objections = new LinkedHashMap<>();
   private final Set<Difference> worse = new LinkedHashSet<>();
   private final Map<Difference, String> open = new LinkedHashMap<>();
   private final Map<Difference, String> limited = new LinkedHashMap<>();
+  private final Map<Difference, Margin> margins = new LinkedHashMap<>();
+  private final Map<Difference, Set<String>> shown = new LinkedHashMap<>();
+  private final List<Loss> awaitingHeadroom = new ArrayList<>();
   private final List<String> refuted = new ArrayList<>();
   private @Nullable String cutShort;
 
@@ -44,15 +54,40 @@ final class Gate {
     this.listener = listener;
     this.differences = new Differences(old, now);
     this.isImported = !Differences.declared(now).isEmpty() && !Differences.declared(old).isEmpty();
-    this.isLoadGuessed =
-        isImported
-            && now.outline.loads().stream()
-                .allMatch(load -> differences.isGuess(load.call().get(Key.RATE)));
+    this.loaded =
+        now.outline.loads().stream()
+            .filter(load -> !load.get(Key.RATE).isGuess())
+            .flatMap(load -> now.outline.usedBy(load).stream())
+            .distinct()
+            .toList();
+    this.isFocused =
+        isImported && (now.outline.isLoadGuessed() || !loaded.stream().allMatch(this::isCostKnown));
+  }
+
+  /** Whether the time of its work is stated or measured, if it has any. */
+  private boolean isCostKnown(String name) {
+    List<Setting> times =
+        Stream.ofNullable(now.outline.parts.get(name))
+            .flatMap(part -> part.operations().stream())
+            .flatMap(one -> Stream.of(one.get(Key.CPU), one.get(Key.HOLD)))
+            .filter(Setting::isGiven)
+            .toList();
+    return times.isEmpty() || times.stream().anyMatch(Differences::isStated);
+  }
+
+  private static List<String> statedRates(Subject subject) {
+    return subject.outline.loads().stream()
+        .filter(load -> !load.get(Key.RATE).isGuess())
+        .map(load -> load.get(Key.RATE).written() + load.get(Key.PATHS).written())
+        .toList();
   }
 
   /** Compares the two; a whole audit also finds what both have. */
   AuditReport run(boolean isWhole) {
-    if (!isWhole && (isLoadGuessed ? differences.settings.isEmpty() : isSame())) {
+    if (!isWhole
+        && (isFocused
+            ? differences.settings.isEmpty() && statedRates(old).equals(statedRates(now))
+            : isSame())) {
       return report(AuditRun.nothing(now, lab), List.of());
     }
     if (isImported) {
@@ -72,13 +107,53 @@ final class Gate {
     Subject before = withGuessesOf(old, now);
     Subject after = withGuessesOf(now, old);
     AuditRun run = new AuditRun(lab, after, wishes.against(before), listener);
-    AuditReport audit = run.run(new AuditRun.Focus(this::isAffected, isLoadGuessed && !isWhole));
+    AuditReport audit = run.run(new AuditRun.Focus(this::isAffected, isFocused && !isWhole));
     refuted.addAll(run.refuted);
     List<AuditReport.Room> room =
         audit.headroom().isEmpty() || audit.inconclusive() != null
             ? List.of()
             : new Headroom(lab, before).with(null).stream().toList();
+    boolean isHealthy =
+        audit.inconclusive() == null
+            && audit.findings().stream()
+                .noneMatch(one -> one.id().equals("direct/fails-by-itself"));
+    List<AuditReport.Room> rooms =
+        awaitingHeadroom.isEmpty() || !isHealthy
+            ? List.of()
+            : Stream.of(before, after)
+                .flatMap(one -> new Headroom(lab, one).with(null).stream())
+                .toList();
+    awaitingHeadroom.forEach(loss -> weigh(loss, rooms));
     return report(audit, room);
+  }
+
+  /**
+   * Too little headroom objects to any cut. Enough excuses one, unless a callee's time is assumed.
+   */
+  private void weigh(Loss loss, List<AuditReport.Room> rooms) {
+    if (rooms.size() < 2) {
+      settle(loss, loss.challenge().objects());
+      return;
+    }
+    double before = rooms.get(0).bears();
+    double after = rooms.get(1).bears();
+    boolean isCertain =
+        now.outline.calledBy(loss.challenge().part().name()).stream().allMatch(this::isCostKnown);
+    String words =
+        "The system sustains at least %s its stated load%s; before, %s."
+            .formatted(
+                Trigger.factor(after),
+                isCertain ? "" : ", with assumed times of calls",
+                Trigger.factor(before));
+    Finding finding =
+        FindingCopy.of(loss.finding())
+            .sentences(
+                Stream.concat(loss.finding().sentences().stream(), Stream.of(words)).toList())
+            .build();
+    boolean isDeep = loss.challenge().objects();
+    settle(
+        new Loss(loss.challenge(), finding, loss.shown() + " " + words),
+        after < ChangedPart.ROOM ? isDeep || after < before : isDeep && !isCertain);
   }
 
   private boolean isSame() {
@@ -134,16 +209,23 @@ final class Gate {
         differences.settings.stream().map(one -> one.part().name()).distinct().toList()) {
       ChangedPart part = new ChangedPart(side(old, name), side(now, name), differences);
       CallChallenges.addTo(part);
+      RetryChallenges.addTo(part);
       PodChallenges.addTo(part);
+      ResourceChallenges.addTo(part);
       CapacityChallenges.addTo(part);
       challenges.addAll(part.challenges);
       open.putAll(part.open);
+      part.roomier.forEach(one -> margins.put(one, Margin.MORE));
     }
     if (!challenges.isEmpty()) {
       listener.onStage("experiments between old and new limits: " + challenges.size(), lab.runs());
     }
     for (Challenge challenge : challenges) {
-      if (!worse.containsAll(challenge.causes())) {
+      if (!challenge.causes().stream()
+          .allMatch(
+              one ->
+                  worse.contains(one)
+                      || (!challenge.objects() && margins.get(one) == Margin.LESS))) {
         run(challenge);
       }
     }
@@ -162,21 +244,39 @@ final class Gate {
     ChallengeRun run = new ChallengeRun(lab, challenge);
     Finding finding = run.run(wishes.accepted());
     if (finding != null) {
-      worse.addAll(challenge.causes());
-      Finding same =
-          objections.stream()
-              .filter(other -> other.id().equals(finding.id()))
-              .findFirst()
-              .orElse(null);
-      if (same == null) {
-        objections.add(finding);
+      Loss loss = new Loss(challenge, finding, run.shown);
+      Part part = challenge.part();
+      if (challenge.rates() != null
+          && challenge.rates().hasAllPods()
+          && loaded.contains(part.name())
+          && !part.operations().isEmpty()
+          && isCostKnown(part.name())) {
+        awaitingHeadroom.add(loss);
       } else {
-        objections.set(objections.indexOf(same), ChallengeRun.joined(same, finding));
+        settle(loss, challenge.objects());
       }
     } else if (run.undecided != null) {
       String reason = run.undecided;
       challenge.causes().forEach(cause -> open.put(cause, reason));
       cutShort = run.isCutShort ? reason : cutShort;
+    } else {
+      tell(challenge, run.shown);
+    }
+  }
+
+  private void tell(Challenge challenge, String sentence) {
+    challenge
+        .causes()
+        .forEach(one -> shown.computeIfAbsent(one, any -> new LinkedHashSet<>()).add(sentence));
+  }
+
+  private void settle(Loss loss, boolean objects) {
+    if (objects) {
+      worse.addAll(loss.challenge().causes());
+      objections.merge(loss.finding().id(), loss.finding(), ChallengeRun::joined);
+    } else {
+      loss.challenge().causes().forEach(one -> margins.put(one, Margin.LESS));
+      tell(loss.challenge(), loss.shown());
     }
   }
 
@@ -205,7 +305,8 @@ final class Gate {
       case WHOLE, LOST_REPLICA, FAILOVER ->
           switch (kind) {
             case TIMEOUT -> hitsCallee && change.callee() != null && action.matches("delay|slow");
-            case RETRIES -> hitsCallee && change.callee() != null;
+            // While the callee is down, retries only move the failures to a later time.
+            case RETRIES -> hitsCallee && change.callee() != null && !action.equals("crash");
             case REPLICAS, HPA -> hitsIt && action.equals("crash");
             default -> false;
           };
@@ -246,6 +347,8 @@ final class Gate {
         notJudged.add("%s, since %s.".formatted(one.words(), reason));
       }
       if (isWorse || !one.key().equals("preset")) {
+        boolean isOpen = reason != null || audit.inconclusive() != null;
+        Verdict verdict = isWorse ? Verdict.WORSE : isOpen ? Verdict.OPEN : Verdict.PASSED;
         changes.add(
             new Comparison.Changed(
                 one.part().name(),
@@ -253,21 +356,26 @@ final class Gate {
                 one.setting().path,
                 Difference.shown(one.before()),
                 Difference.shown(one.after()),
-                isWorse
-                    ? Verdict.WORSE
-                    : reason != null || audit.inconclusive() != null
-                        ? Verdict.OPEN
-                        : Verdict.PASSED,
-                one.words()));
+                verdict,
+                one.words(),
+                verdict == Verdict.PASSED ? margins.getOrDefault(one, Margin.KEPT) : null,
+                shown.containsKey(one)
+                    ? List.copyOf(shown.get(one))
+                    : isImported && verdict == Verdict.PASSED
+                        ? List.of("No bench was run: it tightens no limit that is known to bind.")
+                        : List.of()));
       }
     }
     refuted.forEach(one -> notJudged.add("Worse if " + one + "."));
-    if (isLoadGuessed) {
+    if (isFocused) {
       notJudged.addAll(differences.shape);
+      if (!statedRates(old).equals(statedRates(now))) {
+        notJudged.add("Other rates of requests, since the cost of a request is assumed.");
+      }
     }
     // Objections come last, since rows name their findings by rank.
     return AuditReportCopy.of(audit)
-        .findings(Stream.concat(audit.findings().stream(), objections.stream()).toList())
+        .findings(Stream.concat(audit.findings().stream(), objections.values().stream()).toList())
         .comparison(new Comparison(changes, roomBefore, notJudged))
         .inconclusive(
             cutShort == null || audit.inconclusive() != null

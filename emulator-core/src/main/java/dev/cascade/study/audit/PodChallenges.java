@@ -50,6 +50,11 @@ final class PodChallenges {
       return bears() + period();
     }
 
+    /** The same for checks that get no answer. */
+    double timesOutAfter() {
+      return failsAfter() * Math.max(1, timeout() / period()) + timeout();
+    }
+
     double initialDelay() {
       return keys.get(Key.INITIAL_DELAY).seconds(0);
     }
@@ -76,8 +81,10 @@ final class PodChallenges {
       pods.addGrace();
       if (List.of(Profile.Kind.SERVER, Profile.Kind.PROXY, Profile.Kind.POOLER)
           .contains(part.now.part().kind())) {
-        pods.addRollout();
+        pods.addRollout(part.take("readiness|startupProbe|rollingUpdate\\.maxUnavailable"));
         pods.addPreStop();
+      } else if (!probe(part.old, Key.READINESS).keys().isGiven()) {
+        pods.addRollout(part.take("readiness"));
       }
     }
   }
@@ -173,25 +180,41 @@ final class PodChallenges {
     }
     double fails = now.initialDelay() + now.failsAfter();
     double bears = old.initialDelay() + old.bears();
+    Setting time = part.now.part().config().get(Key.START_TIME);
+    Setting delay = probe(part.now, Key.READINESS).keys().get(Key.INITIAL_DELAY);
+    Need need = Need.NONE.or(time, time.seconds(0), "its start time");
+    need = need.amount() > 0 ? need : need.or(delay, delay.seconds(0), "its readiness delay");
     if (!old.keys().isGiven()) {
-      part.leaveOpen(
+      boolean isStated = need.amount() > 0;
+      addStart(
           causes,
-          "a start of over %s now fails, and no file tells its time"
-              .formatted(Timetable.text(fails)));
+          isStated ? need.amount() : START,
+          (isStated ? need.source() : " (assumed)")
+              + ", where the probe allows up to "
+              + Timetable.text(fails),
+          isStated);
     } else if (bears >= fails && fails <= LONGEST) {
-      double start = Math.min(1.5 * fails, (fails + bears) / 2);
-      part.challenge("less-start-time", null, causes, part.label() + " has less time to start")
-          .add(
-              "a release of %s needs %s to start".formatted(part.label(), Timetable.text(start)),
-              with(
-                  side ->
-                      new Pods(probes(side, Key.STARTUP_PROBE, Key.LIVENESS)).startingIn(start)),
-              start + 2 * SETTLE,
-              rollout());
+      addStart(causes, ChangedPart.between(bears, fails), "", true);
     } else if (fails < bears + old.period()) {
-      part.leaveOpen(
-          causes, fails > LONGEST ? "no run reaches a limit this high" : ChangedPart.TOO_CLOSE);
+      part.leaveOpen(causes, fails > LONGEST ? ChangedPart.TOO_HIGH : ChangedPart.TOO_CLOSE);
     }
+  }
+
+  private void addStart(List<Difference> causes, double start, String source, boolean objects) {
+    part.challenge("less-start-time", causes, "%s has less time to start")
+        .objectingIf(objects)
+        .add(
+            "a release of %s needs %s to start%s"
+                .formatted(part.label(), Timetable.text(start), source),
+            with(
+                side -> {
+                  Pods pods = new Pods(probes(side, Key.STARTUP_PROBE, Key.LIVENESS));
+                  // The rollout itself must lose nothing.
+                  pods.deployment.putAll(Bench.pairs("readiness", "{type: tcp}", "preStop", "5s"));
+                  return pods.startingIn(start);
+                }),
+            start + 2 * SETTLE,
+            rollout());
   }
 
   private void addProbe(Key name) {
@@ -206,48 +229,75 @@ final class PodChallenges {
     }
     if (!old.keys().isGiven()) {
       if (name == Key.LIVENESS) {
-        part.leaveOpen(
-            part.changes(name.text),
-            "no file tells how long %s starts or stalls".formatted(part.label()));
+        addFirstLiveness(now);
       }
       return;
     }
     addCheck(name, old, now);
-    boolean isStartup = name == Key.STARTUP_PROBE;
-    String harm = name == Key.READINESS ? " takes it out of service" : " kills it";
-    String title =
-        "The %s probe of %s%s sooner".formatted(name.text.replace("Probe", ""), part.label(), harm);
     List<Difference> timeout = part.take(name.text + "\\.timeout");
     if (now.timeout() < old.timeout()) {
-      String late =
-          Timetable.text(Math.min(1.5 * now.timeout(), (now.timeout() + old.timeout()) / 2));
-      double seconds =
-          now.initialDelay()
-              + now.failsAfter() * Math.max(1, now.timeout() / now.period())
-              + now.timeout()
-              + 2 * SETTLE;
-      Trigger delay = onProbe("delay", name, "latency", late, seconds);
-      part.challenge("stricter-" + name.text, null, timeout, title)
-          .add(
-              "the probe's check takes %s, as under load".formatted(late),
-              with(side -> new Pods(probes(side, name))),
-              seconds + SETTLE,
-              isStartup ? new Trigger[] {delay, rollout()} : new Trigger[] {delay});
+      addLate(name, timeout, ChangedPart.between(old.timeout(), now.timeout()), "as under load");
     }
     List<Difference> patience = part.take(name.text + "\\.(period|failureThreshold)");
-    if (!isStartup && now.failsAfter() < old.failsAfter()) {
-      addStall(name, old, now, patience, title);
+    if (name != Key.STARTUP_PROBE && now.failsAfter() < old.failsAfter()) {
+      addStall(name, old, now, patience);
     }
   }
 
-  private void addStall(Key name, Probe old, Probe now, List<Difference> causes, String title) {
+  /** It is held against the stated times of the same check, and of a request. */
+  private void addFirstLiveness(Probe now) {
+    List<Difference> causes = part.changes("liveness");
+    Probe ready = probe(part.old, Key.READINESS);
+    if (now.needsThread()
+        && ready.timeout() > now.timeout()
+        && ready.keys().get(Key.PATH).text().equals(now.keys().get(Key.PATH).text())) {
+      addLate(
+          Key.LIVENESS,
+          causes,
+          ChangedPart.between(ready.timeout(), now.timeout()),
+          "as its readiness probe allows");
+    } else {
+      addLate(Key.LIVENESS, causes, now.timeout() / 2, "half of its timeout");
+    }
+    Setting request = part.now.part().config().get(Key.WORKER_TIMEOUT);
+    if (now.needsThread()
+        && Differences.isStated(request)
+        && request.seconds(0) > now.timesOutAfter() + SETTLE) {
+      addBusy(causes, now, ", as its workerTimeout allows");
+    }
+  }
+
+  private ChangedPart.Draft stricter(Key name, List<Difference> causes) {
+    String harm = name == Key.READINESS ? "takes it out of service" : "kills it";
+    return part.challenge(
+        "stricter-" + name.text,
+        causes,
+        "The " + name.text.replace("Probe", "") + " probe of %s " + harm + " sooner");
+  }
+
+  private void addLate(Key name, List<Difference> causes, double late, String reason) {
+    Probe now = probe(part.now, name);
+    double seconds = now.initialDelay() + now.timesOutAfter() + 2 * SETTLE;
+    Trigger delay = onProbe("delay", name, "latency", Timetable.text(late), seconds);
+    stricter(name, causes)
+        .add(
+            "the probe's check takes %s, %s".formatted(Timetable.text(late), reason),
+            // A fault must meet a request, also on a side without the probe.
+            side ->
+                bench(side, new Pods(probes(side, name)))
+                    .load("bench-checks", target, "/" + name.text, 0.1, 2 * late, 0),
+            seconds + SETTLE,
+            name == Key.STARTUP_PROBE ? new Trigger[] {delay, rollout()} : new Trigger[] {delay});
+  }
+
+  private void addStall(Key name, Probe old, Probe now, List<Difference> causes) {
     // Users must have time to meet a service without pods.
     double seconds = Math.min(old.bears(), now.failsAfter() + SETTLE);
     if (seconds < now.failsAfter() || seconds > LONGEST) {
       part.leaveOpen(causes, ChangedPart.TOO_CLOSE);
       return;
     }
-    part.challenge("stricter-" + name.text, null, causes, title)
+    stricter(name, causes)
         .add(
             "the probe's check fails for " + Timetable.text(seconds),
             with(side -> new Pods(probes(side, name))),
@@ -264,27 +314,26 @@ final class PodChallenges {
     } else {
       part.leaveOpen(causes, "no file tells what this check does");
     }
-    if (name != Key.LIVENESS
-        || !old.keys().get(Key.TYPE).text().equals("tcp")
-        || !now.needsThread()
-        || causes.isEmpty()) {
-      return;
+    if (name == Key.LIVENESS
+        && old.keys().get(Key.TYPE).text().equals("tcp")
+        && now.needsThread()
+        && !causes.isEmpty()) {
+      addBusy(causes, now, "");
     }
-    double seconds =
-        now.failsAfter() * Math.max(1, now.timeout() / now.period()) + now.timeout() + SETTLE;
-    part.challenge(
-            "busy-liveness",
-            null,
-            causes,
-            "The liveness probe of %s kills it when it is busy".formatted(part.label()))
+  }
+
+  private void addBusy(List<Difference> causes, Probe now, String reason) {
+    double seconds = now.timesOutAfter() + SETTLE;
+    part.challenge("busy-liveness", causes, "The liveness probe of %s kills it when it is busy")
         .add(
-            "slow requests hold all threads of %s for %s"
-                .formatted(part.label(), Timetable.text(seconds)),
+            "slow requests hold all threads of %s for %s%s"
+                .formatted(part.label(), Timetable.text(seconds), reason),
             with(
                 side -> {
-                  Pods pods = new Pods(probes(side, name));
+                  Pods pods = new Pods(probes(side, Key.LIVENESS));
                   if (side.equals(part.old)) {
-                    pods.deployment.put(name.text, old.keys().written());
+                    pods.deployment.replace(
+                        Key.LIVENESS.text, probe(side, Key.LIVENESS).keys().written());
                   }
                   pods.server.clear();
                   pods.server.putAll(Bench.threads(1, 1));
@@ -305,7 +354,7 @@ final class PodChallenges {
     if (added.isEmpty()) {
       return;
     }
-    if (name == Key.STARTUP_PROBE || isNewReadiness) {
+    if (name == Key.STARTUP_PROBE) {
       part.leaveOpen(asks, "no file tells whether requests can do without it");
       return;
     }
@@ -316,6 +365,7 @@ final class PodChallenges {
             null,
             part.changes(name.text + "(\\.(asks|path|type))?"),
             "The %s probe of %s fails with %s".formatted(name.text, part.label(), callee))
+        .objectingIf(!isNewReadiness)
         .add(
             "%s fails for %s%s"
                 .formatted(
@@ -340,11 +390,7 @@ final class PodChallenges {
       part.leaveOpen(causes, "no file tells what this check did");
       return;
     }
-    part.challenge(
-            "no-liveness",
-            null,
-            causes,
-            "Nothing restarts a pod of %s that hangs".formatted(part.label()))
+    part.challenge("no-liveness", causes, "Nothing restarts a pod of %s that hangs")
         .add(
             "a pod of %s hangs".formatted(part.label()),
             with(
@@ -358,20 +404,20 @@ final class PodChallenges {
   }
 
   /** New pods that get requests too early, or old ones that go too early. */
-  private void addRollout() {
+  private void addRollout(List<Difference> changes) {
     List<Difference> causes =
-        part.take("readiness|startupProbe|rollingUpdate\\.maxUnavailable").stream()
-            .filter(one -> one.after().isEmpty() || one.kind() == SettingKind.ROLLOUT)
+        changes.stream()
+            .filter(
+                one ->
+                    one.after().isEmpty()
+                        || one.key().equals("readiness")
+                        || one.kind() == SettingKind.ROLLOUT)
             .toList();
     if (causes.isEmpty()) {
       return;
     }
     int replicas = Math.max(1, Math.min(2 * PODS, CapacityChallenges.fewest(part.now)));
-    part.challenge(
-            "early-traffic",
-            null,
-            causes,
-            "A rollout of %s loses requests while pods start".formatted(part.label()))
+    part.challenge("early-traffic", causes, "A rollout of %s loses requests while pods start")
         .add(
             "a release of %s needs %s to start".formatted(part.label(), Timetable.text(START)),
             with(
@@ -415,11 +461,7 @@ final class PodChallenges {
       return;
     }
     double lag = Math.min(now + Math.max(2, now / 2), (now + old) / 2);
-    part.challenge(
-            "shorter-prestop",
-            null,
-            causes,
-            "%s stops while requests still come".formatted(part.label()))
+    part.challenge("shorter-prestop", causes, "%s stops while requests still come")
         .add(
             "a pod is replaced, and routes take %s to learn of it".formatted(Timetable.text(lag)),
             with(
@@ -442,11 +484,7 @@ final class PodChallenges {
     }
     double work = Math.min(1.5 * now + 2, (now + old) / 2);
     double rate = Math.min(RATE, 4 * RATE / (work - now));
-    part.challenge(
-            "shorter-grace",
-            null,
-            causes,
-            "%s is killed before its work is done".formatted(part.label()))
+    part.challenge("shorter-grace", causes, "%s is killed before its work is done")
         .add(
             "a pod is replaced that would finish its open work, and that takes %s"
                 .formatted(Timetable.text(work)),

@@ -1,0 +1,202 @@
+package dev.cascade.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.cascade.cli.option.OutputOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A new limit gets an objection if it contradicts what is stated; other losses are only told. */
+@Tag("incident")
+class GateVerdictsScenarioTest {
+  private static final String PODS =
+      """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        replicas: 2
+        selector: {matchLabels: {app: web}}
+        template:
+          metadata: {labels: {app: web}}
+          spec:
+            containers:
+              - {name: main, image: example/shop, ports: [{containerPort: 8080}], %s}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: web}
+      spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 8080}]}
+      """;
+
+  private static final String INGRESS =
+      PODS.formatted("args: []").replace("LoadBalancer", "ClusterIP")
+          + """
+      ---
+      apiVersion: networking.k8s.io/v1
+      kind: Ingress
+      metadata: {name: web, annotations: {@}}
+      spec:
+        ingressClassName: nginx
+        defaultBackend: {service: {name: web, port: {number: 8080}}}
+      """;
+
+  private static final String CRON_JOB =
+      PODS.formatted("args: []")
+          + """
+      ---
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: nightly}
+      spec:
+        schedule: 0 3 * * *
+        jobTemplate:
+          spec: {template: {spec: {containers: [{name: a, image: job, resources: {limits: {memory: @}}}]}}}
+      """;
+
+  private static final String COMPOSE =
+      "services: {web: {image: example/shop, ports: ['80:8000'], %s}}";
+  private static final String NGINX = "nginx.ingress.kubernetes.io/proxy-";
+  private static final String LIVENESS = "livenessProbe: {httpGet: {path: /up, port: 8080}}";
+  private static final String TOLD = "bears less than before";
+  private static final String PASSED = "Not worse if";
+
+  /** Files in which each side has its own text for the @. */
+  private record Inputs(String deployment, String facts) {
+    Change gives(String expected, String before, String after) {
+      return new Change(this, expected, before, after);
+    }
+  }
+
+  /** It expects the id of an objection, or words of a comment without one, or no comment. */
+  private record Change(Inputs files, String expected, String before, String after) {
+    @Override
+    public String toString() {
+      return "%s: %s to %s".formatted(expected, before, after);
+    }
+  }
+
+  @TempDir Path folder = Path.of("");
+
+  private static Inputs plain(String deployment) {
+    return new Inputs(deployment, "");
+  }
+
+  private static Inputs pod(String keys) {
+    return plain(PODS.formatted(keys));
+  }
+
+  private static Inputs compose(String keys) {
+    return plain(COMPOSE.formatted(keys));
+  }
+
+  private static Inputs ready(String keys) {
+    return pod("readinessProbe: {httpGet: {path: /up, port: 8080}, " + keys + "}, @");
+  }
+
+  private static Inputs call(String keys, String bank) {
+    return new Inputs(
+        COMPOSE.formatted("command: node app.js"),
+        "{services: {web: {rate: 5/s, calls: [bank: {%s}]}}, add: {bank: {%s}, ledger: {}}}"
+            .formatted(keys, bank));
+  }
+
+  private static Inputs threadsAt(String rate) {
+    return new Inputs(
+        COMPOSE.formatted("command: gunicorn app --threads @"),
+        "services: {web: {rate: %s, cpu: 1ms, hold: 1s}}".formatted(rate));
+  }
+
+  static Stream<Change> changes() {
+    Inputs limit = pod("resources: {requests: {memory: 256Mi}, limits: {@}}");
+    Inputs spring =
+        compose(
+            "environment: {SPRING_DATASOURCE_URL: 'jdbc:postgresql://db/a', STOCK_URL: 'http://stock:80', @}}, stock: {image: example/stock");
+    Inputs replicas = plain(PODS.formatted("args: []").replace("replicas: 2", "replicas: @"));
+    return Stream.of(
+        limit.gives("less-memory/web", "memory: 1Gi", "memory: 512Mi"),
+        limit.gives(TOLD, "memory: 1200Mi", "memory: 1000Mi"),
+        limit.gives(TOLD, "", "memory: 512Mi"),
+        limit.gives("", "memory: 512Mi", "memory: 1Gi"),
+        limit.gives("could not be judged", "memory: 512Mi", ""),
+        pod("resources: {requests: {cpu: @}}").gives("", "100m", "200m"),
+        pod("resources: {@}")
+            .gives("less-memory/web", "requests: {memory: 1Gi}", "limits: {memory: 900Mi}"),
+        compose("environment: {JAVA_OPTS: -Xmx1g}, @")
+            .gives("less-memory/web", "", "mem_limit: 1g"),
+        compose("mem_limit: 1g, command: java -Xmx@ -jar a.jar")
+            .gives("less-memory/web", "512m", "2g"),
+        compose("mem_limit: 1g, environment: {JAVA_OPTS: -Xmx@}").gives(PASSED, "512m", "700m"),
+        compose("environment: {REDIS_URL: 'redis://cache'}}, cache: {image: redis, mem_limit: @")
+            .gives("less-memory/cache", "1g", "256m"),
+        plain(CRON_JOB).gives("less-memory/nightly", "2Gi", "1Gi"),
+        ready("initialDelaySeconds: 60").gives("less-start-time/web", "", LIVENESS),
+        ready("initialDelaySeconds: 60")
+            .gives("less-start-time/web", "", LIVENESS.replace("liveness", "startup")),
+        ready("timeoutSeconds: 10").gives("stricter-liveness/web", "", LIVENESS),
+        ready("initialDelaySeconds: 5").gives(PASSED, "", LIVENESS),
+        pod("command: [gunicorn, app, --timeout=300], @").gives("busy-liveness/web", "", LIVENESS),
+        pod("@").gives(PASSED, "", LIVENESS.replace("liveness", "readiness")),
+        call("timeout: @", "hold: 100ms").gives(TOLD, "none", "5s"),
+        call("timeout: @, share: 2%", "hold: 3s").gives("shorter-timeout/web/bank", "none", "2s"),
+        call("timeout: @", "calls: [ledger: {timeout: 8s}]")
+            .gives("shorter-timeout/web/bank", "none", "2s"),
+        call("timeout: @, optional: true", "").gives(TOLD, "5s", "1s"),
+        plain(INGRESS).gives("shorter-timeout/ingress", NGINX + "connect-timeout: '30'", ""),
+        spring.gives(
+            "shorter-timeout/web/postgres",
+            "SPRING_DATASOURCE_HIKARI_CONNECTIONTIMEOUT: 60000",
+            ""),
+        spring.gives(TOLD, "", "SPRING_HTTP_CLIENT_CONNECTTIMEOUT: 2000"),
+        compose("command: gunicorn app --threads 4 @")
+            .gives("keep-alive-race/web", "--keep-alive 75", ""),
+        call("timeout: 1s, retries: @", "").gives(TOLD, "0", "2"),
+        call("timeout: 1s, retries: @", "calls: [ledger: {retries: 2}]")
+            .gives("more-retries/web/bank", "1", "3"),
+        plain(INGRESS)
+            .gives(TOLD, NGINX + "next-upstream-tries: '1'", NGINX + "next-upstream-tries: '3'"),
+        replicas.gives(TOLD, "6", "5"),
+        threadsAt("about 5/s").gives(TOLD, "24", "20"),
+        new Inputs(COMPOSE.formatted(""), "services: {web: {rate: @}}")
+            .gives("could not be judged", "5/s", "9/s"),
+        threadsAt("15/s").gives("fewer-slots/web", "24", "20"),
+        threadsAt("2/s").gives("its stated load", "48", "24"));
+  }
+
+  private String side(String name, Inputs files, String value) throws IOException {
+    Path side = folder.resolve(name);
+    Files.createDirectories(side.resolve(".cascade"));
+    Files.writeString(
+        side.resolve(files.deployment().startsWith("services") ? "compose.yaml" : "shop.yaml"),
+        files.deployment().replace("@", value));
+    if (!files.facts().isEmpty()) {
+      Files.writeString(side.resolve(".cascade/system.yaml"), files.facts().replace("@", value));
+    }
+    return side.toString();
+  }
+
+  @ParameterizedTest
+  @MethodSource("changes")
+  void judges(Change change) throws IOException {
+    String before = side("old", change.files(), change.before());
+    String after = side("new", change.files(), change.after());
+
+    Cli.Said said =
+        new Cli(folder)
+            .keeping("audit", after, "--baseline", before, "--remedies", "0", "-o", "json");
+
+    assertThat(said.code()).as(said.out() + said.err()).isLessThan(2);
+    JsonNode report = OutputOptions.parse(said.out());
+    String comment = Files.readString(Path.of(report.at("/markdown").asText()));
+    assertThat(said.code()).as(comment).isEqualTo(change.expected().contains("/") ? 1 : 0);
+    assertThat(comment).contains(change.expected());
+    assertThat(comment.isEmpty()).as(comment).isEqualTo(change.expected().isEmpty());
+  }
+}

@@ -1,0 +1,56 @@
+package dev.cascade.study.audit;
+
+import dev.cascade.node.PathPattern;
+import dev.cascade.random.DurationDistribution;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.RecordBinder;
+import dev.cascade.scenario.patch.ScenarioDocument;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What files, facts or measurements say that a part needs. A first limit is held against it.
+ *
+ * @param amount seconds or bytes; 0 if nothing is stated
+ * @param source where it is stated, in brackets after a space
+ */
+record Need(double amount, String source) {
+  static final Need NONE = new Need(0, "");
+
+  /** The greater of this and a setting, if that is stated. */
+  Need or(Setting setting, double other, String name) {
+    return Differences.isStated(setting) && Double.isFinite(other) && other > amount
+        ? new Need(
+            other,
+            " (%s is %s)"
+                .formatted(name, setting.text().isEmpty() ? Timetable.text(other) : setting.text()))
+        : this;
+  }
+
+  /** The longest work of some parts for a path, or for any, or the longest wait for their calls. */
+  static Need ofAnswer(List<Part> parts, @Nullable String path, List<CallSite> calls) {
+    Need need = NONE;
+    for (Setting operation : parts.stream().flatMap(part -> part.operations().stream()).toList()) {
+      if (path == null || PathPattern.matches(operation.route(), path)) {
+        for (Setting time : List.of(operation.get(Key.CPU), operation.get(Key.HOLD))) {
+          need = need.or(time, mean(time), "its stated work");
+        }
+      }
+    }
+    for (CallSite call : calls) {
+      if (!call.get(Key.AWAIT).text().equals("false")) {
+        need = need.or(call.get(Key.TIMEOUT), call.timeoutSeconds(), "the timeout " + call.words());
+      }
+    }
+    return need;
+  }
+
+  private static double mean(Setting time) {
+    return time.text().isEmpty() && time.isGiven()
+        ? new RecordBinder(new Problems())
+            .bind(ScenarioDocument.parse("time", time.written()).root(), DurationDistribution.class)
+            .map(times -> times.mean().toNanos() / 1e9)
+            .orElse(0.0)
+        : time.seconds(0);
+  }
+}
