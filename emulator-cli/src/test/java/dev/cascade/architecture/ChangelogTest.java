@@ -41,6 +41,8 @@ class ChangelogTest {
           "since ff933897, `audit --baseline` runs nothing",
           "an audit's comment, page and terminal",
           "`explore --shrink` draws",
+          "in the gate each side has its own",
+          "`import` reads a values file beside",
           "with `explore --property`",
           "the GitLab job starts no pipeline",
           "`import` replaces keys of letters in",
