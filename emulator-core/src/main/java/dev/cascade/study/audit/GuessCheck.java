@@ -2,6 +2,7 @@ package dev.cascade.study.audit;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -131,6 +132,9 @@ final class GuessCheck {
    */
   private Effect telling() {
     return spot.members().stream()
+        // More capacity absorbs a costlier release, and leaves the cascade of a slow part.
+        .sorted(
+            Comparator.comparing(one -> one.disturbance().family() == Disturbance.Family.RELEASE))
         .filter(
             one ->
                 spot.kind() == Kind.SPREADS
