@@ -194,9 +194,12 @@ public final class AuditText {
     some("unproved", report.unconfirmed());
     some("not tried", report.notTried());
     paragraph(
-        "  runs       %d, of which %d for remedies. %s"
+        "  runs       %d, of which %d for remedies%s. %s"
             .formatted(
-                report.runs(), report.runs() - report.findingRuns(), AuditWords.standard(report)),
+                report.runs(),
+                report.runs() - report.findingRuns(),
+                AuditWords.reused(report),
+                AuditWords.standard(report)),
         13);
   }
 

@@ -176,11 +176,16 @@ public final class AuditWords {
 
   /** The number of runs, and the standard. */
   static String effort(AuditReport report) {
-    return "%s, of which %d for remedies. %s"
+    return "%s, of which %d for remedies%s. %s"
         .formatted(
             Figures.count(report.runs(), "run"),
             report.runs() - report.findingRuns(),
+            reused(report),
             standard(report));
+  }
+
+  static String reused(AuditReport report) {
+    return report.reusedRuns() == 0 ? "" : "; " + report.reusedRuns() + " reused";
   }
 
   /** The standard by which experiments were judged. */
