@@ -40,6 +40,8 @@ class ChangelogTest {
           // other commands, and the test kit
           "since ff933897, `audit --baseline` runs nothing",
           "an audit's comment, page and terminal",
+          "the gate judges memory limits",
+          "the gate only lists a cut",
           "`explore --shrink` draws",
           "in the gate each side has its own",
           "`import` reads a values file beside",
