@@ -12,10 +12,13 @@ import java.util.stream.IntStream;
  * @param control the same, as long as a lengthened experiment
  */
 record Drift(Observation usual, Observation control) {
-  /** Whether the harm of a lengthened experiment may be drift, and so is worth a control run. */
-  static boolean mayExplain(Effect effect, Observation usual) {
+  /**
+   * Whether the harm of a lengthened experiment may be drift, and so is worth a control run.
+   * Nothing announces a leak, so the first seed always gets one.
+   */
+  static boolean mayExplain(Effect effect, Observation usual, boolean isFirstSeed) {
     return effect.harms().stream()
-        .anyMatch(harm -> harm.flow().hasMessages() || usual.upsets().isUnderWay());
+        .anyMatch(harm -> isFirstSeed || harm.flow().hasMessages() || usual.upsets().isUnderWay());
   }
 
   /** A lengthened run, in which what the control run also shows is taken from the first run. */

@@ -353,7 +353,7 @@ final class Lab {
     }
     Observation usual = store.get(undisturbed(standIn(trial), trial.seed()));
     Observation first = store.get(run(trial, usualLength(trial)));
-    if (usual == null || first == null || !Drift.mayExplain(effect, usual)) {
+    if (usual == null || first == null || !Drift.mayExplain(effect, usual, trial.seed() == seed)) {
       return Optional.of(effect);
     }
     Run control = new Run(standIn(trial), Disturbance.NONE, trial.seed(), effect.length());

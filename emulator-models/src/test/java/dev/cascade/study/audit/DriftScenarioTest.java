@@ -40,6 +40,10 @@ class DriftScenarioTest {
             always: orElse(max(gauge('queue_oldest_message_age_seconds')), 0.0) < 30.0
         """
             .formatted(mailer);
+    return effectIn(spec, part, family);
+  }
+
+  private static Effect effectIn(String spec, String part, Disturbance.Family family) {
     Subject subject = Subject.of(Company.read(Company.file(spec)));
     Disturbance trigger =
         subject.disturbances().only(List.of(part)).stream()
@@ -61,6 +65,32 @@ class DriftScenarioTest {
     assertThat(effect.upsets().stuck()).containsExactly("web");
     assertThat(effect.harms()).isEmpty();
     assertThat(effect.violated()).isEmpty();
+  }
+
+  /** Each request leaves a job that takes 0.25 % of the core, so feed is full after 200 s. */
+  @Test
+  void crashLoopIsNotBlamedForRequestsThatDegradeLate() {
+    String spec =
+        """
+        topology:
+          - name: feed
+            model: service
+            config: {cores: 1, threads: 4, queue: {capacity: 10}, endpoints: [{path: /feed, cpu: 20ms, leakedJob: {name: poll, every: 20s, cpu: 50ms}}]}
+          - name: cluster
+            model: kubernetes
+            config:
+              warmStart: true
+              deployments:
+                - {name: web, replicas: 1, nodePorts: [30080], readiness: {path: /}, liveness: {path: /}, server: {startTime: 50s, threads: 4, queue: {capacity: 10}, endpoints: [{path: /}]}}
+        load:
+          - {name: users, executor: constant-arrival-rate, target: cluster/web, path: /, rate: 2/s, timeout: 5s}
+          - {name: readers, executor: constant-arrival-rate, arrivals: constant, target: feed, path: /feed, rate: 2/s, timeout: 1s}
+        """;
+
+    Effect effect = effectIn(spec, "cluster/web", Disturbance.Family.WHOLE);
+
+    assertThat(effect.length()).isGreaterThan(Timetable.LONG_RECOVERY);
+    assertThat(effect.harms()).extracting(harm -> harm.flow().path()).containsExactly("/");
   }
 
   /** With 2 % of spare capacity, the messages of 45 s take over half an hour to clear. */
