@@ -243,10 +243,16 @@ final class AuditPage {
     html.close("dl").close("details").close("article");
   }
 
-  /** With a remedy the chart is of the full trigger, and otherwise of the smallest. */
+  /** First the trigger of the text; a remedy may have been tested with a longer or another one. */
   private void chart(Finding finding) {
     List<Remedy> remedies =
         finding.remedies().stream().filter(remedy -> !remedy.harmedShares().isEmpty()).toList();
+    if (!finding.harmedShares().isEmpty()
+        && remedies.stream().noneMatch(remedy -> remedy.faults().equals(finding.faults()))) {
+      boolean isAlternative = finding.dependsOn().stream().anyMatch(Assumption::isAlternative);
+      String label = isAlternative ? "with the other answer" : "as it is";
+      chart(finding, finding.faults(), List.of(new Curve(label, finding.harmedShares())));
+    }
     for (Remedy remedy : remedies) {
       chart(
           finding,
@@ -254,11 +260,6 @@ final class AuditPage {
           List.of(
               new Curve("as it is", remedy.harmedSharesBefore()),
               new Curve("with the remedy", remedy.harmedShares())));
-    }
-    if (remedies.isEmpty() && !finding.harmedShares().isEmpty()) {
-      boolean isAlternative = finding.dependsOn().stream().anyMatch(Assumption::isAlternative);
-      String label = isAlternative ? "with the other answer" : "as it is";
-      chart(finding, finding.faults(), List.of(new Curve(label, finding.harmedShares())));
     }
   }
 
@@ -269,10 +270,14 @@ final class AuditPage {
         finding.harms().isEmpty() && faults.isEmpty()
             ? "Requests of its experiment: failed"
             : victims(finding.kind()) + ": failed or slow";
+    int seconds = faults.stream().mapToInt(Trigger::seconds).max().orElse(0);
+    String lead = faults.equals(finding.faults()) ? "From" : "The remedy's own test: from";
     charts.write(
         "%s, in each %ds".formatted(title, Finding.SHARE_SECONDS),
-        faults.isEmpty() ? "" : "From 0s on, " + trigger + ".",
-        faults.stream().mapToInt(Trigger::seconds).max().orElse(0),
+        faults.isEmpty()
+            ? ""
+            : lead + (seconds == 0 ? " 0s on, " : " 0s to " + seconds + "s, ") + trigger + ".",
+        seconds,
         curves);
   }
 

@@ -113,6 +113,15 @@ class AuditFolderTest {
   }
 
   @Test
+  void firstChartHasTheTriggerOfTheText() throws IOException {
+    Trigger brief = new Trigger("crash", "db", null, Map.of(), 20);
+    audit.findings = List.of(FindingCopy.of(finding("db", null)).faults(List.of(brief)).build());
+
+    assertThat(written("audit.html"))
+        .containsSubsequence("From 0s to 20s", "own test: from 0s to 45s");
+  }
+
+  @Test
   void pageOpensNewAndWorseFindingsFirst() throws IOException {
     compareWithBaseline();
 
