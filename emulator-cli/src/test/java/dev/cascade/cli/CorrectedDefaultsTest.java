@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.CorrectedDefaults;
 import dev.cascade.cli.text.CorrectedDefaults.Correction;
+import dev.cascade.run.Version;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
@@ -160,6 +161,16 @@ class CorrectedDefaultsTest {
     assertThat(run(cli, file).out())
         .contains("-o json lists 1 corrected default", "misspelt")
         .doesNotContain("CORRECTED DEFAULTS");
+  }
+
+  @Test
+  void fileThatThisVersionWroteGetsNoCorrections() {
+    Cli cli = new Cli(folder);
+    String text = RETRIES.replace("{name: retries}", "{name: retries, labels: {written-by: X}}");
+
+    assertThat(run(cli, cli.file("new.yaml", text.replace("X", Version.of()))).out())
+        .doesNotContainIgnoringCase("corrected default");
+    assertThat(run(cli, cli.file("old.yaml", text)).out()).contains("CORRECTED DEFAULTS");
   }
 
   @Test

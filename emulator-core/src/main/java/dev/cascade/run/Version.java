@@ -7,6 +7,9 @@ import java.nio.charset.StandardCharsets;
 
 /** This build's version. Builds of the same sources have the same one, on any machine. */
 public final class Version {
+  /** The label in which a generated scenario names the version that wrote it. */
+  public static final String LABEL = "written-by";
+
   /** Digits kept of the sources' SHA-256: two builds share them once in a trillion times. */
   private static final int HASH_DIGITS = 10;
 

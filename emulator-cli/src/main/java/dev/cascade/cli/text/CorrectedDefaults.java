@@ -6,6 +6,7 @@ import dev.cascade.cli.text.CorrectionTable.Row;
 import dev.cascade.run.Ending;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
+import dev.cascade.run.Version;
 import dev.cascade.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,9 +32,10 @@ public final class CorrectedDefaults {
   /** The corrections that may explain why a run did not pass, oldest first. */
   public static List<Correction> of(RunResult result) {
     if (result.scenario().faults() != null
+        || Version.of().equals(result.scenario().metadata().labels().get(Version.LABEL))
         || result.scenario().topology().stream()
             .anyMatch(entry -> entry.model().name().equals("pekko"))) {
-      return List.of(); // no release with those defaults could read the file
+      return List.of(); // no release with those defaults wrote the file, or could read it
     }
     if (result.verdict() == Verdict.FAIL || result.end().ending() == Ending.STEADY_STATE) {
       return of(

@@ -2,6 +2,7 @@ package dev.cascade.study.audit;
 
 import dev.cascade.analysis.Judge;
 import dev.cascade.property.language.Literals;
+import dev.cascade.run.Version;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.scenario.patch.ScenarioDocument;
@@ -36,6 +37,7 @@ final class FindingFile {
         lab.times
             .patch(effect.disturbance(), length)
             .set("seed", lab.seed)
+            .set("metadata.labels." + Version.LABEL, YamlWriter.inFlow(Version.of()))
             .set("metadata.title", YamlWriter.inFlow(title));
     List<String> violated = effect.violated();
     Optional<Harm> worst =
