@@ -25,6 +25,12 @@ final class CallChanges {
 
   private static final String WIDE_JITTER = "{base: 30s, min: 1s, max: 5m, jitter: full}";
 
+  private static final String OUTLIERS =
+      "{consecutive5xx: 3, maxEjectionPercent: 50%, successfulActiveHealthCheckUnejectHost: false}";
+
+  /** Our choice: far more than a handshake takes, and little of a fault's time. */
+  private static final int CONNECT_SECONDS = 1;
+
   private final Outline outline;
   private final Observation usual;
 
@@ -332,9 +338,7 @@ final class CallChanges {
     Change outliers = new Change("outlier detection for %s".formatted(words(choosing)));
     for (CallSite site : choosing) {
       least.set(site.call().get(Key.LB_POLICY), "least-request");
-      outliers.set(
-          site.call().get(Key.OUTLIER_DETECTION),
-          "{consecutive5xx: 3, maxEjectionPercent: 50%, successfulActiveHealthCheckUnejectHost: false}");
+      outliers.set(site.call().get(Key.OUTLIER_DETECTION), OUTLIERS);
     }
     return List.of(
         least,
@@ -342,6 +346,22 @@ final class CallChanges {
         retrying(
             new Change("retries on timeouts and resets for %s".formatted(words(sites))), sites),
         shortTimeouts(sites));
+  }
+
+  /** A host that is down refuses nothing: its callers must give up on it, and then avoid it. */
+  static Change failingOver(Change replicas, List<CallSite> sites) {
+    List<Setting> waits =
+        sites.stream()
+            .filter(site -> site.timeoutSeconds() > CONNECT_SECONDS)
+            .map(site -> site.get(Key.CONNECT_TIMEOUT))
+            .filter(limit -> limit.isAccepted() && !limit.isGiven())
+            .toList();
+    String limit = waits.isEmpty() ? "" : " with a connect timeout of " + CONNECT_SECONDS + "s";
+    String how = sites.stream().anyMatch(CallSite::isLoad) ? ", as by a load balancer" : "";
+    Change change = replicas.and("outlier detection" + limit + " for " + words(sites) + how);
+    waits.forEach(wait -> change.set(wait, CONNECT_SECONDS + "s"));
+    sites.forEach(site -> change.set(site.call().get(Key.OUTLIER_DETECTION), OUTLIERS));
+    return change;
   }
 
   /** Adds retries to the calls that have none. */

@@ -85,6 +85,7 @@ record Changes(List<Change> ofCauses, List<Change> others) {
                   .filter(site -> !Collections.disjoint(outline.callees(site), doubled))
                   .toList();
           all.add(CallChanges.retrying(second.and("retries in its callers"), toThem));
+          all.add(CallChanges.failingOver(second, toThem));
           all.addAll(calls.avoidance(toThem));
         }
       }

@@ -3,6 +3,7 @@ package dev.cascade.study.audit;
 import dev.cascade.node.Profile;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.ChainLink;
+import dev.cascade.run.result.Fact;
 import dev.cascade.run.result.Resource;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -177,8 +178,12 @@ final class Clues {
                     Stream.concat(
                         Stream.ofNullable(seen.resource()).map(Resource::entry),
                         seen.saturated().stream().map(Answer.Saturation::entry)));
-    List<Part> parts =
-        known(Stream.concat(Stream.ofNullable(spot.part()).map(Part::name), measured));
+    Stream<String> looping =
+        spot.smallest().observation().mechanism().stream()
+            .filter(fact -> fact.part() == Fact.Part.LOOP && fact.kind() == Fact.Kind.LIMIT)
+            .map(Fact::node);
+    Stream<String> own = Stream.ofNullable(spot.part()).map(Part::name);
+    List<Part> parts = known(Stream.concat(own, Stream.concat(measured, looping)));
     return parts.isEmpty() ? known(spot.faulty().stream()) : parts;
   }
 

@@ -147,7 +147,7 @@ record Observation(
     if (!result.end().ending().isWhole()) {
       return failed("the run ended by " + result.end().ending().word(), true);
     }
-    if (!result.findings().missedFaults().isEmpty()) {
+    if (!result.findings().missedSteps().isEmpty()) {
       return failed(result.findings().missedFaults().get(0).reason());
     }
     SeriesStore store = result.recording().series();

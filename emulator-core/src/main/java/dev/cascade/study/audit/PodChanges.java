@@ -10,19 +10,13 @@ final class PodChanges {
   /** Five minutes, as in Kubernetes' example "Protect slow starting containers" (1.30). */
   private static final int START_SECONDS = 300;
 
-  /** Our choices: a probe's time-out that a busy program meets, and a minute of failures. */
+  /** Our choice: a probe's time-out that a busy program meets. */
   private static final int PATIENT_SECONDS = 5;
-
-  private static final int FAILING_SECONDS = 60;
 
   /** Our choice: far more than routes need to learn that a pod is gone. */
   private static final int PRE_STOP_SECONDS = 5;
 
   private PodChanges() {}
-
-  private static long tries(Setting probe, double seconds) {
-    return (long) Math.ceil(seconds / Math.max(1, probe.get(Key.PERIOD).seconds(10)));
-  }
 
   /** A new one asks as the liveness probe does. */
   static Change startupProbe(Part part) {
@@ -36,7 +30,7 @@ final class PodChanges {
         new Change(
             "a startup probe that gives %s %s to start"
                 .formatted(part.label(), Timetable.text(seconds)));
-    long tries = tries(probe, seconds);
+    long tries = (long) Math.ceil(seconds / Math.max(1, probe.get(Key.PERIOD).seconds(10)));
     if (probe.isGiven()) {
       Setting threshold = probe.get(Key.FAILURE_THRESHOLD);
       return tries > threshold.number(0) ? change.set(threshold, tries) : change;
@@ -50,20 +44,18 @@ final class PodChanges {
   static List<Change> calmerProbes(Part part) {
     List<Change> all = new ArrayList<>();
     Setting liveness = part.outer().get(Key.LIVENESS);
-    // More patience would only put off the kill by a probe that asks a failed callee.
-    if (liveness.isGiven() && Differences.askedBy(part, Key.LIVENESS).isEmpty()) {
-      Change patient =
+    double period = Math.max(PATIENT_SECONDS, liveness.get(Key.PERIOD).seconds(10));
+    double untilKill = period * liveness.get(Key.FAILURE_THRESHOLD).number(3) + PATIENT_SECONDS;
+    // A kill that is only put off, until an experiment's fault is over, would pass for a cure.
+    if (liveness.isGiven()
+        && Differences.askedBy(part, Key.LIVENESS).isEmpty()
+        && liveness.get(Key.TIMEOUT).seconds(0) < PATIENT_SECONDS
+        && untilKill < Timetable.FAULT) {
+      all.add(
           new Change(
-              "a liveness probe of %s that waits %ds for a response, and tolerates a minute of failures"
-                  .formatted(part.label(), PATIENT_SECONDS));
-      Setting threshold = liveness.get(Key.FAILURE_THRESHOLD);
-      if (liveness.get(Key.TIMEOUT).seconds(0) < PATIENT_SECONDS) {
-        long tries = tries(liveness, FAILING_SECONDS);
-        all.add(
-            patient
-                .set(liveness.get(Key.TIMEOUT), PATIENT_SECONDS + "s")
-                .set(threshold, Math.max(tries, (long) threshold.number(0))));
-      }
+                  "a liveness probe of %s that waits %ds for a response"
+                      .formatted(part.label(), PATIENT_SECONDS))
+              .set(liveness.get(Key.TIMEOUT), PATIENT_SECONDS + "s"));
     }
     Change both =
         new Change("readiness and liveness probes of %s that only connect".formatted(part.label()));

@@ -242,15 +242,12 @@ final class RemedySearch {
 
   /** The targets, and the delays that the changed time-outs call for at the same parts. */
   private List<Disturbance> targetsFor(Subject subject) {
+    Disturbance.Family sized =
+        spot.kind() == Kind.DIRECT ? Disturbance.Family.LATE_PROBE : Disturbance.Family.WHOLE;
     Stream<Disturbance> fresh =
-        spot.kind() == Kind.DIRECT
-            ? Stream.of()
-            : fresh(subject).stream()
-                .filter(
-                    one ->
-                        one.family() == Disturbance.Family.WHOLE
-                            && targets.stream()
-                                .anyMatch(target -> target.parts().equals(one.parts())));
+        fresh(subject).stream()
+            .filter(one -> one.family() == sized)
+            .filter(one -> targets.stream().anyMatch(target -> target.parts().equals(one.parts())));
     return Stream.concat(targets.stream(), fresh).toList();
   }
 

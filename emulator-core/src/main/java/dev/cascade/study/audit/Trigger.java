@@ -111,8 +111,9 @@ public record Trigger(
             : "{name: %s, mode: fixed, value: %d}".formatted(written, replicas);
     String keys =
         settings.entrySet().stream()
-            .map(entry -> ", " + entry.getKey() + ": " + entry.getValue())
-            .collect(Collectors.joining());
+                .map(entry -> ", " + entry.getKey() + ": " + entry.getValue())
+                .collect(Collectors.joining())
+            + (settings.containsKey("path") ? ", optional: true" : ""); // a remedy may not ask it
     String step = "{name: %s, at: %ds, action: %s, target: %s%s}";
     if (!action.equals(CHANGE_RATE)) {
       return patch.add(
