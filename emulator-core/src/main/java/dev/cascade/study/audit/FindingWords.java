@@ -70,7 +70,7 @@ final class FindingWords {
           "Faults of %s cascade%s"
               .formatted(
                   list(spot.faulty().stream().map(CallSite::label).toList()),
-                  part == null ? " to other requests" : " through " + name);
+                  part == null ? " to other requests" : " through " + spot.passage(part));
       case DIRECT ->
           switch (spot.family()) {
             case WHOLE -> need(part, name);

@@ -45,6 +45,16 @@ record Spot(
     return fits && isFullSize() ? seen.mechanism() : List.of();
   }
 
+  /** Where a cascade reaches its victims; its own part may only get the backlog from there. */
+  String passage(Part own) {
+    return chain.stream()
+        .filter(link -> link.limit() != null && link.target() != null)
+        .filter(any -> chain.stream().noneMatch(link -> link.node().equals(own.name())))
+        .map(link -> CallSite.label(link.node()))
+        .findFirst()
+        .orElse(own.label());
+  }
+
   boolean isFullSize() {
     return !smallest.isReduced();
   }

@@ -32,6 +32,9 @@ final class WeakSpots {
    */
   private static final double RARE = 0.03;
 
+  /** The share of the remaining runs that telling weaknesses apart may take; our choice. */
+  private static final double SEPARATING = 0.25;
+
   private static final int MAX_HALVINGS = 3;
 
   /** Direct harm needs no time to build up; this is the window in which it is measured. */
@@ -63,14 +66,80 @@ final class WeakSpots {
         .forEach(
             effect ->
                 groups.computeIfAbsent(mechanism(effect), any -> new ArrayList<>()).add(effect));
-    groups.putAll(
-        loops(harmful.stream().filter(effect -> effect.kind() == Kind.METASTABLE).toList()));
+    List<Effect> lasting =
+        harmful.stream().filter(effect -> effect.kind() == Kind.METASTABLE).toList();
+    groups.putAll(loops(lasting));
+    lab.within(SEPARATING, () -> addHidden(groups, lasting));
     return groups.entrySet().stream()
         .sorted(
             Comparator.comparing(
                     (Map.Entry<Mechanism, List<Effect>> group) -> group.getKey().kind())
                 .thenComparingDouble(group -> -weight(group.getValue().get(0))))
         .toList();
+  }
+
+  private void addHidden(Map<Mechanism, List<Effect>> groups, List<Effect> lasting) {
+    HiddenWeaknesses hidden = new HiddenWeaknesses(lab, subject);
+    List<List<String>> told =
+        groups.values().stream()
+            .flatMap(List::stream)
+            .filter(effect -> effect.kind() == Kind.SPREADS)
+            .map(effect -> effect.disturbance().parts())
+            .toList();
+    lasting.stream()
+        .filter(effect -> !told.contains(effect.disturbance().parts()))
+        .filter(hidden::hasOwnCascade)
+        .map(effect -> seenAs(Kind.SPREADS, effect))
+        .filter(early -> early.kind() == Kind.SPREADS)
+        .forEach(
+            effect ->
+                groups.computeIfAbsent(mechanism(effect), any -> new ArrayList<>()).add(effect));
+    new LinkedHashMap<>(groups)
+        .forEach(
+            (key, members) -> {
+              List<List<Effect>> split = hidden.split(key, members);
+              for (int i = 0; i < split.size(); i++) {
+                groups.put(
+                    i == 0
+                        ? key
+                        : new Mechanism(
+                            key.kind(),
+                            key.kind() == Kind.SPREADS
+                                ? key.part()
+                                : mechanism(split.get(i).get(0)).part(),
+                            key.detail() + i),
+                    split.get(i));
+              }
+            });
+    if (lab.isSpent() && !lasting.isEmpty()) {
+      unconfirmed.add("further weaknesses behind a lasting outage: " + lab.whySpent());
+    }
+  }
+
+  /** A cascade that starts a loop is told by a run that ends with its trigger. */
+  Effect seenAs(Kind kind, Effect effect) {
+    if (kind != Kind.SPREADS || effect.kind() != Kind.METASTABLE) {
+      return effect;
+    }
+    Disturbance trigger = effect.disturbance();
+    Subject system = effect.isReduced() ? lab.reduced(subject, trigger).subject() : subject;
+    Observation usual = Objects.requireNonNull(lab.usual(system, lab.seed));
+    int length = trigger.seconds() == 0 ? Timetable.FAULT : trigger.seconds();
+    return lab.observed(List.of(system), trigger, lab.seed, length).stream()
+        .map(
+            seen ->
+                Effect.of(
+                    trigger,
+                    seen,
+                    usual,
+                    UnchangedRelease.NONE,
+                    subject,
+                    lab.times,
+                    length,
+                    effect.isReduced()))
+        .filter(early -> early.kind() == kind)
+        .findFirst()
+        .orElse(effect);
   }
 
   /**
@@ -348,8 +417,8 @@ final class WeakSpots {
     return mechanism.part() == null ? null : subject.outline.part(mechanism.part());
   }
 
-  Spot spot(
-      Kind kind, @Nullable Part part, List<Effect> members, Effect smallest, List<Long> seeds) {
+  Spot spot(Kind kind, @Nullable Part part, List<Effect> members, Effect shown, List<Long> seeds) {
+    Effect smallest = seenAs(kind, shown);
     return new Spot(
         kind,
         part,
@@ -462,6 +531,7 @@ final class WeakSpots {
   /** The effect of a smaller trigger, if it is of the same kind and has half of the worst share. */
   private Optional<Effect> kept(Disturbance smaller, Effect original, Kind kind) {
     return Optional.ofNullable(lab.effect(subject, smaller, lab.seed))
+        .map(effect -> seenAs(kind, effect))
         .filter(
             effect ->
                 effect.kind() == kind

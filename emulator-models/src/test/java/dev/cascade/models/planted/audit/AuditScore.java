@@ -2,6 +2,7 @@ package dev.cascade.models.planted.audit;
 
 import dev.cascade.models.planted.audit.Weakness.Mechanism;
 import dev.cascade.study.audit.AuditReport;
+import dev.cascade.study.audit.Finding;
 import dev.cascade.study.audit.Harm;
 import dev.cascade.study.audit.Kind;
 import dev.cascade.study.audit.Trigger;
@@ -24,6 +25,15 @@ record AuditScore(int rank, int exposedAt) {
     return new AuditScore(
         first(report.findings(), it -> shows(truth, it.kind(), it.faults(), it.harms())),
         first(report.experiments(), it -> shows(truth, it.kind(), it.faults(), it.harms())));
+  }
+
+  /** The ids of all findings that are this weakness; a cascade must be told as one. */
+  static List<String> ids(Weakness truth, AuditReport report) {
+    return report.findings().stream()
+        .filter(it -> !truth.mechanism().spreads() || it.kind() == Kind.SPREADS)
+        .filter(it -> shows(truth, it.kind(), it.faults(), it.harms()))
+        .map(Finding::id)
+        .toList();
   }
 
   boolean isAmongFirstThree() {

@@ -5,13 +5,15 @@ import java.util.List;
 
 /** A system under construction, which writes its services as hosts or as deployments. */
 final class Blueprint {
+  static final int AMPLE_THREADS = 300;
+
   /** A service; its defaults leave so much room that it adds no weakness but its own loss. */
   static final class Service {
     final String name;
     final List<String> endpoints = new ArrayList<>(List.of("{name: health, path: /health}"));
     final List<String> podSettings = new ArrayList<>();
     int replicas;
-    int threads = 300;
+    int threads = AMPLE_THREADS;
     int queue = 100;
     int cores = 2;
 

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * A generated system with its truth.
  *
  * @param spec the scenario's spec, without a duration and a method
- * @param smaller a weakness of the planted one's class on a minor path; null if there is none
+ * @param smaller the second of a pair, or one of the planted one's class on a minor path; null if
+ *     there is none
  * @param singlePoints the crashes of services that have one replica, and that minor paths need
  * @param minorPaths the paths that need them
  * @param targets all services and entries, as the targets of faults

@@ -8,6 +8,7 @@ import dev.cascade.models.planted.audit.Weakness.Mechanism;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Draws a system: a front end, one main path with a weakness, and six to eight minor paths with a
@@ -22,6 +23,10 @@ final class WeakSystemBuilder {
   private static final String PATHS =
       "about account basket compare contact deals export feed gifts help history inbox offers"
           + " profile returns settings status wishes";
+
+  /** The second weaknesses of pairs; they need no store, so they fit beside any first one. */
+  private static final List<Mechanism> SECONDS =
+      List.of(Mechanism.SHARED_THREADS, Mechanism.RETRY_STORM, Mechanism.COSTLY_FALLBACK);
 
   private final long seed;
   private final boolean isWeak;
@@ -52,6 +57,20 @@ final class WeakSystemBuilder {
     entrance = hasBalancer ? "lb" : system.target(front.name);
   }
 
+  /** Two weaknesses and no minor paths. Consecutive seeds go through all pairings. */
+  WeakSystem buildPair() {
+    Mechanism second = SECONDS.get(Math.floorMod(seed / Mechanism.values().length, SECONDS.size()));
+    Weakness planted = plant(dice.between(9, 12));
+    boolean isFrontSound = front.threads == Blueprint.AMPLE_THREADS;
+    Weakness other =
+        second == Mechanism.RETRY_STORM
+            ? retryStorm(dice.between(4, 6))
+            : second == Mechanism.SHARED_THREADS && isFrontSound
+                ? entryThreads(planted.victim())
+                : costlyFallback(backEnd(2), dice.between(4, 6));
+    return finish(planted, other, List.of(), List.of());
+  }
+
   WeakSystem build() {
     List<Blow> singlePoints = new ArrayList<>();
     List<String> minorPaths = new ArrayList<>();
@@ -68,6 +87,14 @@ final class WeakSystemBuilder {
     if (dice.percent(40) && (mechanism.isMetastable() || mechanism.spreads())) {
       smaller = mechanism.isMetastable() ? retryStorm(2) : sharedThreads(backEnd(1), 1, 2);
     }
+    return finish(planted, smaller, singlePoints, minorPaths);
+  }
+
+  private WeakSystem finish(
+      Weakness planted,
+      @Nullable Weakness smaller,
+      List<Blow> singlePoints,
+      List<String> minorPaths) {
     if (system.onKubernetes) {
       front.podSettings.add("nodePorts: [30080]");
       front.podSettings.add("readiness: {path: %s, period: 5s}".formatted(frontCheck));
@@ -98,7 +125,7 @@ final class WeakSystemBuilder {
       case LIVENESS_UNDER_LOAD -> livenessUnderLoad(rate);
       case GRAY_REPLICA -> grayReplica(rate);
       case PAIR -> dice.percent(50) ? timeoutsThatAddUp(rate) : bulkheadsThatAddUp(rate);
-      case COSTLY_FALLBACK -> costlyFallback(rate);
+      case COSTLY_FALLBACK -> costlyFallback(frontOrBackEnd(), rate);
     };
   }
 
@@ -167,6 +194,15 @@ final class WeakSystemBuilder {
             + (isWeak ? "" : bulkhead(server.threads / 3));
     flow(server, culpritRate, "timeout: 15s", LIGHT, call(culprit.name, "get", settings));
     return spreading(Mechanism.SHARED_THREADS, culprit, flow(server, rate, "timeout: 2s", LIGHT));
+  }
+
+  /** Calls that hang take the 120 threads of the front end in 12 s, also from another's victim. */
+  private Weakness entryThreads(String victim) {
+    Service culprit = leaf(dice.between(1, 2));
+    front.threads = 120 / front.replicas;
+    String settings = "timeout: 50s" + (isWeak ? "" : bulkhead(front.threads / 3));
+    flow(front, 10, "timeout: 5s", LIGHT, call(culprit.name, "get", settings));
+    return spreading(Mechanism.SHARED_THREADS, culprit, victim);
   }
 
   /** Three transactions a second hold a connection while they call another service. */
@@ -262,8 +298,7 @@ final class WeakSystemBuilder {
   }
 
   /** Three fallbacks a second need twice the cores that there are. */
-  private Weakness costlyFallback(int rate) {
-    Service server = frontOrBackEnd();
+  private Weakness costlyFallback(Service server, int rate) {
     server.cores = 1;
     server.threads = 8;
     server.queue = 10;
@@ -272,7 +307,7 @@ final class WeakSystemBuilder {
     String optional =
         "timeout: 300ms, fallback: true, fallbackCost: {cpu: %sms}".formatted(isWeak ? millis : 5);
     flow(server, 3, "timeout: 5s", LIGHT, call(culprit.name, "get", optional));
-    return spreading(mechanism, culprit, flow(server, rate, "timeout: 2s", LIGHT));
+    return spreading(Mechanism.COSTLY_FALLBACK, culprit, flow(server, rate, "timeout: 2s", LIGHT));
   }
 
   private Weakness spreading(Mechanism kind, Service culprit, String victim) {
