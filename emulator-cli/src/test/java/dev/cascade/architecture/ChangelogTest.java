@@ -58,6 +58,8 @@ class ChangelogTest {
           "`audit` varies whether a guessed call",
           "`audit` compares a release with one",
           "`recoversWithin`, `recovered` and",
+          "`audit` reports a weakness that",
+          "`audit` no longer raises a liveness",
           "`audit` no longer blames a trigger",
           "`import` no longer calls a run healthy",
           "the first `Emulation` parameter",
