@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * One value of a file, for comparing two versions. Only {@code shown} is free of credentials.
@@ -25,7 +26,7 @@ public record Field(
   public static final Pattern IDLE =
       Pattern.compile("\\s*(#.*|(- )?(image|tag|imageTag|newTag|digest|version|appVersion):.*)?");
 
-  private static final Pattern BETWEEN_ARGUMENTS = Pattern.compile("[\\s?&;\"']++");
+  private static final Pattern BETWEEN_ARGUMENTS = Pattern.compile("(?:[\"'],|[\\s?&;\"'])++");
   private static final Pattern ARGUMENT = Pattern.compile("-[A-Za-z](?=[0-9])|-[^=]++|[^=]++(?==)");
   private static final Pattern KEY =
       Pattern.compile(
@@ -61,14 +62,22 @@ public record Field(
                   .collect(Collectors.joining("."));
           boolean isShown =
               !key.group(3).isEmpty() && Harmless.BUNDLED.isLimit(last) && Words.isName(last);
+          String[] directives = key.group(3).split(" #", 2)[0].split("; ++(?=[a-z_]++ )", -1);
           Field whole =
               new Field(
                   isShown ? (shown + " " + last).strip() : shown,
                   dotted,
-                  List.of(key.group(3).split(" #", 2)[0]),
+                  List.of(directives[0]),
                   List.of(),
                   true);
-          for (Field argument : whole.arguments().values()) {
+          List<Field> arguments = new ArrayList<>(whole.arguments().values());
+          Stream.of(directives)
+              .skip(1)
+              .forEach(
+                  one ->
+                      arguments.add(
+                          new Field(shown, one.split(" ", 2)[0], List.of(one), List.of(), true)));
+          for (Field argument : arguments) {
             Field part =
                 parts.computeIfAbsent(
                     dotted + " " + argument.value,

@@ -177,9 +177,18 @@ public final class ManifestFields {
       parts.forEach(
           (part, one) -> {
             String free = id + "\n" + part;
-            fields.put(
-                fields.containsKey(free) ? free + "\n" + Path.of(one.file()).getFileName() : free,
-                one);
+            Field first = fields.putIfAbsent(free, one);
+            if (first != null) {
+              fields.put(
+                  free,
+                  new Field(
+                      "overridden " + one.shown(),
+                      first.name(),
+                      first.value(),
+                      first.places(),
+                      first.isPart()));
+              fields.put(free + "\n" + Path.of(one.file()).getFileName(), one);
+            }
           });
     }
   }

@@ -109,7 +109,7 @@ fields:
     - ulimits.(memlock|core)
     - logging annotations (deploy.|)labels.(?!traefik.*(middlewares|loadbalancer.(?!server)))(?!caddy*(lb_|health_|timeout|fail_))*
     # A crashed program starts again in the scenario. Compose neither restarts nor avoids an unhealthy container.
-    - restart=(always|unless-stopped|on-failure) deploy.restart_policy.condition=(any|on-failure) healthcheck
+    - restart=(always|unless-stopped|on-failure) deploy.restart_policy.condition=(any|on-failure) healthcheck*
 
 # Which of the changes that import did not read the gate lists.
 changes:

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -62,6 +63,14 @@ final class SourceChanges {
       bare =
           rest.equals(planned.facts) ? planned : sources.planned(reader, corrections, any -> rest);
       inFiles = values(bare.text);
+      bare.origins
+          .byPath()
+          .forEach(
+              (path, setting) -> {
+                if (!setting.origin().consumed().isEmpty()) {
+                  read.add(String.join(".", path));
+                }
+              });
     }
 
     ScenarioFile corrected() {
@@ -75,6 +84,9 @@ final class SourceChanges {
   final Set<String> notJudged = new LinkedHashSet<>();
   private final ScenarioReader reader;
   private final UnreadChanges unread;
+
+  /** The paths of the settings that the files of a side give. */
+  private final Set<String> read = new TreeSet<>();
 
   /** The paths of the changed settings that a fact or a value covers. */
   private final List<String> covered = new ArrayList<>();
@@ -168,10 +180,7 @@ final class SourceChanges {
     Map<String, Tree.Scalar> plainBefore = values(old.planned.text);
     Map<String, Tree.Scalar> plainAfter = values(now.planned.text);
     ValueEffects.differences(old.inFiles, now.inFiles)
-        .filter(
-            path ->
-                text(before, path).equals(text(after, path))
-                    && (isRead(old, path) || isRead(now, path)))
+        .filter(path -> text(before, path).equals(text(after, path)) && isRead(path))
         .forEach(
             path ->
                 uncover(
@@ -179,11 +188,13 @@ final class SourceChanges {
                     text(after, path),
                     text(plainBefore, path).equals(text(plainAfter, path)),
                     baseline));
-    for (String path : ValueEffects.differences(before, after).limit(MAX_TRIED).toList()) {
+    int tried = 0;
+    for (String path : ValueEffects.differences(before, after).toList()) {
       boolean isOfValues =
           !text(before, path).equals(text(plainBefore, path))
               && !text(after, path).equals(text(plainAfter, path));
-      if ((isOfValues || isRead(old, path) || isRead(now, path))
+      if ((isOfValues || isRead(path))
+          && tried++ < MAX_TRIED
           && isDropped(baseline, path, after.get(path))) {
         dropped.add(path);
         if (isOfValues) {
@@ -193,13 +204,9 @@ final class SourceChanges {
     }
   }
 
-  /** Whether a side's files give a setting, rather than a guess or the shape of the scenario. */
-  private static boolean isRead(Side side, String path) {
-    return side.bare.origins.byPath().entrySet().stream()
-        .anyMatch(
-            one ->
-                !one.getValue().origin().consumed().isEmpty()
-                    && isIn(path, String.join(".", one.getKey())));
+  private boolean isRead(String path) {
+    return read.contains(path)
+        || (path.contains(".") && isRead(path.substring(0, path.lastIndexOf('.'))));
   }
 
   private static boolean isIn(String path, String outer) {
@@ -221,7 +228,11 @@ final class SourceChanges {
   /** A value that does not fit alone belongs to a new part or call, which the comparison names. */
   private static boolean isDropped(ScenarioFile baseline, String path, @Nullable Tree value) {
     ScenarioFile changed = with(baseline, path, value);
+    boolean isRespelled =
+        path.startsWith("topology.")
+            && changed.scenario().topology().equals(baseline.scenario().topology());
     return !changed.equals(baseline)
+        && !isRespelled
         && Audit.of(Sides.emulation(changed))
             .against(Sides.emulation(baseline))
             .differences()

@@ -56,6 +56,10 @@ final class UnreadChanges {
       Pattern.compile(
           "(?i).*(\\.(ya?ml|toml|hcl|bicep)(\\.\\w+)?|Dockerfile[^/]*|(entrypoint|start)[^/]*\\.sh|(config|settings|task.?def)[^/]*\\.json)");
 
+  /** An instruction of a Dockerfile that does not act when the container runs. */
+  private static final Pattern BUILD_STEP =
+      Pattern.compile("(?ms)^(?!ENV|CMD|ENTRYPOINT|STOPSIGNAL)[A-Z]++ .*?(?=^[A-Z]++ |\\z)");
+
   /** Sentences that bind a variable; each searches all services. */
   private static final int MAX_BINDINGS = 20;
 
@@ -199,7 +203,12 @@ final class UnreadChanges {
           // compared by its lines
         }
       }
-      return Field.linesOf(file.toString(), text(file));
+      String text = text(file);
+      return Field.linesOf(
+          file.toString(),
+          name.contains("Dockerfile")
+              ? BUILD_STEP.matcher(text).replaceAll(step -> step.group().replaceAll(".+", ""))
+              : text);
     }
 
     List<String> texts() {
@@ -212,7 +221,7 @@ final class UnreadChanges {
 
   private final Side old;
   private final Side now;
-  private int bindings;
+  private final Set<String> bound = new TreeSet<>();
 
   /** One for each object or file. */
   final List<String> sentences = new ArrayList<>();
@@ -302,7 +311,11 @@ final class UnreadChanges {
 
   private String binding(List<Field> fields, @Nullable Clue file) {
     return fields.stream()
-        .filter(one -> Harmless.BUNDLED.matters(one, Listed.LIMITS) && bindings++ < MAX_BINDINGS)
+        .filter(
+            one ->
+                Harmless.BUNDLED.matters(one, Listed.LIMITS)
+                    && bound.size() < MAX_BINDINGS
+                    && bound.add(one.name()))
         .flatMap(
             one -> now.planned.binding(one, file).or(() -> old.planned.binding(one, null)).stream())
         .distinct()
@@ -374,7 +387,7 @@ final class UnreadChanges {
       boolean isSettings =
           isOutside
               || SETTINGS.matcher(name).matches()
-              || (opened.contains(name) && !name.matches(".*(Dockerfile.*|\\.sh)"));
+              || (opened.contains(name) && !name.endsWith(".sh"));
       if ((isSettings || opened.contains(name) || OTHER.matcher(name).matches())
           && !has(name, side -> side.parsed)) {
         boolean isDeployed = opened.contains(name) || has(name, side -> side.rendered);

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that is judged, «L:a|b» one that is listed, and «H:a|b» a harmless one. Any other number is
  * changed too, and must not be silent.
  */
+@Tag("incident")
 class NoSilentChangeTest {
   private static final boolean IS_FULL = System.getProperty("cascade.full") != null;
   private static final Pattern VALUE =

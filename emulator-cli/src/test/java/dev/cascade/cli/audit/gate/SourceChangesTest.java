@@ -149,4 +149,22 @@ class SourceChangesTest {
     assertThat(Compared.of(folder, files.formatted(ports, 8), files.formatted(ports, 2)).all())
         .isEqualTo("workers of web: 8 → 2");
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+  Dockerfile | CMD ["gunicorn", "--max-requests", "7"] | Dockerfile: import takes nothing from --max-requests.
+  Dockerfile | RUN curl --retry 7                     | ''
+  main.tf    | nodes = 7                              | main.tf: import takes nothing from some changed lines.
+  app.env    | APP_VERSION=7                          | ''
+  app.env    | IMAGE_URL=http://a7                    | app.env: import takes nothing from some changed lines.
+  """)
+  void listsOnlyWhatMayBeALimitACallOrASwitch(String name, String line, String expected)
+      throws IOException {
+    String old = SHOP.formatted("A: b") + "== " + name + "\n" + line;
+
+    assertThat(Compared.of(folder, old, old.replace("7", "3")).all()).isEqualTo(expected);
+  }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -153,5 +154,15 @@ class UnreadChangesTest {
     assertThat(unread(before, file.formatted(5, 500))).isEmpty();
     assertThat(List.of(unread(before, file.formatted(4, 1)), unread(before, file.formatted(5, 1))))
         .containsOnly("command --max-requests of web");
+  }
+
+  @Test
+  void defaultThatIsWrittenOutIsNoChange() throws IOException {
+    assertThat(
+            unread(
+                CLUSTER,
+                CLUSTER.replace(
+                    "  volumes:", "  terminationGracePeriodSeconds: 30\n      volumes:")))
+        .isEmpty();
   }
 }
