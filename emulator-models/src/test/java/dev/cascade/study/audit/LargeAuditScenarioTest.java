@@ -73,7 +73,7 @@ class LargeAuditScenarioTest {
               lab,
               subject,
               List.of(effect),
-              new Findings.Wishes(false, 0, Map.of()),
+              new Findings.Wishes(false, 0, Map.of(), List.of()),
               new FullSize(lab, null),
               stage -> {});
       List<Finding> found = new ArrayList<>();
