@@ -102,8 +102,11 @@ final class ServerLimits {
   }
 
   void settle(Need need) {
+    // Programs of other runtimes may share the variables of a JVM.
+    List<String> runtimes = program == null ? List.of() : program.stack().recognise().runtimes();
     // A measured use is that of the whole process, which the model would put into the heap.
     if (List.of(Model.SERVICE, Model.WORKER, Model.CONSUMER, Model.BROKER).contains(model)
+        && (runtimes.isEmpty() || runtimes.contains("java"))
         && config.get("memory.base") == null) {
       config.merge(reader.heap());
     }

@@ -136,6 +136,10 @@ class GateVerdictsScenarioTest {
         compose("mem_limit: 1g, environment: {JAVA_OPTS: -Xmx@}").gives(PASSED, "512m", "700m"),
         compose("environment: {REDIS_URL: 'redis://cache'}}, cache: {image: redis, mem_limit: @")
             .gives("less-memory/cache", "1g", "256m"),
+        compose("command: gunicorn app, environment: {JAVA_OPTS: -Xmx1g}, @")
+            .gives(TOLD, "", "mem_limit: 512m"),
+        compose("environment: {JAVA_OPTS: @}")
+            .gives("could not be judged", "-Xmx1g -Xss1m", "-Xmx2g -Xss256k"),
         plain(CRON_JOB).gives("less-memory/nightly", "2Gi", "1Gi"),
         ready("initialDelaySeconds: 60").gives("less-start-time/web", "", LIVENESS),
         ready("initialDelaySeconds: 60")
