@@ -135,7 +135,9 @@ final class AuditPage {
     List<Integer> others =
         ranks.stream().filter(rank -> !accepted.contains(rank) && !folded.contains(rank)).toList();
     for (int i = 0; i < others.size(); i++) {
-      finding(others.get(i), i < AuditWords.unfolded(report));
+      finding(
+          others.get(i),
+          i < AuditWords.unfolded(report) && AuditWords.leads(report, at(others.get(i))));
     }
     List<Integer> plain = folded.stream().filter(rank -> at(rank).lint() == null).toList();
     List<Integer> lint = folded.stream().filter(rank -> !plain.contains(rank)).toList();

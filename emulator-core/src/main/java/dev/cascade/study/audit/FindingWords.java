@@ -147,8 +147,15 @@ final class FindingWords {
     return part != null && (part.name().equals(guess.owner()) || part.equals(guess.callee()));
   }
 
-  /** Adds its question, the further guesses that decide it, and those that were not varied. */
-  private void addGuesses(FindingText text, List<Guess.Choice> alternatives, GuessCheck check) {
+  /**
+   * The finding in words; the first sentence is its question, if it has one.
+   *
+   * @param alternatives the values that it needs in place of the assumed ones
+   * @param check the guesses that it may rest on
+   * @param isImported whether the system itself is declared to be guessed in part
+   */
+  FindingText text(List<Guess.Choice> alternatives, GuessCheck check, boolean isImported) {
+    FindingText text = new FindingText(known);
     Optional<Assumption> asked = assumptions(alternatives, check).stream().findFirst();
     boolean isTested = check.untested.isEmpty() || !alternatives.isEmpty();
     asked.ifPresent(
@@ -157,6 +164,10 @@ final class FindingWords {
                 Label.NOTE,
                 Rank.ESSENTIAL,
                 one.asking(isTested ? "this finding applies" : "this finding may apply")));
+    describe(
+        text,
+        check,
+        size == Size.FULL && check.relevant == 0 && alternatives.isEmpty() && !isImported);
     List<String> further =
         Stream.concat(
                 alternatives.stream(),
@@ -178,8 +189,9 @@ final class FindingWords {
       text.add(
           Label.NOTE,
           Rank.CAVEAT,
-          "It is uncertain: no run varied %d of its assumptions.".formatted(check.untested.size()));
+          "It is uncertain: %d of its assumptions went untested.".formatted(check.untested.size()));
     }
+    return text;
   }
 
   /**
@@ -208,22 +220,14 @@ final class FindingWords {
     return sentences;
   }
 
-  /**
-   * The finding in words; the first sentence is its question, if it has assumptions.
-   *
-   * @param check the guesses that it may rest on
-   * @param isImported whether the system itself is declared to be guessed in part
-   */
-  FindingText text(List<Guess.Choice> alternatives, GuessCheck check, boolean isImported) {
+  private void describe(FindingText text, GuessCheck check, boolean isProved) {
     Effect effect = spot.smallest();
     List<Harm> harms = effect.harmsAs(spot.kind());
-    FindingText text = new FindingText(known);
-    boolean isProved =
-        size == Size.FULL && check.relevant == 0 && alternatives.isEmpty() && !isImported;
+
     Line trigger =
         Line.of(Label.TRIGGER, Rank.ESSENTIAL, effect.disturbance().words())
             .withFigure(isProved ? "proved" : spot.seeds().size() + " seeds");
-    addGuesses(text, alternatives, check);
+
     if (spot.family() == Disturbance.Family.FULL_POOLS && spot.part() != null) {
       text.add(Label.NOTE, Rank.ESSENTIAL, new FullPools(outline, spot.part()).words());
     }
@@ -249,7 +253,7 @@ final class FindingWords {
       if (size == Size.REDUCED) {
         text.add(Label.NOTE, Rank.CAVEAT, "It was not run at full size.");
       }
-      return text;
+      return;
     }
     String harm =
         outcome(effect, harms)
@@ -313,7 +317,8 @@ final class FindingWords {
     }
     List<String> events =
         seen.events().stream()
-            .filter(event -> part != null && event.endsWith(" at " + part.label()))
+            .filter(event -> part != null && event.part().equals(part.label()))
+            .map(event -> event.name() + " at " + event.part())
             .limit(2)
             .toList();
     if (spot.kind() != Kind.DIRECT && !events.isEmpty()) {
@@ -359,7 +364,6 @@ final class FindingWords {
                   list(check.withstood.stream().map(Guess.Choice::words).distinct().toList())));
     }
     longerWork().ifPresent(one -> text.add(Label.NOTE, Rank.MINOR, one));
-    return text;
   }
 
   private static Label harmLabel(List<Harm> harms) {

@@ -61,7 +61,7 @@ record Observation(
     List<Fact> mechanism,
     List<Episode.Sustainer> sustainedBy,
     Map<String, Double> callSeconds,
-    List<String> events,
+    List<Event> events,
     Upsets upsets,
     Occasions occasions) {
   private static final int MAX_EVENTS = 20;
@@ -202,7 +202,9 @@ record Observation(
         Occasions.of(result, metrics));
   }
 
-  private static List<String> events(RunResult result, int start) {
+  record Event(String name, String part) {}
+
+  private static List<Event> events(RunResult result, int start) {
     return result.recording().journal().stream()
         .filter(
             entry ->
@@ -211,7 +213,7 @@ record Observation(
         .flatMap(
             entry ->
                 Stream.ofNullable(entry.fields().getOrDefault("pod", entry.fields().get("service")))
-                    .map(name -> entry.name() + " at " + Upsets.deploymentOf(name)))
+                    .map(name -> new Event(entry.name(), Upsets.deploymentOf(name))))
         .distinct()
         .limit(MAX_EVENTS)
         .toList();
