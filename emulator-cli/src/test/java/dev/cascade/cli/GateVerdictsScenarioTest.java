@@ -170,6 +170,8 @@ class GateVerdictsScenarioTest {
         threadsAt("about 5/s").gives(TOLD, "24", "20"),
         new Inputs(COMPOSE.formatted(""), "services: {web: {rate: @}}")
             .gives("could not be judged", "5/s", "9/s"),
+        new Inputs(COMPOSE.formatted("cpus: @"), "services: {web: {rate: 2/s, hold: 10ms}}")
+            .gives("less-cpu/web", "2", "0.5"),
         threadsAt("15/s").gives("fewer-slots/web", "24", "20"),
         threadsAt("2/s").gives("its stated load", "48", "24"));
   }

@@ -127,9 +127,7 @@ final class Gate {
     return report(audit, room);
   }
 
-  /**
-   * Too little headroom objects to any cut. Enough excuses one, unless a callee's time is assumed.
-   */
+  /** Too little headroom objects to any cut. Enough excuses one, unless it rests on assumptions. */
   private void weigh(Loss loss, List<AuditReport.Room> rooms) {
     if (rooms.size() < 2) {
       settle(loss, loss.challenge().objects());
@@ -137,13 +135,12 @@ final class Gate {
     }
     double before = rooms.get(0).bears();
     double after = rooms.get(1).bears();
-    boolean isCertain =
-        now.outline.calledBy(loss.challenge().part().name()).stream().allMatch(this::isCostKnown);
+    boolean isCertain = isHeadroomKnown(loss.challenge());
     String words =
         "The system sustains at least %s its stated load%s; before, %s."
             .formatted(
                 Trigger.factor(after),
-                isCertain ? "" : ", with assumed times of calls",
+                isCertain ? "" : ", with assumed costs or limits",
                 Trigger.factor(before));
     Finding finding =
         FindingCopy.of(loss.finding())
@@ -154,6 +151,21 @@ final class Gate {
     settle(
         new Loss(loss.challenge(), finding, loss.shown() + " " + words),
         after < ChangedPart.ROOM ? isDeep || after < before : isDeep && !isCertain);
+  }
+
+  /**
+   * Traces tell how long slots are held, but not the CPU time that fewer cores or pods must give.
+   */
+  private boolean isHeadroomKnown(Challenge cut) {
+    Part part = cut.part();
+    boolean isOfSlots =
+        cut.causes().stream()
+            .allMatch(one -> one.kind() == SettingKind.WORKERS || one.kind() == SettingKind.POOL);
+    boolean isCpuKnown =
+        part.operations().stream().anyMatch(one -> Differences.isStated(one.get(Key.CPU)))
+            && side(now, part.name()).resources().get(Key.LIMITS).get(Key.CPU).isGiven();
+    return (isOfSlots || (isCpuKnown && !differences.isGuess(part.config().get(Key.THREADS))))
+        && now.outline.calledBy(part.name()).stream().allMatch(this::isCostKnown);
   }
 
   private boolean isSame() {
