@@ -2,7 +2,7 @@ package dev.cascade.cli.audit;
 
 import dev.cascade.cli.text.Figures;
 import dev.cascade.random.DurationText;
-import dev.cascade.study.audit.Audit;
+import dev.cascade.study.audit.AuditListener;
 import dev.cascade.study.audit.Cost;
 import dev.cascade.study.audit.Kind;
 import java.time.Duration;
@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Tells an audit's cost, stages, first suspects and the time that is left. */
-public final class AuditProgress implements Audit.Listener {
+public final class AuditProgress implements AuditListener {
   /** A long stage gets a line this often. */
   private static final Duration EVERY = Duration.ofSeconds(30);
 

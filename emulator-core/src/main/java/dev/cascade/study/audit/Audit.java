@@ -19,21 +19,6 @@ public final class Audit {
   /** Default event count of a run above which experiments use reduced systems; a guess. */
   public static final long LARGE_EVENTS = 250_000;
 
-  /** Hears what an audit does, from the thread that runs it. */
-  public interface Listener {
-    /** The first run is done, and tells what the others will take. */
-    default void onCost(Cost cost) {}
-
-    /** A run has ended; the work is that of all so far, as a {@link Cost} counts it. */
-    default void onRun(int runs, double work) {}
-
-    /** A stage begins, after this many runs. */
-    default void onStage(String words, int runs) {}
-
-    /** An experiment has exposed a new mechanism, which is not confirmed yet. */
-    default void onSuspect(Kind kind, String trigger) {}
-  }
-
   private final Subject subject;
   private @Nullable Subject baseline;
   private @Nullable String baselineProblem;
@@ -43,7 +28,7 @@ public final class Audit {
   private boolean listsAll;
   private int remedies = Integer.MAX_VALUE;
   private Map<String, Acceptance> accepted = Map.of();
-  private Listener listener = new Listener() {};
+  private AuditListener listener = new AuditListener() {};
 
   private Audit(Subject subject) {
     this.subject = subject;
@@ -129,7 +114,7 @@ public final class Audit {
     return this;
   }
 
-  public Audit listener(Listener newListener) {
+  public Audit listener(AuditListener newListener) {
     listener = newListener;
     return this;
   }
@@ -162,7 +147,7 @@ public final class Audit {
             baseline, baselineProblem, runs, budget != null, remedies, accepted, only);
     AuditReport report =
         baseline == null || baselineProblem != null
-            ? new AuditRun(lab, subject, wishes, listener).run(AuditRun.Focus.NONE)
+            ? new AuditRun(lab, subject, wishes, listener).run(Focus.NONE)
             : new Gate(lab, baseline, subject, wishes, listener).run(listsAll);
     return AuditReportCopy.of(report).reusedRuns(lab.store.reused).build(); // also the gate's
   }

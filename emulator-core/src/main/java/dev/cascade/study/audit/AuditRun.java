@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,29 +52,12 @@ final class AuditRun {
     }
   }
 
-  /**
-   * The experiments that a change can affect, which are run first.
-   *
-   * @param isAll whether no others are run, and only new and worse findings are confirmed
-   */
-  record Focus(Predicate<Disturbance> isAffected, boolean isAll) {
-    static final Focus NONE = new Focus(any -> false, false);
-
-    /** Those who need a slow or failing part suffer; how much, only the real load would tell. */
-    static boolean isExpected(Effect effect) {
-      return effect.kind() == Kind.DIRECT
-          && effect.killedCaller() == null
-          && effect.disturbance().family() == Disturbance.Family.WHOLE
-          && !effect.disturbance().triggers().get(0).action().equals("crash");
-    }
-  }
-
   /** Findings of a smaller system that the true one does not have, in words. */
   final List<String> refuted = new ArrayList<>();
 
   private final Subject subject;
   private final Wishes wishes;
-  private final Audit.Listener listener;
+  private final AuditListener listener;
   private final Lab lab;
   private final WeakSpots weakSpots;
 
@@ -105,7 +87,7 @@ final class AuditRun {
   private int planned;
   private int findingRuns;
 
-  AuditRun(Lab lab, Subject subject, Wishes wishes, Audit.Listener listener) {
+  AuditRun(Lab lab, Subject subject, Wishes wishes, AuditListener listener) {
     this.subject = subject;
     this.wishes = wishes;
     this.budget = wishes.budget();
@@ -128,7 +110,7 @@ final class AuditRun {
   /** The report of an audit that has nothing to run. */
   static AuditReport nothing(Subject subject, Lab lab) {
     Wishes wishes = new Wishes(subject, null, 0, true, 0, Map.of(), List.of());
-    AuditRun run = new AuditRun(lab, subject, wishes, new Audit.Listener() {});
+    AuditRun run = new AuditRun(lab, subject, wishes, new AuditListener() {});
     run.focus = new Focus(any -> false, true);
     return run.report(List.of());
   }
@@ -204,7 +186,7 @@ final class AuditRun {
       notTried.add(
           0,
           "Faults of other parts than %s, and the headroom."
-              .formatted(FindingWords.list(wishes.only().stream().map(CallSite::label).toList())));
+              .formatted(Phrases.list(wishes.only().stream().map(CallSite::label).toList())));
     }
     if (reductions == null || old == null) {
       return wanted;
@@ -263,7 +245,7 @@ final class AuditRun {
 
   /** Whether the system fails by itself, with every seed, where its baseline does not. */
   private boolean isBroken(Subject old) {
-    return LongStream.rangeClosed(lab.seed, lab.seed + WeakSpots.FURTHER_SEEDS)
+    return LongStream.rangeClosed(lab.seed, lab.seed + Lab.FURTHER_SEEDS)
         .allMatch(
             seed -> {
               Observation usual = lab.usual(subject, seed);
@@ -296,7 +278,7 @@ final class AuditRun {
                             .orElse(0)),
                 effect.violated().isEmpty()
                     ? ""
-                    : ", and it violates " + FindingWords.list(effect.violated()));
+                    : ", and it violates " + Phrases.list(effect.violated()));
     return new Finding(
         "direct/fails-by-itself",
         Kind.DIRECT,
@@ -354,8 +336,7 @@ final class AuditRun {
             .map(counts -> counts.flow().words(flows))
             .toList();
     if (!rare.isEmpty()) {
-      notTried.add(
-          "The impact on %s: too few requests to see it.".formatted(FindingWords.list(rare)));
+      notTried.add("The impact on %s: too few requests to see it.".formatted(Phrases.list(rare)));
     }
     List<String> unasked =
         subject.outline.parts.values().stream()
@@ -365,17 +346,16 @@ final class AuditRun {
     if (!unasked.isEmpty()) {
       notTried.add(
           "The impact on the work of %s, unless a property measures it: no request waits for it."
-              .formatted(FindingWords.list(unasked)));
+              .formatted(Phrases.list(unasked)));
     }
     if (!usual.violated().isEmpty()) {
       notTried.add(
-          "Judging by %s: violated without any fault."
-              .formatted(FindingWords.list(usual.violated())));
+          "Judging by %s: violated without any fault.".formatted(Phrases.list(usual.violated())));
     }
     if (!subject.unjudged.isEmpty()) {
       notTried.add(
           "Judging by %s: only properties that must hold at all times count."
-              .formatted(FindingWords.list(subject.unjudged)));
+              .formatted(Phrases.list(subject.unjudged)));
     }
   }
 

@@ -146,7 +146,7 @@ final class BaselineCheck {
 
   /** Whether it is worse with every seed; empty if that cannot be told. */
   private Optional<Boolean> isWorse(Disturbance disturbance) {
-    for (long seed = lab.seed; seed <= lab.seed + WeakSpots.FURTHER_SEEDS; seed++) {
+    for (long seed = lab.seed; seed <= lab.seed + Lab.FURTHER_SEEDS; seed++) {
       Effect after = lab.effect(now, disturbance, seed);
       Effect before = lab.effect(old, disturbance.renamed(oldNames, old.outline), seed);
       // A zone, a node or a load of another name says nothing about the old system.

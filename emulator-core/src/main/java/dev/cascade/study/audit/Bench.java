@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -51,21 +50,10 @@ final class Bench {
     return Collections.unmodifiableMap(pairs);
   }
 
-  /** The written keys of a group of settings, without some. */
-  static Map<String, String> keys(Setting group, String... without) {
-    Map<String, String> keys = new LinkedHashMap<>();
-    for (String name : group.writtenKeys()) {
-      if (!List.of(without).contains(name)) {
-        keys.put(name, group.named(name).written());
-      }
-    }
-    return keys;
-  }
-
   /** The settings of a server, or of one that stands in for another program with its slots. */
   static Map<String, String> program(Part part) {
     if (part.kind() == Profile.Kind.SERVER) {
-      return keys(
+      return Change.keys(
           part.config(), "endpoints", "jobs", "resources", "memory", "logs", "cores", "levels");
     }
     double slots = part.slots() / Math.max(1, part.replicas());
@@ -80,13 +68,6 @@ final class Bench {
     return keys;
   }
 
-  static String flow(Map<String, String> keys) {
-    return keys.entrySet().stream()
-        .sorted(Map.Entry.comparingByKey())
-        .map(key -> key.getKey() + ": " + key.getValue())
-        .collect(Collectors.joining(", ", "{", "}"));
-  }
-
   static String number(double value) {
     return BigDecimal.valueOf(value).round(new MathContext(3)).stripTrailingZeros().toPlainString();
   }
@@ -94,7 +75,7 @@ final class Bench {
   Bench entry(String name, String model, int replicas, Map<String, String> config) {
     entries.add(
         "{name: %s, model: %s, replicas: %d, config: %s}"
-            .formatted(YamlWriter.inFlow(name), model, replicas, flow(config)));
+            .formatted(YamlWriter.inFlow(name), model, replicas, Change.flow(config)));
     return this;
   }
 

@@ -312,7 +312,7 @@ final class CallChallenges {
     if (side.part().kind() != Profile.Kind.DATABASE) {
       return bench.server(part.label(), 1, Bench.program(side.part()), operation);
     }
-    Map<String, String> config = Bench.keys(side.part().config(), "replication", "levels");
+    Map<String, String> config = Change.keys(side.part().config(), "replication", "levels");
     config.put("queries", "[" + operation + "]");
     return bench.entry(part.label(), "database", 1, config);
   }

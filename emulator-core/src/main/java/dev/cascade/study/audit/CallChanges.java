@@ -40,7 +40,7 @@ final class CallChanges {
   }
 
   private static String words(List<CallSite> sites) {
-    return "calls " + FindingWords.list(sites.stream().map(CallSite::words).distinct().toList());
+    return "calls " + Phrases.list(sites.stream().map(CallSite::words).distinct().toList());
   }
 
   /** The usual 99th percentile of a call. */
@@ -160,11 +160,11 @@ final class CallChanges {
   }
 
   private static String renamed(Setting named, String from, String to) {
-    Map<String, String> keys = Bench.keys(named);
+    Map<String, String> keys = Change.keys(named);
     if (named.get(Key.NAME).text().equals(from) && !named.get(Key.SCOPE).text().equals("shared")) {
       keys.put(Key.NAME.text, to);
     }
-    return Bench.flow(keys);
+    return Change.flow(keys);
   }
 
   /** Publishing that does not hold up the rest of a request. */
@@ -242,7 +242,7 @@ final class CallChanges {
     int threads = given < Presets.NO_LIMIT ? given : ample(leaving);
     int slots =
         poolSizes(part).stream().mapToInt(size -> (int) size.number(threads)).min().orElse(threads);
-    String paths = FindingWords.list(endpoints.stream().map(Setting::route).toList());
+    String paths = Phrases.list(endpoints.stream().map(Setting::route).toList());
     List<Change> all = new ArrayList<>();
     for (int limit :
         threads == 0 ? List.<Integer>of() : List.of(threads, Math.min(threads, slots))) {
@@ -272,7 +272,7 @@ final class CallChanges {
             .and(
                 "a bulkhead of %d requests for each of %s"
                     .formatted(
-                        each, FindingWords.list(endpoints.stream().map(Setting::route).toList())));
+                        each, Phrases.list(endpoints.stream().map(Setting::route).toList())));
     endpoints.forEach(endpoint -> change.set(endpoint.get(Key.MAX_CONCURRENCY), each));
     return change;
   }

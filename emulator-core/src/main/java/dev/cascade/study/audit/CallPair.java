@@ -50,7 +50,7 @@ record CallPair(ChangedPart part, CallSite old, CallSite now) {
   }
 
   private static String callee(CallSite site) {
-    return Differences.calleeOf(site.target());
+    return CallSite.calleeOf(site.target());
   }
 
   String callee() {
@@ -69,7 +69,7 @@ record CallPair(ChangedPart part, CallSite old, CallSite now) {
   /** An endpoint that needs one such call to a bench's callee, with some other values. */
   String endpoint(Side side, String path, Map<String, String> other) {
     Map<String, String> call =
-        Bench.keys(
+        Change.keys(
             of(side).call(),
             "share",
             "then",
@@ -82,12 +82,12 @@ record CallPair(ChangedPart part, CallSite old, CallSite now) {
             "takes");
     Setting dns = of(side).call().get(Key.DNS);
     if (dns.get(Key.LOOKUP).isGiven()) { // a bench has no name server
-      call.put(Key.DNS.text, Bench.flow(Bench.keys(dns, Key.LOOKUP.text)));
+      call.put(Key.DNS.text, Change.flow(Change.keys(dns, Key.LOOKUP.text)));
     }
     call.put("target", Bench.CALLEE);
     call.put("path", Bench.PATH);
     call.putAll(other);
-    return "{path: %s, calls: [%s]}".formatted(path, Bench.flow(call));
+    return "{path: %s, calls: [%s]}".formatted(path, Change.flow(call));
   }
 
   /** A bench with the caller, whose own threads limit nothing; it lacks callee and users. */
@@ -106,7 +106,7 @@ record CallPair(ChangedPart part, CallSite old, CallSite now) {
     if (site.isCall()) {
       return bench.server(part.label(), 1, Bench.ROOMY, endpoint(side, Bench.PATH, Map.of()));
     }
-    Map<String, String> proxy = Bench.keys(site.call(), "routes", "healthCheck");
+    Map<String, String> proxy = Change.keys(site.call(), "routes", "healthCheck");
     Stream.of(Key.RETRIES, Key.CONNECT_TIMEOUT)
         .filter(
             key -> site.get(key).isGiven() && !site.get(key).path.equals(site.call().get(key).path))

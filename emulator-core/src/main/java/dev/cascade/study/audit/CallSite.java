@@ -89,4 +89,9 @@ record CallSite(
     String service = Reference.service(name);
     return service == null || service.equals("writer") || service.equals("reader") ? name : service;
   }
+
+  /** The label of the part that a target names, without its cluster or role. */
+  static String calleeOf(String target) {
+    return label(target.replaceFirst("/(writer|reader)$", ""));
+  }
 }

@@ -58,7 +58,7 @@ final class ChallengeRun {
 
   private @Nullable Finding compare(Subject old, Subject now, Map<String, Acceptance> accepted) {
     List<Observation> first = List.of();
-    for (long seed = lab.seed; seed <= lab.seed + WeakSpots.FURTHER_SEEDS; seed++) {
+    for (long seed = lab.seed; seed <= lab.seed + Lab.FURTHER_SEEDS; seed++) {
       List<Observation> both = observe(List.of(old, now), seed);
       if (both.isEmpty()) {
         return null;

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * One usual change of a system.
@@ -48,5 +49,23 @@ record Change(String words, Map<String, String> values) {
               text.append(written.add(path) ? YamlWriter.inFlow(path) + ": " + value + "\n" : ""));
     }
     return text.toString();
+  }
+
+  /** The written keys of a group of settings, without some. */
+  static Map<String, String> keys(Setting group, String... without) {
+    Map<String, String> keys = new LinkedHashMap<>();
+    for (String name : group.writtenKeys()) {
+      if (!List.of(without).contains(name)) {
+        keys.put(name, group.named(name).written());
+      }
+    }
+    return keys;
+  }
+
+  static String flow(Map<String, String> keys) {
+    return keys.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey())
+        .map(key -> key.getKey() + ": " + key.getValue())
+        .collect(Collectors.joining(", ", "{", "}"));
   }
 }

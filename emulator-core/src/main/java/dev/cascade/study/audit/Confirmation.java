@@ -60,7 +60,7 @@ final class Confirmation {
   void until(int findings) {
     while (!open.isEmpty() && spots.size() < findings && !(mayLeaveSome && lab.isSpent())) {
       Map.Entry<WeakSpots.Mechanism, List<Effect>> group = open.remove();
-      if (!skipsExpected || !group.getValue().stream().allMatch(AuditRun.Focus::isExpected)) {
+      if (!skipsExpected || !group.getValue().stream().allMatch(Focus::isExpected)) {
         confirm(group.getKey(), group.getValue());
       }
     }

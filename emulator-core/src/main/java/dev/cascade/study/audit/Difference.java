@@ -27,7 +27,10 @@ record Difference(
     boolean isUnstated = !after.isEmpty() && setting.isGuess();
     return "%s: %s → %s%s"
         .formatted(
-            name(), shown(before), shown(after), isUnstated ? " (unless set elsewhere)" : "");
+            name(),
+            RemedyPatch.shown(before),
+            RemedyPatch.shown(after),
+            isUnstated ? " (unless set elsewhere)" : "");
   }
 
   /** Whether it only follows from other settings, as what a probe asks does from its path. */
@@ -38,9 +41,5 @@ record Difference(
   /** The change that undoes it. */
   String reversal() {
     return before.isEmpty() ? "remove " + name() : "put %s back to %s".formatted(name(), before);
-  }
-
-  static String shown(String value) {
-    return value.isEmpty() ? "none" : value;
   }
 }

@@ -1,7 +1,6 @@
 package dev.cascade.study.audit;
 
 import dev.cascade.node.Meaning;
-import dev.cascade.node.PathPattern;
 import dev.cascade.node.Profile;
 import dev.cascade.scenario.GuessedValue;
 import java.util.ArrayList;
@@ -10,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +50,7 @@ final class Differences {
   static Map<String, GuessedValue> declared(Subject subject) {
     Map<String, GuessedValue> byPath = new LinkedHashMap<>();
     subject.scenario().guesses().stream()
-        .filter(Guess::isDeclared)
+        .filter(GuessedValue::declared)
         .forEach(guess -> guess.paths().forEach(path -> byPath.put(path, guess)));
     return byPath;
   }
@@ -72,7 +70,7 @@ final class Differences {
 
   private void note(List<String> names, String sentence) {
     if (!names.isEmpty()) {
-      shape.add(sentence.formatted(FindingWords.list(names)));
+      shape.add(sentence.formatted(Phrases.list(names)));
     }
   }
 
@@ -93,29 +91,13 @@ final class Differences {
     walk.keys("", null, old.outer(), now.outer());
     walk.keys("", null, old.config(), now.config());
     for (Key probe : PROBES) {
-      String before = String.join(", ", askedBy(old, probe));
-      String after = String.join(", ", askedBy(now, probe));
+      String before = String.join(", ", old.askedBy(probe));
+      String after = String.join(", ", now.askedBy(probe));
       if (!before.equals(after) && now.outer().get(probe).isGiven()) {
         settings.add(
             new Difference(now, probe.text + ".asks", null, now.outer().get(probe), before, after));
       }
     }
-  }
-
-  /** The parts that a probe's endpoint is known to call. */
-  static Set<String> askedBy(Part part, Key probe) {
-    Setting path = part.outer().get(probe).get(Key.PATH);
-    return part.operations().stream()
-        .filter(endpoint -> path.isGiven() && endpoint.get(Key.PATH).text().equals(path.text()))
-        .filter(endpoint -> PathPattern.matches(endpoint.route(), path.text()))
-        .flatMap(endpoint -> new Handler(Handler.Role.ENDPOINT, endpoint).madeCalls().stream())
-        .map(call -> calleeOf(call.get(Key.TARGET).text()))
-        .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** The label of the part that a target names, without its cluster or role. */
-  static String calleeOf(String target) {
-    return CallSite.label(target.replaceFirst("/(writer|reader)$", ""));
   }
 
   /** The walk through one part. */
@@ -180,7 +162,7 @@ final class Differences {
               String target = item.get(Key.TARGET).text();
               keys(
                   (areCalls ? "call" : key) + ".",
-                  target.isEmpty() ? null : calleeOf(target),
+                  target.isEmpty() ? null : CallSite.calleeOf(target),
                   other,
                   item);
             }

@@ -55,12 +55,12 @@ final class Disturbances {
     if (!roomy.isEmpty()) {
       notTried.add(
           "Longer work in %s: at this load, it would fill no threads or pools in time."
-              .formatted(FindingWords.list(roomy)));
+              .formatted(Phrases.list(roomy)));
     }
     if (!workless.isEmpty()) {
       notTried.add(
           "Longer work in %s: the fault slow does not apply there."
-              .formatted(FindingWords.list(workless)));
+              .formatted(Phrases.list(workless)));
     }
     addPlaces();
     all.addAll(Operations.of(outline, notTried));
@@ -82,7 +82,7 @@ final class Disturbances {
       if (!fixed.isEmpty()) {
         notTried.add(
             "More load from %s, also for the headroom: only arrival rates are raised."
-                .formatted(FindingWords.list(fixed)));
+                .formatted(Phrases.list(fixed)));
       }
     }
     // A small budget then reaches every part, with the faults that surprise most often.

@@ -120,7 +120,11 @@ record Effect(
     Kind kind = null;
     double start =
         disturbance.waitsForStarts()
-            ? subject.outline.slowestToStart(harms).map(Part::secondsUntilReady).orElse(0.0)
+            ? subject
+                .outline
+                .slowestToStart(harms.stream().map(Harm::flow))
+                .map(Part::secondsUntilReady)
+                .orElse(0.0)
             : 0;
     if (outlasts >= Math.max(Timetable.OUTLASTS, start + Timetable.RECOVERY) + times.grace()) {
       kind = Kind.METASTABLE;

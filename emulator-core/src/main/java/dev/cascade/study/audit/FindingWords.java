@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells a confirmed mechanism in words. */
 final class FindingWords {
-  private static final int MAX_FLOWS = 3;
+
   private static final int MAX_DOUBTS = 1;
 
   /** The size of the system in a finding's runs. */
@@ -61,7 +61,7 @@ final class FindingWords {
         && part != null
         && spot.victims().isEmpty()
         && !spot.smallest().violated().isEmpty()) {
-      return "Faults of %s violate %s".formatted(name, list(spot.smallest().violated()));
+      return "Faults of %s violate %s".formatted(name, Phrases.list(spot.smallest().violated()));
     }
     return switch (spot.kind()) {
       case METASTABLE ->
@@ -69,7 +69,7 @@ final class FindingWords {
       case SPREADS ->
           "Faults of %s cascade%s"
               .formatted(
-                  list(spot.faulty().stream().map(CallSite::label).toList()),
+                  Phrases.list(spot.faulty().stream().map(CallSite::label).toList()),
                   part == null ? " to other requests" : " through " + spot.passage(part));
       case DIRECT ->
           switch (spot.family()) {
@@ -93,7 +93,7 @@ final class FindingWords {
                 spot.killsCaller()
                     ? "Faults of %s make the liveness probe kill %s"
                         .formatted(
-                            list(
+                            Phrases.list(
                                 spot.faulty().stream()
                                     .map(CallSite::label)
                                     .filter(label -> !label.equals(name))
@@ -183,7 +183,7 @@ final class FindingWords {
             .distinct()
             .toList();
     if (!further.isEmpty()) {
-      text.add(Label.NOTE, Rank.CAVEAT, "It assumes " + list(further) + ".");
+      text.add(Label.NOTE, Rank.CAVEAT, "It assumes " + Phrases.list(further) + ".");
     }
     if (!isTested) {
       text.add(
@@ -215,7 +215,8 @@ final class FindingWords {
     if (touched.size() > MAX_DOUBTS) {
       sentences.add(
           "The model has known errors in %s too."
-              .formatted(list(touched.stream().skip(MAX_DOUBTS).map(CallSite::label).toList())));
+              .formatted(
+                  Phrases.list(touched.stream().skip(MAX_DOUBTS).map(CallSite::label).toList())));
     }
     return sentences;
   }
@@ -272,7 +273,7 @@ final class FindingWords {
     }
     if (spot.kind() != Kind.METASTABLE && effect.outlasts() >= Timetable.OUTLASTS) {
       outline
-          .slowestToStart(effect.harms())
+          .slowestToStart(effect.harms().stream().map(Harm::flow))
           .filter(slow -> slow.secondsUntilReady() > Timetable.FAULT)
           .ifPresent(
               slow ->
@@ -322,7 +323,7 @@ final class FindingWords {
             .limit(2)
             .toList();
     if (spot.kind() != Kind.DIRECT && !events.isEmpty()) {
-      text.add(Label.NOTE, Rank.MINOR, "The journal shows " + list(events) + ".");
+      text.add(Label.NOTE, Rank.MINOR, "The journal shows " + Phrases.list(events) + ".");
     }
     if (spot.kind() == Kind.METASTABLE
         && !seen.sustainedBy().isEmpty()
@@ -331,14 +332,14 @@ final class FindingWords {
           Label.END,
           Rank.MINOR,
           "After the trigger, the run shows: "
-              + list(
+              + Phrases.list(
                   seen.sustainedBy().stream()
                       .map(one -> one.name().toLowerCase(Locale.ROOT).replace('_', ' '))
                       .toList())
               + ".");
     }
     if (!effect.violated().isEmpty()) {
-      text.add(Label.NOTE, Rank.MINOR, "It violates " + list(effect.violated()) + ".");
+      text.add(Label.NOTE, Rank.MINOR, "It violates " + Phrases.list(effect.violated()) + ".");
     }
     text.add(
         Label.NOTE,
@@ -361,7 +362,8 @@ final class FindingWords {
           Rank.MINOR,
           "It also holds with %s."
               .formatted(
-                  list(check.withstood.stream().map(Guess.Choice::words).distinct().toList())));
+                  Phrases.list(
+                      check.withstood.stream().map(Guess.Choice::words).distinct().toList())));
     }
     longerWork().ifPresent(one -> text.add(Label.NOTE, Rank.MINOR, one));
   }
@@ -478,7 +480,7 @@ final class FindingWords {
         harms.size() > 1 && harms.size() == flows.stream().filter(one -> !one.hasMessages()).count()
             ? "requests"
             : "requests for "
-                + list(
+                + Phrases.list(
                     harms.stream().map(one -> known.words(one.flow(), flows)).distinct().toList());
     String how =
         harms.stream().allMatch(Harm::isFailure)
@@ -491,23 +493,5 @@ final class FindingWords {
   private boolean hasFailures(Harm harm) {
     Observation.Counts counts = spot.smallest().observation().of(harm.flow());
     return counts != null && counts.failedShare() > 0;
-  }
-
-  static String labels(List<Part> parts) {
-    return list(parts.stream().map(Part::label).toList());
-  }
-
-  static String list(List<String> words) {
-    if (words.size() > MAX_FLOWS + 1) {
-      return String.join(", ", words.subList(0, MAX_FLOWS))
-          + " and "
-          + (words.size() - MAX_FLOWS)
-          + " more";
-    }
-    return words.size() < 2
-        ? String.join("", words)
-        : String.join(", ", words.subList(0, words.size() - 1))
-            + " and "
-            + words.get(words.size() - 1);
   }
 }

@@ -1,6 +1,7 @@
 package dev.cascade.study.audit;
 
 import dev.cascade.run.result.Line;
+import dev.cascade.scenario.GuessedValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -320,7 +321,7 @@ final class Findings {
         words.text(
             entry.alternatives(),
             entry.check(),
-            subject.scenario().guesses().stream().anyMatch(Guess::isDeclared));
+            subject.scenario().guesses().stream().anyMatch(GuessedValue::declared));
     List<String> doubts = words.doubts(subject.scenario().metadata().doubts());
     doubts.forEach(doubt -> text.add(Line.Label.NOTE, Line.Rank.CAVEAT, doubt));
     return new Finding(
@@ -365,7 +366,7 @@ final class Findings {
         spot.mechanism(),
         text.lines(),
         part == null ? null : known.service(part.name()),
-        Lint.of(spot, subject.outline),
+        LintRules.of(spot, subject.outline),
         !doubts.isEmpty()
             || !entry.untested().isEmpty()
             || (assumptions.isEmpty()

@@ -97,7 +97,7 @@ final class FullPools {
     boolean isRollingOut = needsRollout();
     return "%s may open %.0f connections%s, and %s allows %.0f."
         .formatted(
-            FindingWords.list(
+            Phrases.list(
                 clients.entrySet().stream()
                     .map(
                         one ->
@@ -139,8 +139,8 @@ final class FullPools {
         new Change(
             "pools of %s connections in %s"
                 .formatted(
-                    FindingWords.list(smaller.values().values().stream().distinct().toList()),
-                    FindingWords.labels(List.copyOf(clients.keySet()))),
+                    Phrases.list(smaller.values().values().stream().distinct().toList()),
+                    Phrases.labels(List.copyOf(clients.keySet()))),
             smaller.values()),
         new Change("%d connections in %s".formatted(allowed, database.label()))
             .set(database.config().get(Key.MAX_CONNECTIONS), allowed));

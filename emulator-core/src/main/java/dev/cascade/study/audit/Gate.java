@@ -28,7 +28,7 @@ final class Gate {
   private final Subject old;
   private final Subject now;
   private final AuditRun.Wishes wishes;
-  private final Audit.Listener listener;
+  private final AuditListener listener;
   private final Differences differences;
   private final boolean isImported;
   private final boolean isFocused;
@@ -46,7 +46,7 @@ final class Gate {
   private final List<String> refuted = new ArrayList<>();
   private @Nullable String cutShort;
 
-  Gate(Lab lab, Subject old, Subject now, AuditRun.Wishes wishes, Audit.Listener listener) {
+  Gate(Lab lab, Subject old, Subject now, AuditRun.Wishes wishes, AuditListener listener) {
     this.lab = lab;
     this.old = old;
     this.now = now;
@@ -100,14 +100,14 @@ final class Gate {
           .forEach(one -> open.put(one, "the scenario does not tell its use of memory"));
     }
     if (!wishes.only().isEmpty()) {
-      String parts = FindingWords.list(wishes.only().stream().map(CallSite::label).toList());
+      String parts = Phrases.list(wishes.only().stream().map(CallSite::label).toList());
       differences.settings.forEach(
           one -> limited.put(one, "only the faults of " + parts + " were run"));
     }
     Subject before = withGuessesOf(old, now);
     Subject after = withGuessesOf(now, old);
     AuditRun run = new AuditRun(lab, after, wishes.against(before), listener);
-    AuditReport audit = run.run(new AuditRun.Focus(this::isAffected, isFocused && !isWhole));
+    AuditReport audit = run.run(new Focus(this::isAffected, isFocused && !isWhole));
     refuted.addAll(run.refuted);
     List<AuditReport.Room> room =
         audit.headroom().isEmpty() || audit.inconclusive() != null
@@ -366,8 +366,8 @@ final class Gate {
                 one.part().name(),
                 one.kind(),
                 one.setting().path,
-                Difference.shown(one.before()),
-                Difference.shown(one.after()),
+                RemedyPatch.shown(one.before()),
+                RemedyPatch.shown(one.after()),
                 verdict,
                 one.words(),
                 verdict == Verdict.PASSED ? margins.getOrDefault(one, Margin.KEPT) : null,

@@ -135,11 +135,6 @@ record Guess(
     return Optional.of(new Guess(value, setting, isProbe ? Topic.PROBE : topic, owner, callee));
   }
 
-  /** Whether the file declares a value as a guess, as import does; a default has a source. */
-  static boolean isDeclared(GuessedValue value) {
-    return value.declared();
-  }
-
   String key() {
     return value.path().substring(value.path().lastIndexOf('.') + 1);
   }

@@ -182,7 +182,7 @@ final class GuessCheck {
     List<Guess> guesses =
         decisive.stream()
             .map(Guess.Choice::guess)
-            .filter(guess -> Guess.isDeclared(guess.value()))
+            .filter(guess -> guess.value().declared())
             .toList();
     return decisive.stream()
             .map(choice -> choice.guess().topic())

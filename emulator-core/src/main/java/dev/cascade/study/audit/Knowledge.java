@@ -102,8 +102,7 @@ final class Knowledge {
       wanted.add("the timeouts in your code");
     }
     return Optional.of(
-            "To learn more, state %s in %s."
-                .formatted(FindingWords.list(wanted), Question.FACTS_FILE))
+            "To learn more, state %s in %s.".formatted(Phrases.list(wanted), Question.FACTS_FILE))
         .filter(any -> isImported && !wanted.isEmpty());
   }
 

@@ -33,6 +33,9 @@ final class Lab {
     }
   }
 
+  /** Seeds beside the first that must show a finding too, as for the causes of a run. */
+  static final int FURTHER_SEEDS = 2;
+
   /** Experiments that are run side by side before their results are looked at. */
   static final int PORTION = 16;
 
@@ -90,7 +93,7 @@ final class Lab {
     limit = mostRuns;
   }
 
-  void listener(Audit.Listener newListener) {
+  void listener(AuditListener newListener) {
     store.listener = newListener;
   }
 

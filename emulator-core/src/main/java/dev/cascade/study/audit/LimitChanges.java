@@ -81,7 +81,7 @@ final class LimitChanges {
 
   static Change secondReplicas(List<Part> parts) {
     List<Part> single = singles(parts);
-    Change change = new Change("a second replica of " + FindingWords.labels(single));
+    Change change = new Change("a second replica of " + Phrases.labels(single));
     single.forEach(part -> replicas(change, part, 2));
     return change;
   }

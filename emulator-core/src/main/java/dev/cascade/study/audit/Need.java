@@ -1,10 +1,6 @@
 package dev.cascade.study.audit;
 
 import dev.cascade.node.PathPattern;
-import dev.cascade.random.DurationDistribution;
-import dev.cascade.scenario.config.Problems;
-import dev.cascade.scenario.config.RecordBinder;
-import dev.cascade.scenario.patch.ScenarioDocument;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +29,7 @@ record Need(double amount, String source) {
     for (Setting operation : parts.stream().flatMap(part -> part.operations().stream()).toList()) {
       if (path == null || PathPattern.matches(operation.route(), path)) {
         for (Setting time : List.of(operation.get(Key.CPU), operation.get(Key.HOLD))) {
-          need = need.or(time, mean(time), "its stated work");
+          need = need.or(time, time.meanSeconds(), "its stated work");
         }
       }
     }
@@ -43,14 +39,5 @@ record Need(double amount, String source) {
       }
     }
     return need;
-  }
-
-  private static double mean(Setting time) {
-    return time.text().isEmpty() && time.isGiven()
-        ? new RecordBinder(new Problems())
-            .bind(ScenarioDocument.parse("time", time.written()).root(), DurationDistribution.class)
-            .map(times -> times.mean().toNanos() / 1e9)
-            .orElse(0.0)
-        : time.seconds(0);
   }
 }

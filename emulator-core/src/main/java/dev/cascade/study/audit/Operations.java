@@ -60,7 +60,7 @@ final class Operations {
     if (!operations.unmeasured.isEmpty()) {
       notTried.add(
           "Costlier releases of %s: the load is an assumption. Maybe add traces, or the real rate?"
-              .formatted(FindingWords.list(operations.unmeasured)));
+              .formatted(Phrases.list(operations.unmeasured)));
     }
     return operations.all;
   }

@@ -270,9 +270,9 @@ final class Outline {
   }
 
   /** Returns the part with the longest start on the paths of some harmed requests. */
-  Optional<Part> slowestToStart(List<Harm> harms) {
-    return harms.stream()
-        .flatMap(harm -> usedBy(harm.flow()).stream())
+  Optional<Part> slowestToStart(Stream<Flow> flows) {
+    return flows
+        .flatMap(flow -> usedBy(flow).stream())
         .flatMap(name -> Stream.ofNullable(parts.get(name)))
         .max(Comparator.comparingDouble(Part::secondsUntilReady));
   }

@@ -1,10 +1,14 @@
 package dev.cascade.study.audit;
 
 import dev.cascade.node.Meaning;
+import dev.cascade.node.PathPattern;
 import dev.cascade.node.Profile;
 import dev.cascade.node.Reference;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -107,5 +111,16 @@ record Part(
         Math.max(
             outer().get(Key.READINESS).get(Key.INITIAL_DELAY).seconds(0),
             outer().get(Key.STARTUP_PROBE).get(Key.INITIAL_DELAY).seconds(0)));
+  }
+
+  /** The parts that a probe's endpoint is known to call. */
+  Set<String> askedBy(Key probe) {
+    Setting path = outer().get(probe).get(Key.PATH);
+    return operations().stream()
+        .filter(endpoint -> path.isGiven() && endpoint.get(Key.PATH).text().equals(path.text()))
+        .filter(endpoint -> PathPattern.matches(endpoint.route(), path.text()))
+        .flatMap(endpoint -> new Handler(Handler.Role.ENDPOINT, endpoint).madeCalls().stream())
+        .map(call -> CallSite.calleeOf(call.get(Key.TARGET).text()))
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 }

@@ -1,28 +1,15 @@
 package dev.cascade.study.audit;
 
 import dev.cascade.node.Profile;
-import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.study.audit.ChangedPart.Side;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
-/** Derives the starts, stalls and stops that lie between a pod's old and new patience. */
+/** Derives the starts and stalls that lie between a pod's old and new patience. */
 final class PodChallenges {
-  private static final String CLUSTER = "bench-cluster";
-
-  /** Our choices: the pods and requests a second of a bench, and its users' patience in seconds. */
-  private static final int PODS = 2;
-
-  private static final double RATE = 10;
-  private static final double PATIENCE = 5;
-
-  /** Seconds in which a cluster starts a container, or tells all nodes of a pod's state. */
-  private static final double SETTLE = 15;
 
   /** The start of a Spring program in the table of stacks, in seconds. */
   private static final double START = 15;
@@ -70,7 +57,7 @@ final class PodChallenges {
 
   private PodChallenges(ChangedPart part) {
     this.part = part;
-    this.target = CLUSTER + "/" + part.label();
+    this.target = PodBench.target(part.now.part());
   }
 
   static void addTo(ChangedPart part) {
@@ -78,11 +65,11 @@ final class PodChallenges {
       PodChallenges pods = new PodChallenges(part);
       pods.addStart();
       Differences.PROBES.forEach(pods::addProbe);
-      pods.addGrace();
+      new StopChallenges(part).addGrace();
       if (List.of(Profile.Kind.SERVER, Profile.Kind.PROXY, Profile.Kind.POOLER)
           .contains(part.now.part().kind())) {
         pods.addRollout(part.take("readiness|startupProbe|rollingUpdate\\.maxUnavailable"));
-        pods.addPreStop();
+        new StopChallenges(part).addPreStop();
       } else if (!probe(part.old, Key.READINESS).keys().isGiven()) {
         pods.addRollout(part.take("readiness"));
       }
@@ -98,57 +85,12 @@ final class PodChallenges {
     Map<String, String> probes = new LinkedHashMap<>();
     for (Key name : names) {
       if (probe(side, name).keys().isGiven()) {
-        Map<String, String> keys = Bench.keys(probe(side, name).keys(), "type", "cpu");
+        Map<String, String> keys = Change.keys(probe(side, name).keys(), "type", "cpu");
         keys.put("path", "/" + name.text);
-        probes.put(name.text, Bench.flow(keys));
+        probes.put(name.text, Change.flow(keys));
       }
     }
     return probes;
-  }
-
-  /** The settings of a stand-in for the program, and of the cluster around it. */
-  private static final class Pods {
-    final Map<String, String> deployment = new LinkedHashMap<>();
-    final Map<String, String> server = new LinkedHashMap<>(Bench.ROOMY);
-    String work = "";
-    String probeCalls = "";
-    String node = "{}";
-    double rate = RATE;
-    double patience = PATIENCE;
-
-    Pods(Map<String, String> own) {
-      deployment.put("replicas", String.valueOf(PODS));
-      deployment.putAll(own);
-    }
-
-    Pods startingIn(double seconds) {
-      server.put("startTime", Timetable.text(seconds));
-      return this;
-    }
-  }
-
-  private Bench bench(Side side, Pods pods) {
-    pods.server.put(
-        "endpoints",
-        Differences.PROBES.stream()
-            .map(name -> "{path: /%s%s}".formatted(name.text, pods.probeCalls))
-            .collect(
-                Collectors.joining(", ", "[{path: %s%s}, ".formatted(Bench.PATH, pods.work), "]")));
-    pods.deployment.put("name", YamlWriter.inFlow(part.label()));
-    pods.deployment.put("nodePorts", "[30080]");
-    pods.deployment.put("server", Bench.flow(pods.server));
-    String deployments = "[" + Bench.flow(pods.deployment) + "]";
-    return new Bench(side.system())
-        .entry(
-            CLUSTER,
-            "kubernetes",
-            PODS,
-            Bench.pairs("warmStart", "true", "node", pods.node, "deployments", deployments))
-        .users(target, pods.rate, pods.patience);
-  }
-
-  private Function<Side, Bench> with(Function<Side, Pods> pods) {
-    return side -> bench(side, pods.apply(side));
   }
 
   private Trigger rollout() {
@@ -206,14 +148,14 @@ final class PodChallenges {
         .add(
             "a release of %s needs %s to start%s"
                 .formatted(part.label(), Timetable.text(start), source),
-            with(
+            PodBench.with(
                 side -> {
-                  Pods pods = new Pods(probes(side, Key.STARTUP_PROBE, Key.LIVENESS));
+                  PodBench pods = new PodBench(probes(side, Key.STARTUP_PROBE, Key.LIVENESS));
                   // The rollout itself must lose nothing.
                   pods.deployment.putAll(Bench.pairs("readiness", "{type: tcp}", "preStop", "5s"));
                   return pods.startingIn(start);
                 }),
-            start + 2 * SETTLE,
+            start + 2 * PodBench.SETTLE,
             rollout());
   }
 
@@ -262,7 +204,7 @@ final class PodChallenges {
     Setting request = part.now.part().config().get(Key.WORKER_TIMEOUT);
     if (now.needsThread()
         && Differences.isStated(request)
-        && request.seconds(0) > now.timesOutAfter() + SETTLE) {
+        && request.seconds(0) > now.timesOutAfter() + PodBench.SETTLE) {
       addBusy(causes, now, ", as its workerTimeout allows");
     }
   }
@@ -277,22 +219,23 @@ final class PodChallenges {
 
   private void addLate(Key name, List<Difference> causes, double late, String reason) {
     Probe now = probe(part.now, name);
-    double seconds = now.initialDelay() + now.timesOutAfter() + 2 * SETTLE;
+    double seconds = now.initialDelay() + now.timesOutAfter() + 2 * PodBench.SETTLE;
     Trigger delay = onProbe("delay", name, "latency", Timetable.text(late), seconds);
     stricter(name, causes)
         .add(
             "the probe's check takes %s, %s".formatted(Timetable.text(late), reason),
             // A fault must meet a request, also on a side without the probe.
             side ->
-                bench(side, new Pods(probes(side, name)))
+                new PodBench(probes(side, name))
+                    .of(side)
                     .load("bench-checks", target, "/" + name.text, 0.1, 2 * late, 0),
-            seconds + SETTLE,
+            seconds + PodBench.SETTLE,
             name == Key.STARTUP_PROBE ? new Trigger[] {delay, rollout()} : new Trigger[] {delay});
   }
 
   private void addStall(Key name, Probe old, Probe now, List<Difference> causes) {
     // Users must have time to meet a service without pods.
-    double seconds = Math.min(old.bears(), now.failsAfter() + SETTLE);
+    double seconds = Math.min(old.bears(), now.failsAfter() + PodBench.SETTLE);
     if (seconds < now.failsAfter() || seconds > LONGEST) {
       part.leaveOpen(causes, ChangedPart.TOO_CLOSE);
       return;
@@ -300,16 +243,15 @@ final class PodChallenges {
     stricter(name, causes)
         .add(
             "the probe's check fails for " + Timetable.text(seconds),
-            with(side -> new Pods(probes(side, name))),
-            seconds + 2 * SETTLE,
+            PodBench.with(side -> new PodBench(probes(side, name))),
+            seconds + 2 * PodBench.SETTLE,
             onProbe("error", name, "share", "100%", seconds));
   }
 
   /** Another kind of check, or another path. */
   private void addCheck(Key name, Probe old, Probe now) {
     List<Difference> causes = part.changes(name.text + "\\.(type|path)");
-    if (!Differences.askedBy(part.now.part(), name)
-        .containsAll(Differences.askedBy(part.old.part(), name))) {
+    if (!part.now.part().askedBy(name).containsAll(part.old.part().askedBy(name))) {
       part.take(name.text + "\\.(type|path)");
     } else {
       part.leaveOpen(causes, "no file tells what this check does");
@@ -323,14 +265,14 @@ final class PodChallenges {
   }
 
   private void addBusy(List<Difference> causes, Probe now, String reason) {
-    double seconds = now.timesOutAfter() + SETTLE;
+    double seconds = now.timesOutAfter() + PodBench.SETTLE;
     part.challenge("busy-liveness", causes, "The liveness probe of %s kills it when it is busy")
         .add(
             "slow requests hold all threads of %s for %s%s"
                 .formatted(part.label(), Timetable.text(seconds), reason),
-            with(
+            PodBench.with(
                 side -> {
-                  Pods pods = new Pods(probes(side, Key.LIVENESS));
+                  PodBench pods = new PodBench(probes(side, Key.LIVENESS));
                   if (side.equals(part.old)) {
                     pods.deployment.replace(
                         Key.LIVENESS.text, probe(side, Key.LIVENESS).keys().written());
@@ -341,15 +283,15 @@ final class PodChallenges {
                   pods.patience = 3 * seconds;
                   return pods;
                 }),
-            seconds + 2 * SETTLE,
+            seconds + 2 * PodBench.SETTLE,
             new Trigger(
                 "slow", target, null, Map.of("extra", Timetable.text(seconds)), Timetable.BUCKET));
   }
 
   private void addDependencies(Key name) {
     List<Difference> asks = part.take(name.text + "\\.asks");
-    Set<String> added = new TreeSet<>(Differences.askedBy(part.now.part(), name));
-    added.removeAll(Differences.askedBy(part.old.part(), name));
+    Set<String> added = new TreeSet<>(part.now.part().askedBy(name));
+    added.removeAll(part.old.part().askedBy(name));
     boolean isNewReadiness = name == Key.READINESS && !probe(part.old, name).keys().isGiven();
     if (added.isEmpty()) {
       return;
@@ -359,7 +301,7 @@ final class PodChallenges {
       return;
     }
     String callee = added.iterator().next();
-    double seconds = probe(part.now, name).failsAfter() + 2 * SETTLE;
+    double seconds = probe(part.now, name).failsAfter() + 2 * PodBench.SETTLE;
     part.challenge(
             "deeper-" + name.text,
             null,
@@ -373,14 +315,14 @@ final class PodChallenges {
                     Timetable.text(seconds),
                     name == Key.READINESS ? ", and some requests do not need it" : ""),
             side -> {
-              Pods pods = new Pods(probes(side, name));
-              if (Differences.askedBy(side.part(), name).contains(callee)) {
+              PodBench pods = new PodBench(probes(side, name));
+              if (side.part().askedBy(name).contains(callee)) {
                 pods.probeCalls =
                     ", calls: [{target: %s, path: %s}]".formatted(Bench.CALLEE, Bench.PATH);
               }
-              return bench(side, pods).callee(false, 1, 0.001);
+              return pods.of(side).callee(false, 1, 0.001);
             },
-            seconds + SETTLE,
+            seconds + PodBench.SETTLE,
             new Trigger("crash", Bench.CALLEE, null, Map.of(), (int) seconds));
   }
 
@@ -393,13 +335,13 @@ final class PodChallenges {
     part.challenge("no-liveness", causes, "Nothing restarts a pod of %s that hangs")
         .add(
             "a pod of %s hangs".formatted(part.label()),
-            with(
+            PodBench.with(
                 side -> {
-                  Pods pods = new Pods(probes(side, Key.LIVENESS));
+                  PodBench pods = new PodBench(probes(side, Key.LIVENESS));
                   pods.deployment.put("terminationGracePeriod", "2s");
                   return pods;
                 }),
-            4 * (old.failsAfter() + old.timeout() + SETTLE),
+            4 * (old.failsAfter() + old.timeout() + PodBench.SETTLE),
             new Trigger("pause", target, 1, Map.of(), 0));
   }
 
@@ -416,88 +358,22 @@ final class PodChallenges {
     if (causes.isEmpty()) {
       return;
     }
-    int replicas = Math.max(1, Math.min(2 * PODS, CapacityChallenges.fewest(part.now)));
+    int replicas = Math.max(1, Math.min(2 * PodBench.PODS, CapacityChallenges.fewest(part.now)));
     part.challenge("early-traffic", causes, "A rollout of %s loses requests while pods start")
         .add(
             "a release of %s needs %s to start".formatted(part.label(), Timetable.text(START)),
-            with(
+            PodBench.with(
                 side -> {
-                  Pods pods =
-                      new Pods(probes(side, Key.STARTUP_PROBE, Key.READINESS)).startingIn(START);
+                  PodBench pods =
+                      new PodBench(probes(side, Key.STARTUP_PROBE, Key.READINESS))
+                          .startingIn(START);
                   pods.deployment.put("replicas", String.valueOf(replicas));
                   pods.deployment.put("preStop", "5s");
                   pods.deployment.put(
                       "rollingUpdate", side.part().outer().get(Key.ROLLING_UPDATE).written());
                   return pods;
                 }),
-            4 * (START + SETTLE),
+            4 * (START + PodBench.SETTLE),
             rollout());
-  }
-
-  private static double grace(Side side) {
-    return side.part().outer().get(Key.TERMINATION_GRACE_PERIOD).seconds(30);
-  }
-
-  private static double preStop(Side side) {
-    return Math.min(grace(side), side.part().outer().get(Key.PRE_STOP).seconds(0));
-  }
-
-  private Pods stopping(Side side) {
-    Pods pods = new Pods(Map.of("onSigterm", "finish"));
-    pods.deployment.put("preStop", Timetable.text(preStop(side)));
-    pods.deployment.put("terminationGracePeriod", Timetable.text(grace(side)));
-    return pods;
-  }
-
-  private Trigger deletion() {
-    return new Trigger("delete-pods", target, 1, Map.of(), 0);
-  }
-
-  private void addPreStop() {
-    List<Difference> causes = part.take("preStop|terminationGracePeriod");
-    double now = preStop(part.now);
-    double old = preStop(part.old);
-    if (now >= old) {
-      return;
-    }
-    double lag = Math.min(now + Math.max(2, now / 2), (now + old) / 2);
-    part.challenge("shorter-prestop", causes, "%s stops while requests still come")
-        .add(
-            "a pod is replaced, and routes take %s to learn of it".formatted(Timetable.text(lag)),
-            with(
-                side -> {
-                  Pods pods = stopping(side);
-                  pods.node = "{proxySyncTime: %s}".formatted(Timetable.text(lag));
-                  pods.rate = 4 * RATE;
-                  return pods;
-                }),
-            lag + SETTLE,
-            deletion());
-  }
-
-  private void addGrace() {
-    List<Difference> causes = part.take("terminationGracePeriod");
-    double now = grace(part.now);
-    double old = grace(part.old);
-    if (now >= old) {
-      return;
-    }
-    double work = Math.min(1.5 * now + 2, (now + old) / 2);
-    double rate = Math.min(RATE, 4 * RATE / (work - now));
-    part.challenge("shorter-grace", causes, "%s is killed before its work is done")
-        .add(
-            "a pod is replaced that would finish its open work, and that takes %s"
-                .formatted(Timetable.text(work)),
-            with(
-                side -> {
-                  Pods pods = stopping(side);
-                  pods.deployment.put("preStop", Timetable.text(Math.min(2, now)));
-                  pods.work = ", hold: " + Timetable.text(work);
-                  pods.rate = rate;
-                  pods.patience = 2 * work + PATIENCE;
-                  return pods;
-                }),
-            work + SETTLE,
-            deletion());
   }
 }

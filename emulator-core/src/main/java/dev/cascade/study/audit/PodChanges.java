@@ -35,9 +35,9 @@ final class PodChanges {
       Setting threshold = probe.get(Key.FAILURE_THRESHOLD);
       return tries > threshold.number(0) ? change.set(threshold, tries) : change;
     }
-    Map<String, String> keys = Bench.keys(liveness, "initialDelay", "period", "successThreshold");
+    Map<String, String> keys = Change.keys(liveness, "initialDelay", "period", "successThreshold");
     keys.put(Key.FAILURE_THRESHOLD.text, String.valueOf(tries));
-    return liveness.isGiven() ? change.set(probe, Bench.flow(keys)) : change;
+    return liveness.isGiven() ? change.set(probe, Change.flow(keys)) : change;
   }
 
   /** A probe that needs a thread or a dependency takes pods out when they are needed most. */
@@ -48,7 +48,7 @@ final class PodChanges {
     double untilKill = period * liveness.get(Key.FAILURE_THRESHOLD).number(3) + PATIENT_SECONDS;
     // A kill that is only put off, until an experiment's fault is over, would pass for a cure.
     if (liveness.isGiven()
-        && Differences.askedBy(part, Key.LIVENESS).isEmpty()
+        && part.askedBy(Key.LIVENESS).isEmpty()
         && liveness.get(Key.TIMEOUT).seconds(0) < PATIENT_SECONDS
         && untilKill < Timetable.FAULT) {
       all.add(
@@ -90,10 +90,10 @@ final class PodChanges {
   static List<Change> readyFirst(List<Part> parts) {
     List<Part> unprobed =
         serving(parts).stream().filter(part -> !part.outer().get(Key.READINESS).isGiven()).toList();
-    Change probe = new Change("a readiness probe for " + FindingWords.labels(unprobed));
+    Change probe = new Change("a readiness probe for " + Phrases.labels(unprobed));
     unprobed.forEach(part -> probe.set(part.outer().get(Key.READINESS), "{type: tcp, period: 2s}"));
     Change surge =
-        new Change("no unavailable pods in a rollout of " + FindingWords.labels(serving(parts)));
+        new Change("no unavailable pods in a rollout of " + Phrases.labels(serving(parts)));
     for (Part part : serving(parts)) {
       Setting update = part.outer().get(Key.ROLLING_UPDATE);
       surge.set(update.get(Key.MAX_UNAVAILABLE), 0).set(update.get(Key.MAX_SURGE), 1);
@@ -109,9 +109,9 @@ final class PodChanges {
     Change change =
         new Change(
             hasty.isEmpty()
-                ? "a graceful shutdown of " + FindingWords.labels(serving(parts))
+                ? "a graceful shutdown of " + Phrases.labels(serving(parts))
                 : "a pause of %ds before pods of %s stop, and a graceful shutdown"
-                    .formatted(PRE_STOP_SECONDS, FindingWords.labels(hasty)));
+                    .formatted(PRE_STOP_SECONDS, Phrases.labels(hasty)));
     hasty.forEach(part -> change.set(part.outer().get(Key.PRE_STOP), PRE_STOP_SECONDS + "s"));
     serving(parts).forEach(part -> change.set(part.outer().get(Key.ON_SIGTERM), "finish"));
     return change;

@@ -87,7 +87,7 @@ final class Ranking {
     if (defeatsFallback(spot, outline)) {
       return 2;
     }
-    if (Lint.of(spot, outline) != null) {
+    if (LintRules.of(spot, outline) != null) {
       return spot.isPlain() ? 6 : 5;
     }
     if (spot.isPlain()) {

@@ -33,12 +33,12 @@ public record RemedyPatch(
     /** The edit as one line. */
     public String words() {
       return "%s:%d, %s: %s → %s"
-          .formatted(
-              place.file(),
-              place.line(),
-              setting,
-              Difference.shown(before),
-              Difference.shown(after));
+          .formatted(place.file(), place.line(), setting, shown(before), shown(after));
     }
+  }
+
+  /** A value of a setting; empty stands for none. */
+  static String shown(String value) {
+    return value.isEmpty() ? "none" : value;
   }
 }

@@ -180,7 +180,7 @@ final class RemedySearch {
   }
 
   private static String words(List<Change> set) {
-    return FindingWords.list(set.stream().map(Change::words).toList());
+    return Phrases.list(set.stream().map(Change::words).toList());
   }
 
   private void reject(Candidate candidate, String reason) {
@@ -373,10 +373,7 @@ final class RemedySearch {
   private @Nullable Remedy confirmed(Candidate candidate) {
     Subject subject = candidate.subject();
     List<Long> seeds =
-        LongStream.range(0, WeakSpots.FURTHER_SEEDS)
-            .map(i -> lab.seed + FRESH + i)
-            .boxed()
-            .toList();
+        LongStream.range(0, Lab.FURTHER_SEEDS).map(i -> lab.seed + FRESH + i).boxed().toList();
     List<Lab.Trial> again =
         seeds.stream().map(seed -> new Lab.Trial(subject, targets.get(0), seed)).toList();
     Collection<Effect> repeated = judged(again).values();

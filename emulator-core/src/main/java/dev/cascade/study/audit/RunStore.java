@@ -50,7 +50,7 @@ final class RunStore {
 
   final Map<Run, Kept> kept = new LinkedHashMap<>();
 
-  Audit.Listener listener = new Audit.Listener() {};
+  AuditListener listener = new AuditListener() {};
 
   /**
    * The runs that were begun or reused, the reused ones, and the work as a {@link Cost} counts it.

@@ -6,6 +6,7 @@ import dev.cascade.node.Quantity;
 import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.node.Suggestion;
+import dev.cascade.random.DurationDistribution;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.PresetLookup;
@@ -13,6 +14,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.Preset;
 import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.RecordBinder;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.config.RecordShape.RecordKey;
 import dev.cascade.scenario.config.Substitution;
@@ -369,5 +371,17 @@ public final class Setting {
   /** The value as a number of cores; 0 if it has none. */
   double cores() {
     return text().isEmpty() ? 0 : Quantity.parse(text()).cores();
+  }
+
+  /** The mean of a distribution of times; 0 if it has none. */
+  double meanSeconds() {
+    return value == null
+        ? 0
+        : new RecordBinder(new Problems())
+            .bind(
+                new Substitution(configuration, new Problems()).in(value),
+                DurationDistribution.class)
+            .map(times -> times.mean().toNanos() / 1e9)
+            .orElse(0.0);
   }
 }

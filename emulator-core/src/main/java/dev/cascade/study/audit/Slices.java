@@ -4,11 +4,9 @@ import dev.cascade.node.Meaning;
 import dev.cascade.node.Profile;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
-import dev.cascade.random.DurationDistribution;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.Problems;
-import dev.cascade.scenario.config.RecordBinder;
 import dev.cascade.scenario.config.Substitution;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
@@ -257,10 +255,10 @@ final class Slices {
       return own;
     }
     List<Tree> kept = new ArrayList<>();
-    double seconds = mean(own, Key.HOLD);
+    double seconds = endpoint.get(Key.HOLD).meanSeconds();
     if (calls.stream().allMatch(isBeyond)) {
       double all = surroundings.secondsToAnswer(part.name(), endpoint.route());
-      seconds = Math.max(seconds, all - mean(own, Key.CPU));
+      seconds = Math.max(seconds, all - endpoint.get(Key.CPU).meanSeconds());
     } else if (endpoint.get(Key.TRANSACTION).isGiven()
         || !calls.stream().allMatch(Slices::isPlain)) {
       return own;
@@ -276,7 +274,7 @@ final class Slices {
     Mapping rest = with(own.without(List.of(Key.TRANSACTION.text)), Key.CALLS, kept);
     // To a tenth of a millisecond, so that a small change behind the call gives the same slice.
     String hold = DurationText.format(Duration.ofNanos(100_000 * Math.round(1e4 * seconds)));
-    return seconds == mean(own, Key.HOLD)
+    return seconds == endpoint.get(Key.HOLD).meanSeconds()
         ? rest
         : with(rest, Key.HOLD.text, Scalar.of(own.location(), hold, Tree.Kind.TEXT));
   }
@@ -300,16 +298,6 @@ final class Slices {
         / (share.text().endsWith("%") ? 100 : 1)
         * Math.max(1, call.get(Key.REPEAT).number(1) / call.get(Key.CONCURRENCY).number(1))
         * Math.min(once, site.longestSeconds());
-  }
-
-  private static double mean(Mapping endpoint, Key key) {
-    Tree time = endpoint.get(key.text);
-    return time == null
-        ? 0
-        : new RecordBinder(new Problems())
-            .bind(time, DurationDistribution.class)
-            .map(distribution -> distribution.mean().toNanos() / 1e9)
-            .orElse(0.0);
   }
 
   private List<Mapping> deployments(Mapping entry) {

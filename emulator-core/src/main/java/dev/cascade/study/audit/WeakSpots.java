@@ -20,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Groups harmful experiments by mechanism, ranks the groups, and shrinks and confirms each. */
 final class WeakSpots {
-  /** Seeds beside the first that must show a finding too, as for the causes of a run. */
-  static final int FURTHER_SEEDS = 2;
 
   /** The same for an outage that lasts: whether a loop closes depends more on chance. */
   private static final int LOOP_SEEDS = 4;
@@ -364,7 +362,7 @@ final class WeakSpots {
             .toList();
     List<Long> seeds =
         LongStream.rangeClosed(
-                lab.seed, lab.seed + (kind == Kind.METASTABLE ? LOOP_SEEDS : FURTHER_SEEDS))
+                lab.seed, lab.seed + (kind == Kind.METASTABLE ? LOOP_SEEDS : Lab.FURTHER_SEEDS))
             .boxed()
             .toList();
     // The mildest triggers may be too near their edge; the strongest is not.

@@ -30,8 +30,8 @@ class LargeAuditScenarioTest {
   @Test
   void findsASpreadOnASmallerSystemAndTellsItsTrueSize() {
     List<Cost> costs = new ArrayList<>();
-    Audit.Listener listener =
-        new Audit.Listener() {
+    AuditListener listener =
+        new AuditListener() {
           @Override
           public void onCost(Cost cost) {
             costs.add(cost);

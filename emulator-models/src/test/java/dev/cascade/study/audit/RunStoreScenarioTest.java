@@ -72,10 +72,9 @@ class RunStoreScenarioTest {
         .orElseThrow();
   }
 
-  private static List<Effect> effects(Lab lab, Subject subject, List<Disturbance> experiments) {
+  private static List<Effect> effects(Lab lab, Subject subject, List<Disturbance> some) {
     return List.copyOf(
-        lab.effects(experiments.stream().map(one -> new Lab.Trial(subject, one, 1)).toList())
-            .values());
+        lab.effects(some.stream().map(one -> new Lab.Trial(subject, one, 1)).toList()).values());
   }
 
   private static RunResult alone(Run run) {
