@@ -6,12 +6,12 @@ import dev.cascade.cli.text.Digest.Section;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Paint;
 import dev.cascade.run.result.Line;
-import dev.cascade.study.audit.AuditReport;
-import dev.cascade.study.audit.Comparison;
-import dev.cascade.study.audit.Finding;
-import dev.cascade.study.audit.Question;
-import dev.cascade.study.audit.Remedy;
-import dev.cascade.study.audit.RemedyPatch;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.Comparison;
+import dev.cascade.study.audit.result.Finding;
+import dev.cascade.study.audit.result.Question;
+import dev.cascade.study.audit.result.Remedy;
+import dev.cascade.study.audit.result.RemedyPatch;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,9 +6,9 @@ import dev.cascade.run.WholeFiles;
 import dev.cascade.run.folder.JunitXml;
 import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.RunJson;
-import dev.cascade.study.audit.AuditReport;
-import dev.cascade.study.audit.Finding;
-import dev.cascade.study.audit.Remedy;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.Finding;
+import dev.cascade.study.audit.result.Remedy;
 import java.nio.file.Path;
 import java.util.List;
 

@@ -3,10 +3,10 @@ package dev.cascade.cli.audit;
 import dev.cascade.cli.report.LineList;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.run.result.LineLayout;
-import dev.cascade.study.audit.AuditReport;
-import dev.cascade.study.audit.Comparison;
-import dev.cascade.study.audit.Finding;
-import dev.cascade.study.audit.Remedy;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.Comparison;
+import dev.cascade.study.audit.result.Finding;
+import dev.cascade.study.audit.result.Remedy;
 import java.util.List;
 
 /** An audit as a pull request's comment, in GitHub Flavored Markdown. */

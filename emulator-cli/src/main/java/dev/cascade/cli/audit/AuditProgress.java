@@ -2,9 +2,9 @@ package dev.cascade.cli.audit;
 
 import dev.cascade.cli.text.Figures;
 import dev.cascade.random.DurationText;
-import dev.cascade.study.audit.AuditListener;
-import dev.cascade.study.audit.Cost;
-import dev.cascade.study.audit.Kind;
+import dev.cascade.study.audit.execution.AuditListener;
+import dev.cascade.study.audit.execution.Cost;
+import dev.cascade.study.audit.experiment.Kind;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;

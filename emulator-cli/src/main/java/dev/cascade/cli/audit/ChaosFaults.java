@@ -6,7 +6,7 @@ import dev.cascade.random.DurationText;
 import dev.cascade.scenario.RealWorkload;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.graph.SystemGraph;
-import dev.cascade.study.audit.Trigger;
+import dev.cascade.study.audit.experiment.Trigger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

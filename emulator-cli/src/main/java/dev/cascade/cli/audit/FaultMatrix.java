@@ -2,12 +2,12 @@ package dev.cascade.cli.audit;
 
 import dev.cascade.cli.report.Html;
 import dev.cascade.cli.text.Figures;
-import dev.cascade.study.audit.AuditReport;
-import dev.cascade.study.audit.AuditReport.Row;
-import dev.cascade.study.audit.Flow;
-import dev.cascade.study.audit.Harm;
-import dev.cascade.study.audit.Kind;
-import dev.cascade.study.audit.Trigger;
+import dev.cascade.study.audit.execution.Harm;
+import dev.cascade.study.audit.experiment.Kind;
+import dev.cascade.study.audit.experiment.Trigger;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.AuditReport.Row;
+import dev.cascade.study.audit.system.Flow;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

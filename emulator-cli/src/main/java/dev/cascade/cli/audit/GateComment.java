@@ -2,12 +2,12 @@ package dev.cascade.cli.audit;
 
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Paint;
-import dev.cascade.study.audit.AuditReport;
-import dev.cascade.study.audit.Comparison;
-import dev.cascade.study.audit.Comparison.Margin;
-import dev.cascade.study.audit.Finding;
-import dev.cascade.study.audit.Remedy;
-import dev.cascade.study.audit.RemedyPatch;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.Comparison;
+import dev.cascade.study.audit.result.Comparison.Margin;
+import dev.cascade.study.audit.result.Finding;
+import dev.cascade.study.audit.result.Remedy;
+import dev.cascade.study.audit.result.RemedyPatch;
 import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.cascade.cli.text;
 
-import dev.cascade.study.audit.Setting;
+import dev.cascade.scenario.graph.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.cascade.cli.text;
 
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
-import dev.cascade.study.audit.Setting;
+import dev.cascade.scenario.graph.Setting;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

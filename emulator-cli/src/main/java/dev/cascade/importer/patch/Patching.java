@@ -9,7 +9,7 @@ import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.YamlParser;
 import dev.cascade.scenario.config.YamlWriter;
-import dev.cascade.study.audit.RemedyPatch.Edit;
+import dev.cascade.study.audit.result.RemedyPatch.Edit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

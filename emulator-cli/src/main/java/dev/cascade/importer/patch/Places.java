@@ -1,7 +1,7 @@
 package dev.cascade.importer.patch;
 
 import dev.cascade.importer.draft.Overlay;
-import dev.cascade.study.audit.Place;
+import dev.cascade.study.audit.result.Place;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.cascade.importer.patch;
 import dev.cascade.importer.draft.FileView;
 import dev.cascade.importer.draft.Overlay;
 import dev.cascade.scenario.ScenarioSource;
-import dev.cascade.study.audit.Place;
+import dev.cascade.study.audit.result.Place;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

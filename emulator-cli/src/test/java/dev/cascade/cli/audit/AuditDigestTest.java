@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.text.Paint;
 import dev.cascade.run.result.Line;
-import dev.cascade.study.audit.FindingCopy;
-import dev.cascade.study.audit.Lint;
-import dev.cascade.study.audit.MessageLoss;
-import dev.cascade.study.audit.Remedy;
-import dev.cascade.study.audit.RemedyCopy;
+import dev.cascade.study.audit.result.FindingCopy;
+import dev.cascade.study.audit.result.Lint;
+import dev.cascade.study.audit.result.MessageLoss;
+import dev.cascade.study.audit.result.Remedy;
+import dev.cascade.study.audit.result.RemedyCopy;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

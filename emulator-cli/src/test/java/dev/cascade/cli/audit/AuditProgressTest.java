@@ -2,7 +2,7 @@ package dev.cascade.cli.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.study.audit.Cost;
+import dev.cascade.study.audit.execution.Cost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

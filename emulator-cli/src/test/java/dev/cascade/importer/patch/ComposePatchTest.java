@@ -2,7 +2,7 @@ package dev.cascade.importer.patch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.study.audit.RemedyPatch;
+import dev.cascade.study.audit.result.RemedyPatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.process.Models;
 import dev.cascade.scenario.ScenarioReader;
-import dev.cascade.study.audit.RemedyPatch;
+import dev.cascade.study.audit.result.RemedyPatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

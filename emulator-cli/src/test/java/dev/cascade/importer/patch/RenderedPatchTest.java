@@ -3,7 +3,7 @@ package dev.cascade.importer.patch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.cascade.study.audit.RemedyPatch;
+import dev.cascade.study.audit.result.RemedyPatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

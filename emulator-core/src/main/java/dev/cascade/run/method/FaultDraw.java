@@ -14,7 +14,7 @@ import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Timing;
-import dev.cascade.study.audit.Kind;
+import dev.cascade.study.audit.experiment.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

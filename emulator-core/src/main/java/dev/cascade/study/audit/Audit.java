@@ -4,6 +4,17 @@ import dev.cascade.node.Suggestion;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.study.StudyException;
+import dev.cascade.study.audit.execution.AuditListener;
+import dev.cascade.study.audit.execution.ExperimentRunner;
+import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Timetable;
+import dev.cascade.study.audit.finding.Focus;
+import dev.cascade.study.audit.gate.Difference;
+import dev.cascade.study.audit.gate.Differences;
+import dev.cascade.study.audit.result.Acceptance;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.AuditReportCopy;
+import dev.cascade.study.audit.system.Part;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +30,8 @@ public final class Audit {
   /** Default event count of a run above which experiments use reduced systems; a guess. */
   public static final long LARGE_EVENTS = 250_000;
 
-  private final Subject subject;
-  private @Nullable Subject baseline;
+  private final AuditedSystem subject;
+  private @Nullable AuditedSystem baseline;
   private @Nullable String baselineProblem;
   private @Nullable Integer budget;
   private List<String> only = List.of();
@@ -30,20 +41,20 @@ public final class Audit {
   private Map<String, Acceptance> accepted = Map.of();
   private AuditListener listener = new AuditListener() {};
 
-  private Audit(Subject subject) {
+  private Audit(AuditedSystem subject) {
     this.subject = subject;
   }
 
   /** An audit of an emulation's topology, load and properties; its method is left out. */
   public static Audit of(Emulation emulation) {
-    return new Audit(Subject.of(emulation));
+    return new Audit(AuditedSystem.of(emulation));
   }
 
   /**
    * Marks the findings that are new or worse than in this system, and seeks remedies only for them.
    */
   public Audit against(Emulation old) {
-    baseline = Subject.of(old);
+    baseline = AuditedSystem.of(old);
     return this;
   }
 
@@ -82,7 +93,7 @@ public final class Audit {
                     Suggestion.maybe(
                         name, subject.outline.parts.values().stream().map(Part::label).toList())));
       }
-      if (subject.disturbances().only(List.of(part.name())).isEmpty()) {
+      if (subject.experiments().only(List.of(part.name())).isEmpty()) {
         throw new StudyException(
             "An audit has no fault for the part (%s). Maybe name one that requests pass?"
                 .formatted(name));
@@ -137,18 +148,20 @@ public final class Audit {
           "An audit needs users' requests, and the scenario has none. Maybe add a load?");
     }
     int runs =
-        budget != null ? budget : AuditRun.budgetFor(subject.disturbances().only(only).size());
-    Lab lab =
-        new Lab(
+        budget != null ? budget : AuditRun.budgetFor(subject.experiments().only(only).size());
+    ExperimentRunner experiments =
+        new ExperimentRunner(
             runner, Timetable.of(subject), subject.scenario().timing().seed(), runs, largeEvents);
-    lab.listener(listener);
-    AuditRun.Wishes wishes =
-        new AuditRun.Wishes(
+    experiments.listener(listener);
+    AuditRun.Options options =
+        new AuditRun.Options(
             baseline, baselineProblem, runs, budget != null, remedies, accepted, only);
     AuditReport report =
         baseline == null || baselineProblem != null
-            ? new AuditRun(lab, subject, wishes, listener).run(Focus.NONE)
-            : new Gate(lab, baseline, subject, wishes, listener).run(listsAll);
-    return AuditReportCopy.of(report).reusedRuns(lab.store.reused).build(); // also the gate's
+            ? new AuditRun(experiments, subject, options, listener).run(Focus.NONE)
+            : new Gate(experiments, baseline, subject, options, listener).run(listsAll);
+    return AuditReportCopy.of(report)
+        .reusedRuns(experiments.store.reused)
+        .build(); // also the gate's
   }
 }

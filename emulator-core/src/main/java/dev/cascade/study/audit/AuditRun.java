@@ -2,6 +2,35 @@ package dev.cascade.study.audit;
 
 import dev.cascade.analysis.Judge;
 import dev.cascade.property.PropertySpec;
+import dev.cascade.study.audit.execution.AuditListener;
+import dev.cascade.study.audit.execution.BaselineCheck;
+import dev.cascade.study.audit.execution.Cost;
+import dev.cascade.study.audit.execution.Effect;
+import dev.cascade.study.audit.execution.ExperimentRunner;
+import dev.cascade.study.audit.execution.Observation;
+import dev.cascade.study.audit.execution.Reductions;
+import dev.cascade.study.audit.execution.UnchangedRelease;
+import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Experiment;
+import dev.cascade.study.audit.experiment.Kind;
+import dev.cascade.study.audit.experiment.Pairs;
+import dev.cascade.study.audit.experiment.Timetable;
+import dev.cascade.study.audit.finding.Confirmation;
+import dev.cascade.study.audit.finding.ConfirmedOutage;
+import dev.cascade.study.audit.finding.Focus;
+import dev.cascade.study.audit.finding.FullSize;
+import dev.cascade.study.audit.finding.Headroom;
+import dev.cascade.study.audit.finding.Knowledge;
+import dev.cascade.study.audit.finding.NestedTimeouts;
+import dev.cascade.study.audit.finding.OutageSearch;
+import dev.cascade.study.audit.result.Acceptance;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.Finding;
+import dev.cascade.study.audit.result.Question;
+import dev.cascade.study.audit.system.CallSite;
+import dev.cascade.study.audit.system.Flow;
+import dev.cascade.study.audit.system.Part;
+import dev.cascade.study.audit.system.Phrases;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,35 +68,35 @@ final class AuditRun {
    *
    * @param only the parts whose faults are run; empty for all
    */
-  record Wishes(
-      @Nullable Subject baseline,
+  record Options(
+      @Nullable AuditedSystem baseline,
       @Nullable String baselineProblem,
       int budget,
       boolean isBudgetGiven,
       int remedies,
       Map<String, Acceptance> accepted,
       List<String> only) {
-    Wishes against(Subject old) {
-      return new Wishes(old, baselineProblem, budget, isBudgetGiven, remedies, accepted, only);
+    Options against(AuditedSystem old) {
+      return new Options(old, baselineProblem, budget, isBudgetGiven, remedies, accepted, only);
     }
   }
 
   /** Findings of a smaller system that the true one does not have, in words. */
   final List<String> refuted = new ArrayList<>();
 
-  private final Subject subject;
-  private final Wishes wishes;
+  private final AuditedSystem subject;
+  private final Options options;
   private final AuditListener listener;
-  private final Lab lab;
-  private final WeakSpots weakSpots;
+  private final ExperimentRunner runner;
+  private final OutageSearch outageSearch;
 
   private final Knowledge known;
   private final List<String> caveats;
   private final List<String> notTried;
   private final List<Effect> effects = new ArrayList<>();
-  private final Map<Spot, List<Effect>> members = new LinkedHashMap<>();
-  private final Map<Spot, String> changes = new LinkedHashMap<>();
-  private final Map<Disturbance, Integer> ranks = new LinkedHashMap<>();
+  private final Map<ConfirmedOutage, List<Effect>> members = new LinkedHashMap<>();
+  private final Map<ConfirmedOutage, String> changes = new LinkedHashMap<>();
+  private final Map<Experiment, Integer> ranks = new LinkedHashMap<>();
   private final List<AuditReport.Room> rooms = new ArrayList<>();
   private List<Flow> flows = List.of();
   private List<String> properties = List.of();
@@ -87,16 +116,17 @@ final class AuditRun {
   private int planned;
   private int findingRuns;
 
-  AuditRun(Lab lab, Subject subject, Wishes wishes, AuditListener listener) {
+  AuditRun(
+      ExperimentRunner runner, AuditedSystem subject, Options options, AuditListener listener) {
     this.subject = subject;
-    this.wishes = wishes;
-    this.budget = wishes.budget();
+    this.options = options;
+    this.budget = options.budget();
     this.listener = listener;
-    this.notTried = new ArrayList<>(subject.disturbances().notTried);
+    this.notTried = new ArrayList<>(subject.experiments().notTried);
     this.known = new Knowledge(subject);
     this.caveats = new ArrayList<>(known.incomplete());
-    this.lab = lab;
-    this.weakSpots = new WeakSpots(lab, subject);
+    this.runner = runner;
+    this.outageSearch = new OutageSearch(runner, subject);
   }
 
   /** The budget that reaches this many experiments. */
@@ -108,9 +138,9 @@ final class AuditRun {
   }
 
   /** The report of an audit that has nothing to run. */
-  static AuditReport nothing(Subject subject, Lab lab) {
-    Wishes wishes = new Wishes(subject, null, 0, true, 0, Map.of(), List.of());
-    AuditRun run = new AuditRun(lab, subject, wishes, new AuditListener() {});
+  static AuditReport nothing(AuditedSystem subject, ExperimentRunner runner) {
+    Options options = new Options(subject, null, 0, true, 0, Map.of(), List.of());
+    AuditRun run = new AuditRun(runner, subject, options, new AuditListener() {});
     run.focus = new Focus(any -> false, true);
     return run.report(List.of());
   }
@@ -118,14 +148,14 @@ final class AuditRun {
   AuditReport run(Focus newFocus) {
     focus = newFocus;
     stage("the undisturbed system");
-    Subject old = wishes.baseline();
+    AuditedSystem old = options.baseline();
     inconclusive =
-        wishes.baselineProblem() == null
+        options.baselineProblem() == null
             ? null
-            : "The baseline cannot be compared: " + wishes.baselineProblem();
-    lab.prepare(old == null ? List.of(subject) : List.of(old, subject));
-    Observation before = old == null ? null : lab.usual(old, lab.seed);
-    Observation usual = lab.usual(subject, lab.seed);
+            : "The baseline cannot be compared: " + options.baselineProblem();
+    runner.prepare(old == null ? List.of(subject) : List.of(old, subject));
+    Observation before = old == null ? null : runner.usual(old, runner.seed);
+    Observation usual = runner.usual(subject, runner.seed);
     if (old != null) {
       inconclusive =
           Optional.ofNullable(problem(before))
@@ -152,20 +182,20 @@ final class AuditRun {
             .toList();
     noteBlindSpots(usual);
     known.wantedFacts().filter(any -> old == null).ifPresent(caveats::add);
-    if (lab.isLarge(subject)) {
-      reductions = lab.reduce(subject);
+    if (runner.isLarge(subject)) {
+      reductions = runner.reduce(subject);
     }
     BaselineCheck check =
-        old == null || inconclusive != null ? null : new BaselineCheck(lab, subject, old, flows);
-    List<Disturbance> singles = singles(check == null ? null : old);
-    if (reductions != null && check != null && !wishes.isBudgetGiven()) {
-      budget = Math.min(budget, lab.runs() + budgetFor(2 * singles.size())); // on both sides
-      lab.limit(budget);
+        old == null || inconclusive != null ? null : new BaselineCheck(runner, subject, old, flows);
+    List<Experiment> singles = singles(check == null ? null : old);
+    if (reductions != null && check != null && !options.isBudgetGiven()) {
+      budget = Math.min(budget, runner.runs() + budgetFor(2 * singles.size())); // on both sides
+      runner.limit(budget);
     }
     listener.onCost(cost(singles));
-    lab.within(screeningRuns(), (double) screeningRuns() / budget, () -> experiment(singles));
+    runner.within(screeningRuns(), (double) screeningRuns() / budget, () -> experiment(singles));
     confirm(check);
-    if (!focus.isAll() && wishes.only().isEmpty()) {
+    if (!focus.isAll() && options.only().isEmpty()) {
       headroom();
     }
     return findings(check);
@@ -176,23 +206,22 @@ final class AuditRun {
   }
 
   /** The single faults; in a large system with a baseline, only those that can meet a change. */
-  private List<Disturbance> singles(@Nullable Subject old) {
-    List<Disturbance> wanted =
-        subject.disturbances().only(wishes.only()).stream()
+  private List<Experiment> singles(@Nullable AuditedSystem old) {
+    List<Experiment> wanted =
+        subject.experiments().only(options.only()).stream()
             .filter(one -> !focus.isAll() || focus.isAffected().test(one))
             .sorted(Comparator.comparing(one -> !focus.isAffected().test(one)))
             .toList();
-    if (!wishes.only().isEmpty()) {
+    if (!options.only().isEmpty()) {
       notTried.add(
           0,
           "Faults of other parts than %s, and the headroom."
-              .formatted(Phrases.list(wishes.only().stream().map(CallSite::label).toList())));
+              .formatted(Phrases.list(options.only().stream().map(CallSite::label).toList())));
     }
     if (reductions == null || old == null) {
       return wanted;
     }
-    List<Disturbance> affected =
-        wanted.stream().filter(reductions.meetingChangesFrom(old)).toList();
+    List<Experiment> affected = wanted.stream().filter(reductions.meetingChangesFrom(old)).toList();
     if (affected.size() < wanted.size()) {
       notTried.add(
           0,
@@ -202,8 +231,8 @@ final class AuditRun {
     return affected;
   }
 
-  private Cost cost(List<Disturbance> singles) {
-    double events = (double) lab.events(subject);
+  private Cost cost(List<Experiment> singles) {
+    double events = (double) runner.events(subject);
     double full = Cost.work(events, subject);
     List<Double> each =
         singles.stream()
@@ -215,19 +244,19 @@ final class AuditRun {
         singles.size(),
         budget,
         reductions != null,
-        lab.work(),
+        runner.work(),
         runs * mean,
         (budget - runs) * mean + (reductions == null ? 0 : FullSize.findings(events) * full));
   }
 
   private void stage(String words) {
-    listener.onStage(words, lab.runs());
+    listener.onStage(words, runner.runs());
   }
 
   private @Nullable String problem(@Nullable Observation usual) {
     if (usual == null || usual.problem() != null) {
       return usual == null
-          ? lab.whySpent() + " before its first run finished."
+          ? runner.whySpent() + " before its first run finished."
           : usual.problem() + ".";
     }
     double requests = usual.flows().stream().mapToInt(Observation.Counts::total).sum();
@@ -244,12 +273,12 @@ final class AuditRun {
   }
 
   /** Whether the system fails by itself, with every seed, where its baseline does not. */
-  private boolean isBroken(Subject old) {
-    return LongStream.rangeClosed(lab.seed, lab.seed + Lab.FURTHER_SEEDS)
+  private boolean isBroken(AuditedSystem old) {
+    return LongStream.rangeClosed(runner.seed, runner.seed + ExperimentRunner.FURTHER_SEEDS)
         .allMatch(
             seed -> {
-              Observation usual = lab.usual(subject, seed);
-              Observation before = lab.usual(old, seed);
+              Observation usual = runner.usual(subject, seed);
+              Observation before = runner.usual(old, seed);
               return usual != null && before != null && BaselineCheck.failsMore(usual, before, old);
             });
   }
@@ -257,13 +286,13 @@ final class AuditRun {
   private Finding broken(Observation usual, Observation before) {
     Effect effect =
         Effect.of(
-            Disturbance.NONE,
+            Experiment.NONE,
             usual,
             before,
             UnchangedRelease.NONE,
             subject,
-            lab.times,
-            lab.times.length(Disturbance.NONE, Timetable.RECOVERY),
+            runner.times,
+            runner.times.length(Experiment.NONE, Timetable.RECOVERY),
             false);
     flows = usual.all().stream().map(Observation.Counts::flow).toList();
     notTried.add("All faults: the system fails without any.");
@@ -298,12 +327,12 @@ final class AuditRun {
         usual.resource(),
         usual.chain(),
         List.of(sentence),
-        List.of(lab.seed),
+        List.of(runner.seed),
         true,
         List.of(),
         List.of(),
         List.of(),
-        subject.document().patched(lab.times.patch(Disturbance.NONE, effect.length())).text(),
+        subject.document().patched(runner.times.patch(Experiment.NONE, effect.length())).text(),
         List.of(),
         "",
         "new");
@@ -359,18 +388,17 @@ final class AuditRun {
     }
   }
 
-  private void experiment(List<Disturbance> singles) {
+  private void experiment(List<Experiment> singles) {
     stage("single faults: " + singles.size());
-    Set<WeakSpots.Mechanism> told = new LinkedHashSet<>();
+    Set<OutageSearch.Mechanism> told = new LinkedHashSet<>();
     screen(singles, "experiments", told);
-    List<Disturbance> harmless =
-        effects.stream().filter(effect -> effect.kind() == null).map(Effect::disturbance).toList();
-    List<Disturbance> sized = harmless.stream().filter(known::allowsPairs).toList();
+    List<Experiment> harmless =
+        effects.stream().filter(effect -> effect.kind() == null).map(Effect::experiment).toList();
+    List<Experiment> sized = harmless.stream().filter(known::allowsPairs).toList();
     if (sized.size() < harmless.size()) {
       notTried.add("Pairs of faults where the calls are assumed.");
     }
-    List<Disturbance> pairs =
-        focus.isAll() ? List.of() : Pairs.of(sized, subject.outline, notTried);
+    List<Experiment> pairs = focus.isAll() ? List.of() : Pairs.of(sized, subject.outline, notTried);
     if (!pairs.isEmpty()) {
       stage("pairs of faults that are harmless alone: " + pairs.size());
       screen(pairs, "two-fault experiments", told);
@@ -381,14 +409,17 @@ final class AuditRun {
             .formatted(Timetable.text(Timetable.FAULT)));
   }
 
-  private void screen(List<Disturbance> all, String noun, Set<WeakSpots.Mechanism> told) {
+  private void screen(List<Experiment> all, String noun, Set<OutageSearch.Mechanism> told) {
     planned += all.size();
     Collection<Effect> done =
-        lab.effects(
-                all.stream().map(one -> new Lab.Trial(subject, one, lab.seed)).toList(),
+        runner
+            .effects(
+                all.stream()
+                    .map(one -> new ExperimentRunner.Trial(subject, one, runner.seed))
+                    .toList(),
                 effect -> {
-                  if (effect.kind() != null && told.add(weakSpots.mechanism(effect))) {
-                    listener.onSuspect(effect.kind(), effect.disturbance().words());
+                  if (effect.kind() != null && told.add(outageSearch.mechanism(effect))) {
+                    listener.onSuspect(effect.kind(), effect.experiment().words());
                   }
                 })
             .values();
@@ -400,14 +431,15 @@ final class AuditRun {
                 notTried.add(
                     "Whether it matters if %s: %s."
                         .formatted(
-                            effect.disturbance().clauses(),
+                            effect.experiment().clauses(),
                             String.valueOf(effect.observation().problem())
                                 .replaceFirst("[.?]$", ""))));
     if (done.size() < all.size()) {
       notTried.add(
           0,
-          "%d of %d %s: %s.".formatted(all.size() - done.size(), all.size(), noun, lab.whySpent()));
-      undecided(lab.whySpent());
+          "%d of %d %s: %s."
+              .formatted(all.size() - done.size(), all.size(), noun, runner.whySpent()));
+      undecided(runner.whySpent());
     }
     if (done.stream().anyMatch(effect -> effect.observation().endedEarly())) {
       undecided("a run did not finish");
@@ -417,7 +449,7 @@ final class AuditRun {
   private void undecided(String reason) {
     if (gap == null) {
       gap = reason;
-      advice = lab.isSpent() ? " " + lab.howToGoOn() : "";
+      advice = runner.isSpent() ? " " + runner.howToGoOn() : "";
     }
   }
 
@@ -426,8 +458,8 @@ final class AuditRun {
     stage(stage);
     Confirmation confirmation =
         new Confirmation(
-            lab,
-            weakSpots,
+            runner,
+            outageSearch,
             effects,
             check,
             !focus.isAll() && (reductions == null || check == null),
@@ -437,15 +469,15 @@ final class AuditRun {
     } else {
       // The first findings get their runs at full size before the many others can use up the time.
       confirmation.putLikelyFirst();
-      lab.within(CONFIRMING, () -> confirmation.until(FullSize.FIRST));
-      Map<Spot, Subject> first = new LinkedHashMap<>();
-      confirmation.members().keySet().forEach(spot -> first.put(spot, subject));
+      runner.within(CONFIRMING, () -> confirmation.until(FullSize.FIRST));
+      Map<ConfirmedOutage, AuditedSystem> first = new LinkedHashMap<>();
+      confirmation.members().keySet().forEach(outage -> first.put(outage, subject));
       if (!first.isEmpty()) {
         stage(FullSize.STAGE);
-        new FullSize(lab, check).prepare(first);
+        new FullSize(runner, check).prepare(first);
         stage(stage);
       }
-      lab.within(
+      runner.within(
           check == null ? CONFIRMING : SCREENING,
           () -> {
             confirmation.until(Integer.MAX_VALUE);
@@ -459,40 +491,40 @@ final class AuditRun {
 
   private void headroom() {
     stage("headroom");
-    Headroom headroom = new Headroom(lab, subject);
+    Headroom headroom = new Headroom(runner, subject);
     headroom.with(null).ifPresent(rooms::add);
     effects.stream()
-        .filter(effect -> effect.disturbance().family() == Disturbance.Family.LOST_ZONE)
+        .filter(effect -> effect.experiment().family() == Experiment.Family.LOST_ZONE)
         .max(Comparator.comparingDouble(Effect::lostSeconds))
         .flatMap(
             worst ->
-                headroom.with(worst.disturbance().triggers().get(0).target().replace("zone:", "")))
+                headroom.with(worst.experiment().triggers().get(0).target().replace("zone:", "")))
         .ifPresent(rooms::add);
-    if (rooms.isEmpty() && lab.isSpent()) {
-      notTried.add(0, "The headroom: " + lab.whySpent() + ".");
+    if (rooms.isEmpty() && runner.isSpent()) {
+      notTried.add(0, "The headroom: " + runner.whySpent() + ".");
     }
   }
 
   private AuditReport findings(@Nullable BaselineCheck check) {
     Findings found =
         new Findings(
-            lab,
+            runner,
             subject,
             effects,
-            new Findings.Wishes(
-                wishes.baseline() != null || wishes.baselineProblem() != null,
-                wishes.remedies(),
-                wishes.accepted(),
-                wishes.only()),
-            new FullSize(lab, check),
+            new Findings.Options(
+                options.baseline() != null || options.baselineProblem() != null,
+                options.remedies(),
+                options.accepted(),
+                options.only()),
+            new FullSize(runner, check),
             this::stage);
     List<Finding> findings = found.of(members, changes);
     ranks.putAll(found.ranks);
     questions = found.questions;
     notTried.addAll(found.notes);
     refuted.addAll(found.refuted);
-    weakSpots.unconfirmed.addAll(0, refuted);
-    if (inconclusive == null && gap != null && (wishes.baseline() != null || findings.isEmpty())) {
+    outageSearch.unconfirmed.addAll(0, refuted);
+    if (inconclusive == null && gap != null && (options.baseline() != null || findings.isEmpty())) {
       inconclusive = "Not all experiments were decided: %s.%s".formatted(gap, advice);
     }
     findingRuns = found.runsBeforeRemedies;
@@ -502,11 +534,11 @@ final class AuditRun {
   private AuditReport report(List<Finding> findings) {
     List<AuditReport.Row> rows = new ArrayList<>();
     for (Effect effect : effects) {
-      Integer rank = ranks.get(effect.disturbance());
+      Integer rank = ranks.get(effect.experiment());
       rows.add(
           new AuditReport.Row(
-              effect.disturbance().words(),
-              effect.disturbance().triggers(),
+              effect.experiment().words(),
+              effect.experiment().triggers(),
               effect.kind(),
               effect.harms(),
               rank));
@@ -528,7 +560,7 @@ final class AuditRun {
             .toList(),
         null,
         List.of(),
-        weakSpots.unconfirmed.stream().map(known::renamed).toList(),
+        outageSearch.unconfirmed.stream().map(known::renamed).toList(),
         rows,
         List.copyOf(rooms),
         focus.isAll()
@@ -536,11 +568,11 @@ final class AuditRun {
             : NestedTimeouts.of(subject.outline).stream().map(known::renamed).toList(),
         focus.isAll() ? List.of() : notTried.stream().map(known::renamed).toList(),
         List.copyOf(caveats),
-        findingRuns == 0 ? lab.runs() : findingRuns,
-        lab.runs(),
-        lab.store.reused,
+        findingRuns == 0 ? runner.runs() : findingRuns,
+        runner.runs(),
+        runner.store.reused,
         effects.stream().anyMatch(Effect::isReduced),
-        wishes.baseline() != null || wishes.baselineProblem() != null,
+        options.baseline() != null || options.baselineProblem() != null,
         subject.document().text());
   }
 }

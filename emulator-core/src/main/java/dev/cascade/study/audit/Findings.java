@@ -2,6 +2,32 @@ package dev.cascade.study.audit;
 
 import dev.cascade.run.result.Line;
 import dev.cascade.scenario.GuessedValue;
+import dev.cascade.study.audit.execution.Effect;
+import dev.cascade.study.audit.execution.ExperimentRunner;
+import dev.cascade.study.audit.execution.Observation;
+import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Experiment;
+import dev.cascade.study.audit.finding.AlternativeSearch;
+import dev.cascade.study.audit.finding.ConfirmedOutage;
+import dev.cascade.study.audit.finding.FindingFile;
+import dev.cascade.study.audit.finding.FindingText;
+import dev.cascade.study.audit.finding.FindingWords;
+import dev.cascade.study.audit.finding.FullSize;
+import dev.cascade.study.audit.finding.Guess;
+import dev.cascade.study.audit.finding.GuessCheck;
+import dev.cascade.study.audit.finding.GuessTopic;
+import dev.cascade.study.audit.finding.Knowledge;
+import dev.cascade.study.audit.finding.LintRules;
+import dev.cascade.study.audit.finding.Questions;
+import dev.cascade.study.audit.finding.Ranking;
+import dev.cascade.study.audit.finding.Variants;
+import dev.cascade.study.audit.remedy.RemedySearch;
+import dev.cascade.study.audit.result.Acceptance;
+import dev.cascade.study.audit.result.Assumption;
+import dev.cascade.study.audit.result.Finding;
+import dev.cascade.study.audit.result.Question;
+import dev.cascade.study.audit.system.Flow;
+import dev.cascade.study.audit.system.Part;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,24 +61,32 @@ final class Findings {
    *
    * @param hasBaseline whether only new and worse findings get further runs
    */
-  record Wishes(
+  record Options(
       boolean hasBaseline, int remedies, Map<String, Acceptance> accepted, List<String> only) {}
 
   /**
    * A mechanism with what it rests on.
    *
    * @param found as the search has confirmed it, by which its experiments are known
-   * @param spot the same, or as a run at full size shows it
+   * @param outage the same, or as a run at full size shows it
    * @param subject the system that has it
    * @param alternatives the values by which that differs from the audited one
    */
   private record Entry(
-      Spot found, Spot spot, Subject subject, List<Guess.Choice> alternatives, GuessCheck check) {
-    Entry(Spot spot, Subject subject, List<Guess.Choice> alternatives, GuessCheck check) {
-      this(spot, spot, subject, alternatives, check);
+      ConfirmedOutage found,
+      ConfirmedOutage outage,
+      AuditedSystem subject,
+      List<Guess.Choice> alternatives,
+      GuessCheck check) {
+    Entry(
+        ConfirmedOutage outage,
+        AuditedSystem subject,
+        List<Guess.Choice> alternatives,
+        GuessCheck check) {
+      this(outage, outage, subject, alternatives, check);
     }
 
-    Entry shownAs(Spot repeated) {
+    Entry shownAs(ConfirmedOutage repeated) {
       return new Entry(found, repeated, subject, alternatives, check);
     }
 
@@ -62,7 +96,7 @@ final class Findings {
   }
 
   /** The rank of each experiment's finding, from 1. */
-  final Map<Disturbance, Integer> ranks = new LinkedHashMap<>();
+  final Map<Experiment, Integer> ranks = new LinkedHashMap<>();
 
   final List<Question> questions = new ArrayList<>();
 
@@ -74,27 +108,27 @@ final class Findings {
 
   int runsBeforeRemedies;
 
-  private final Lab lab;
-  private final Subject subject;
+  private final ExperimentRunner runner;
+  private final AuditedSystem subject;
   private final List<Effect> effects;
   private final Knowledge known;
-  private final Wishes wishes;
+  private final Options options;
   private final FullSize fullSize;
   private final Consumer<String> stage;
 
   Findings(
-      Lab lab,
-      Subject subject,
+      ExperimentRunner runner,
+      AuditedSystem subject,
       List<Effect> effects,
-      Wishes wishes,
+      Options options,
       FullSize fullSize,
       Consumer<String> stage) {
     this.fullSize = fullSize;
-    this.lab = lab;
+    this.runner = runner;
     this.subject = subject;
     this.effects = effects;
     this.known = new Knowledge(subject);
-    this.wishes = wishes;
+    this.options = options;
     this.stage = stage;
   }
 
@@ -104,22 +138,23 @@ final class Findings {
    * @param members all experiments of each mechanism, the most harmful mechanism first
    * @param changes new or worse, for those that are
    */
-  List<Finding> of(Map<Spot, List<Effect>> members, Map<Spot, String> changes) {
+  List<Finding> of(
+      Map<ConfirmedOutage, List<Effect>> members, Map<ConfirmedOutage, String> changes) {
     Predicate<Entry> isWanted =
-        entry -> !wishes.hasBaseline() || changes.containsKey(entry.found());
+        entry -> !options.hasBaseline() || changes.containsKey(entry.found());
     List<Entry> entries = atFullSize(withAssumptions(members.keySet(), isWanted), changes);
     for (Entry entry : entries) {
       members
           .getOrDefault(entry.found(), List.of())
-          .forEach(member -> ranks.put(member.disturbance(), entries.indexOf(entry) + 1));
+          .forEach(member -> ranks.put(member.experiment(), entries.indexOf(entry) + 1));
     }
-    runsBeforeRemedies = lab.runs();
+    runsBeforeRemedies = runner.runs();
 
     Map<String, Entry> byId = new LinkedHashMap<>();
     for (Entry entry : entries) {
-      String id = entry.spot().id();
+      String id = entry.outage().id();
       for (int number = 2; byId.putIfAbsent(id, entry) != null; number++) {
-        id = entry.spot().id() + "/" + number;
+        id = entry.outage().id() + "/" + number;
       }
     }
     Map<String, RemedySearch.Outcome> outcomes = remedies(byId, isWanted);
@@ -133,43 +168,44 @@ final class Findings {
                     outcomes.getOrDefault(
                         id, new RemedySearch.Outcome(null, "No remedy was sought.")),
                     changes.get(entry.found()))));
-    questions.addAll(Questions.of(findings, wishes.hasBaseline()));
+    questions.addAll(Questions.of(findings, options.hasBaseline()));
     return findings;
   }
 
   /** Ranks them, and repeats the first ones at full size until the first ones all were. */
-  private List<Entry> atFullSize(List<Entry> found, Map<Spot, String> changes) {
+  private List<Entry> atFullSize(List<Entry> found, Map<ConfirmedOutage, String> changes) {
     List<Entry> entries = new ArrayList<>(found);
-    int wanted = FullSize.findings((double) lab.events(subject));
-    Set<Spot> tried = new LinkedHashSet<>();
+    int wanted = FullSize.findings((double) runner.events(subject));
+    Set<ConfirmedOutage> tried = new LinkedHashSet<>();
     while (tried.size() < TRIES * wanted) {
       List<Entry> next =
           ranked(entries).stream()
               .limit(wanted)
-              .filter(one -> !one.spot().isFullSize() && tried.add(one.found()))
+              .filter(one -> !one.outage().isFullSize() && tried.add(one.found()))
               .toList();
       if (next.isEmpty()) {
         break;
       }
       stage.accept(FullSize.STAGE);
-      Map<Spot, Subject> spots = new LinkedHashMap<>();
-      next.forEach(one -> spots.put(one.spot(), one.subject()));
-      fullSize.prepare(spots);
+      Map<ConfirmedOutage, AuditedSystem> outages = new LinkedHashMap<>();
+      next.forEach(one -> outages.put(one.outage(), one.subject()));
+      fullSize.prepare(outages);
       for (Entry entry : next) {
 
-        Spot spot =
-            fullSize.repeat(entry.spot(), entry.subject(), changes.containsKey(entry.found()));
-        if (spot == null
-            || (spot.kind() != entry.spot().kind()
+        ConfirmedOutage outage =
+            fullSize.repeat(entry.outage(), entry.subject(), changes.containsKey(entry.found()));
+        if (outage == null
+            || (outage.kind() != entry.outage().kind()
                 && !changes.containsKey(entry.found())
-                && isProved(spot, entries))) {
+                && isProved(outage, entries))) {
           entries.remove(entry);
           refuted.add(
               "%s (%s): only on a smaller system"
                   .formatted(
-                      entry.spot().smallest().disturbance().words(), entry.spot().kind().label()));
+                      entry.outage().smallest().experiment().words(),
+                      entry.outage().kind().label()));
         } else {
-          entries.set(entries.indexOf(entry), entry.shownAs(spot));
+          entries.set(entries.indexOf(entry), entry.shownAs(outage));
         }
       }
     }
@@ -177,9 +213,9 @@ final class Findings {
   }
 
   /** Whether a run at full size has shown this mechanism already. */
-  private static boolean isProved(Spot spot, List<Entry> entries) {
+  private static boolean isProved(ConfirmedOutage outage, List<Entry> entries) {
     return entries.stream()
-        .anyMatch(one -> one.spot().isFullSize() && one.spot().id().equals(spot.id()));
+        .anyMatch(one -> one.outage().isFullSize() && one.outage().id().equals(outage.id()));
   }
 
   /**
@@ -188,7 +224,7 @@ final class Findings {
    */
   private Map<String, RemedySearch.Outcome> remedies(
       Map<String, Entry> byId, Predicate<Entry> isWanted) {
-    Map<String, Subject> remedied = new TreeMap<>();
+    Map<String, AuditedSystem> remedied = new TreeMap<>();
     Map<String, RemedySearch.Outcome> outcomes = new TreeMap<>();
     List<Runnable> later = new ArrayList<>();
     int sought = 0;
@@ -202,19 +238,19 @@ final class Findings {
             id,
             new RemedySearch.Outcome(null, "A remedy is sought once the question is answered."));
       } else if (isWanted.test(entry)
-          && !wishes.accepted().containsKey(id)
-          && sought < wishes.remedies()) {
-        RemedySearch search = new RemedySearch(lab, subject, entry.spot(), effects, remedied);
+          && !options.accepted().containsKey(id)
+          && sought < options.remedies()) {
+        RemedySearch search = new RemedySearch(runner, subject, entry.outage(), effects, remedied);
         IntConsumer run =
             most -> {
-              if (search.hasCandidates() && !lab.isSpent()) {
+              if (search.hasCandidates() && !runner.isSpent()) {
                 stage.accept(words);
               }
               outcomes.put(id, search.run(most));
             };
         sought += search.hasCandidates() ? 1 : 0;
         boolean isFirst = sought <= 1;
-        if (isFirst || !entry.spot().isPlain()) {
+        if (isFirst || !entry.outage().isPlain()) {
           run.accept(isFirst ? RemedySearch.MAX_CHANGES : 1);
         }
         RemedySearch.Outcome outcome = outcomes.get(id);
@@ -227,24 +263,28 @@ final class Findings {
     return outcomes;
   }
 
-  private List<Entry> withAssumptions(Collection<Spot> spots, Predicate<Entry> isWanted) {
+  private List<Entry> withAssumptions(
+      Collection<ConfirmedOutage> outages, Predicate<Entry> isWanted) {
     Variants variants = new Variants(subject);
     List<Entry> entries =
         new ArrayList<>(
             ranked(
-                spots.stream()
+                outages.stream()
                     .map(
-                        spot ->
+                        outage ->
                             new Entry(
-                                spot, subject, List.of(), new GuessCheck(spot, variants, lab)))
+                                outage,
+                                subject,
+                                List.of(),
+                                new GuessCheck(outage, variants, runner)))
                     .toList()));
     if (variants.guesses.isEmpty()) {
       return entries;
     }
     stage.accept("other values for the assumptions");
-    lab.within(
+    runner.within(
         VARYING, () -> entries.stream().filter(isWanted).forEach(entry -> entry.check().test()));
-    if (wishes
+    if (options
         .hasBaseline()) { // both sides have the same guesses, and only their difference counts
       return entries;
     }
@@ -253,22 +293,22 @@ final class Findings {
         entries.remove(entry);
         notes.add(
             "Whether it matters if %s: that only compares assumptions about load and capacity."
-                .formatted(entry.spot().smallest().disturbance().clauses()));
+                .formatted(entry.outage().smallest().experiment().clauses()));
       }
     }
-    lab.within(
+    runner.within(
         ALTERNATIVES,
         () ->
-            new AlternativeSearch(lab, variants, effects, wishes.only())
+            new AlternativeSearch(runner, variants, effects, options.only())
                 .run(notes)
                 .forEach(
                     found ->
                         entries.add(
                             new Entry(
-                                found.spot(),
+                                found.outage(),
                                 found.subject(),
                                 found.choices(),
-                                new GuessCheck(found.spot(), variants, lab)))));
+                                new GuessCheck(found.outage(), variants, runner)))));
     return entries;
   }
 
@@ -277,7 +317,7 @@ final class Findings {
             entries,
             entry ->
                 new Ranking.Traits(
-                    entry.spot(),
+                    entry.outage(),
                     !entry.check().decisive.isEmpty() || !entry.untested().isEmpty(),
                     !entry.alternatives().isEmpty()),
             subject.outline)
@@ -292,25 +332,25 @@ final class Findings {
         && (!entry.alternatives().isEmpty()
             || Stream.concat(
                     entry.check().decisive.stream().map(Guess.Choice::guess),
-                    entry.untested().stream().filter(any -> entry.spot().isPlain()))
-                .anyMatch(one -> one.topic() == Topic.CALL && known.lacksPaths(one.owner()))
-            || known.isTriggerAssumed(entry.spot()));
+                    entry.untested().stream().filter(any -> entry.outage().isPlain()))
+                .anyMatch(one -> one.topic() == GuessTopic.CALL && known.lacksPaths(one.owner()))
+            || known.isTriggerAssumed(entry.outage()));
   }
 
   private Finding finding(
       String id, Entry entry, RemedySearch.Outcome outcome, @Nullable String change) {
-    boolean isFullSize = entry.spot().isFullSize();
-    Spot spot = isFullSize ? entry.spot() : entry.spot().withoutAmounts();
+    boolean isFullSize = entry.outage().isFullSize();
+    ConfirmedOutage outage = isFullSize ? entry.outage() : entry.outage().withoutAmounts();
     boolean wasReduced = !entry.found().isFullSize();
-    Part part = spot.part();
-    Effect effect = spot.smallest();
+    Part part = outage.part();
+    Effect effect = outage.smallest();
     List<Flow> flows =
-        Objects.requireNonNull(lab.usual(subject, lab.seed)).all().stream()
+        Objects.requireNonNull(runner.usual(subject, runner.seed)).all().stream()
             .map(Observation.Counts::flow)
             .toList();
     FindingWords words =
         new FindingWords(
-            spot,
+            outage,
             flows,
             new Knowledge(entry.subject()),
             !isFullSize
@@ -326,28 +366,28 @@ final class Findings {
     doubts.forEach(doubt -> text.add(Line.Label.NOTE, Line.Rank.CAVEAT, doubt));
     return new Finding(
         id,
-        spot.kind(),
+        outage.kind(),
         words.title(),
         part == null ? null : part.name(),
-        spot.setting(),
+        outage.setting(),
         null,
-        spot.isPlain() && !Ranking.defeatsFallback(spot, subject.outline),
+        outage.isPlain() && !Ranking.defeatsFallback(outage, subject.outline),
         assumptions,
-        effect.harmedShares(spot.victims()),
-        wishes.accepted().get(id),
-        effect.disturbance().triggers(),
+        effect.harmedShares(outage.victims()),
+        options.accepted().get(id),
+        effect.experiment().triggers(),
         effect.harms(),
         effect.violated(),
         effect.outlasts(),
         effect.lastsToEnd(),
-        spot.resource(),
-        spot.chain(),
+        outage.resource(),
+        outage.chain(),
         text.sentences(),
-        spot.seeds(),
+        outage.seeds(),
         isFullSize,
-        spot.members().stream()
-            .map(member -> member.disturbance().clauses())
-            .filter(clauses -> !clauses.equals(effect.disturbance().clauses()))
+        outage.members().stream()
+            .map(member -> member.experiment().clauses())
+            .filter(clauses -> !clauses.equals(effect.experiment().clauses()))
             .map(known::renamed)
             .toList(),
         Stream.concat(entry.alternatives().stream(), entry.check().decisive.stream())
@@ -355,18 +395,19 @@ final class Findings {
             .toList(),
         entry.untested().stream().map(Guess::value).toList(),
         FindingFile.of(
-            spot,
+            outage,
             words.title(),
             entry.subject(),
-            Objects.requireNonNull(lab.usual(isFullSize ? entry.subject() : subject, lab.seed)),
-            lab),
+            Objects.requireNonNull(
+                runner.usual(isFullSize ? entry.subject() : subject, runner.seed)),
+            runner),
         Stream.ofNullable(outcome.remedy()).toList(),
         outcome.note(),
         change,
-        spot.mechanism(),
+        outage.mechanism(),
         text.lines(),
         part == null ? null : known.service(part.name()),
-        LintRules.of(spot, subject.outline),
+        LintRules.of(outage, subject.outline),
         !doubts.isEmpty()
             || !entry.untested().isEmpty()
             || (assumptions.isEmpty()

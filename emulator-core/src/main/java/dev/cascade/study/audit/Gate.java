@@ -4,8 +4,37 @@ import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.YamlWriter;
-import dev.cascade.study.audit.Comparison.Margin;
-import dev.cascade.study.audit.Comparison.Verdict;
+import dev.cascade.scenario.graph.Key;
+import dev.cascade.scenario.graph.Setting;
+import dev.cascade.study.audit.execution.AuditListener;
+import dev.cascade.study.audit.execution.ExperimentRunner;
+import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Experiment;
+import dev.cascade.study.audit.experiment.Trigger;
+import dev.cascade.study.audit.finding.Focus;
+import dev.cascade.study.audit.finding.Headroom;
+import dev.cascade.study.audit.gate.CallChallenges;
+import dev.cascade.study.audit.gate.CapacityChallenges;
+import dev.cascade.study.audit.gate.Challenge;
+import dev.cascade.study.audit.gate.ChallengeRun;
+import dev.cascade.study.audit.gate.ChangedPart;
+import dev.cascade.study.audit.gate.Difference;
+import dev.cascade.study.audit.gate.Differences;
+import dev.cascade.study.audit.gate.PodChallenges;
+import dev.cascade.study.audit.gate.ResourceChallenges;
+import dev.cascade.study.audit.gate.RetryChallenges;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.AuditReportCopy;
+import dev.cascade.study.audit.result.Comparison;
+import dev.cascade.study.audit.result.Comparison.Margin;
+import dev.cascade.study.audit.result.Comparison.Verdict;
+import dev.cascade.study.audit.result.Finding;
+import dev.cascade.study.audit.result.FindingCopy;
+import dev.cascade.study.audit.result.RemedyPatch;
+import dev.cascade.study.audit.result.SettingKind;
+import dev.cascade.study.audit.system.CallSite;
+import dev.cascade.study.audit.system.Part;
+import dev.cascade.study.audit.system.Phrases;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,10 +53,10 @@ final class Gate {
   /** A challenge whose new side was worse. */
   private record Loss(Challenge challenge, Finding finding, String shown) {}
 
-  private final Lab lab;
-  private final Subject old;
-  private final Subject now;
-  private final AuditRun.Wishes wishes;
+  private final ExperimentRunner runner;
+  private final AuditedSystem old;
+  private final AuditedSystem now;
+  private final AuditRun.Options options;
   private final AuditListener listener;
   private final Differences differences;
   private final boolean isImported;
@@ -46,11 +75,16 @@ final class Gate {
   private final List<String> refuted = new ArrayList<>();
   private @Nullable String cutShort;
 
-  Gate(Lab lab, Subject old, Subject now, AuditRun.Wishes wishes, AuditListener listener) {
-    this.lab = lab;
+  Gate(
+      ExperimentRunner runner,
+      AuditedSystem old,
+      AuditedSystem now,
+      AuditRun.Options options,
+      AuditListener listener) {
+    this.runner = runner;
     this.old = old;
     this.now = now;
-    this.wishes = wishes;
+    this.options = options;
     this.listener = listener;
     this.differences = new Differences(old, now);
     this.isImported = !Differences.declared(now).isEmpty() && !Differences.declared(old).isEmpty();
@@ -75,7 +109,7 @@ final class Gate {
     return times.isEmpty() || times.stream().anyMatch(Differences::isStated);
   }
 
-  private static List<String> statedRates(Subject subject) {
+  private static List<String> statedRates(AuditedSystem subject) {
     return subject.outline.loads().stream()
         .filter(load -> !load.get(Key.RATE).isGuess())
         .map(load -> load.get(Key.RATE).written() + load.get(Key.PATHS).written())
@@ -88,7 +122,7 @@ final class Gate {
         && (isFocused
             ? differences.settings.isEmpty() && statedRates(old).equals(statedRates(now))
             : isSame())) {
-      return report(AuditRun.nothing(now, lab), List.of());
+      return report(AuditRun.nothing(now, runner), List.of());
     }
     if (isImported) {
       challenge();
@@ -99,20 +133,20 @@ final class Gate {
                   one.key().endsWith(".memory") && !one.part().config().get(Key.MEMORY).isGiven())
           .forEach(one -> open.put(one, "the scenario does not tell its use of memory"));
     }
-    if (!wishes.only().isEmpty()) {
-      String parts = Phrases.list(wishes.only().stream().map(CallSite::label).toList());
+    if (!options.only().isEmpty()) {
+      String parts = Phrases.list(options.only().stream().map(CallSite::label).toList());
       differences.settings.forEach(
           one -> limited.put(one, "only the faults of " + parts + " were run"));
     }
-    Subject before = withGuessesOf(old, now);
-    Subject after = withGuessesOf(now, old);
-    AuditRun run = new AuditRun(lab, after, wishes.against(before), listener);
+    AuditedSystem before = withGuessesOf(old, now);
+    AuditedSystem after = withGuessesOf(now, old);
+    AuditRun run = new AuditRun(runner, after, options.against(before), listener);
     AuditReport audit = run.run(new Focus(this::isAffected, isFocused && !isWhole));
     refuted.addAll(run.refuted);
     List<AuditReport.Room> room =
         audit.headroom().isEmpty() || audit.inconclusive() != null
             ? List.of()
-            : new Headroom(lab, before).with(null).stream().toList();
+            : new Headroom(runner, before).with(null).stream().toList();
     boolean isHealthy =
         audit.inconclusive() == null
             && audit.findings().stream()
@@ -121,7 +155,7 @@ final class Gate {
         awaitingHeadroom.isEmpty() || !isHealthy
             ? List.of()
             : Stream.of(before, after)
-                .flatMap(one -> new Headroom(lab, one).with(null).stream())
+                .flatMap(one -> new Headroom(runner, one).with(null).stream())
                 .toList();
     awaitingHeadroom.forEach(loss -> weigh(loss, rooms));
     return report(audit, room);
@@ -181,7 +215,7 @@ final class Gate {
         .allMatch(section -> written(old, section).equals(written(now, section)));
   }
 
-  private static String written(Subject subject, Section section) {
+  private static String written(AuditedSystem subject, Section section) {
     Tree tree = subject.document().get(section);
     return tree == null ? "" : YamlWriter.line(tree);
   }
@@ -190,7 +224,7 @@ final class Gate {
    * Import derives some guesses from the settings: the load from CPU limits, the nodes from
    * requests. Both sides get the lighter load, and the larger of the others.
    */
-  private static Subject withGuessesOf(Subject own, Subject other) {
+  private static AuditedSystem withGuessesOf(AuditedSystem own, AuditedSystem other) {
     Map<String, GuessedValue> others = Differences.declared(other);
     StringBuilder values = new StringBuilder();
     Differences.declared(own)
@@ -230,7 +264,8 @@ final class Gate {
       part.roomier.forEach(one -> margins.put(one, Margin.MORE));
     }
     if (!challenges.isEmpty()) {
-      listener.onStage("experiments between old and new limits: " + challenges.size(), lab.runs());
+      listener.onStage(
+          "experiments between old and new limits: " + challenges.size(), runner.runs());
     }
     for (Challenge challenge : challenges) {
       if (!challenge.causes().stream()
@@ -243,7 +278,7 @@ final class Gate {
     }
   }
 
-  private static ChangedPart.Side side(Subject subject, String name) {
+  private static ChangedPart.Side side(AuditedSystem subject, String name) {
     return new ChangedPart.Side(
         subject,
         Stream.concat(subject.outline.parts.values().stream(), subject.outline.clusters.stream())
@@ -253,8 +288,8 @@ final class Gate {
   }
 
   private void run(Challenge challenge) {
-    ChallengeRun run = new ChallengeRun(lab, challenge);
-    Finding finding = run.run(wishes.accepted());
+    ChallengeRun run = new ChallengeRun(runner, challenge);
+    Finding finding = run.run(options.accepted());
     if (finding != null) {
       Loss loss = new Loss(challenge, finding, run.shown);
       Part part = challenge.part();
@@ -293,12 +328,12 @@ final class Gate {
   }
 
   /** Whether an ordinary experiment may come out otherwise for a change that has no objection. */
-  private boolean isAffected(Disturbance experiment) {
+  private boolean isAffected(Experiment experiment) {
     return differences.settings.stream()
         .anyMatch(change -> !worse.contains(change) && affects(change, experiment));
   }
 
-  private boolean affects(Difference change, Disturbance experiment) {
+  private boolean affects(Difference change, Experiment experiment) {
     if (!old.outline.parts.keySet().containsAll(experiment.parts())) {
       return false;
     }
@@ -393,8 +428,8 @@ final class Gate {
             cutShort == null || audit.inconclusive() != null
                 ? audit.inconclusive()
                 : "Not all experiments were decided: %s.".formatted(cutShort))
-        .findingRuns(audit.findingRuns() + lab.runs() - audit.runs())
-        .runs(lab.runs())
+        .findingRuns(audit.findingRuns() + runner.runs() - audit.runs())
+        .runs(runner.runs())
         .systemText(now.document().text())
         .build();
   }

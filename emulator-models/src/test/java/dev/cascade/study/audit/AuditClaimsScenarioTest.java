@@ -3,6 +3,20 @@ package dev.cascade.study.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.run.batch.Runner;
+import dev.cascade.study.audit.execution.Effect;
+import dev.cascade.study.audit.execution.ExperimentRunner;
+import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Experiment;
+import dev.cascade.study.audit.experiment.Kind;
+import dev.cascade.study.audit.experiment.Timetable;
+import dev.cascade.study.audit.finding.ConfirmedOutage;
+import dev.cascade.study.audit.finding.FindingWords;
+import dev.cascade.study.audit.finding.Guess;
+import dev.cascade.study.audit.finding.GuessCheck;
+import dev.cascade.study.audit.finding.GuessTopic;
+import dev.cascade.study.audit.finding.Knowledge;
+import dev.cascade.study.audit.finding.Variants;
+import dev.cascade.study.audit.result.MessageLoss;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
@@ -20,21 +34,21 @@ class AuditClaimsScenarioTest {
     runner.close();
   }
 
-  private static Subject subject(String spec) {
-    return Subject.of(Company.read(Company.file(spec + USERS)));
+  private static AuditedSystem subject(String spec) {
+    return AuditedSystem.of(Company.read(Company.file(spec + USERS)));
   }
 
-  private Lab lab(Subject subject) {
-    return new Lab(runner, Timetable.of(subject), 1, 20, Long.MAX_VALUE);
+  private ExperimentRunner experiments(AuditedSystem subject) {
+    return new ExperimentRunner(runner, Timetable.of(subject), 1, 20, Long.MAX_VALUE);
   }
 
-  private Effect effect(Subject subject, String clause) {
-    Disturbance experiment =
-        subject.disturbances().all.stream()
+  private Effect effect(AuditedSystem subject, String clause) {
+    Experiment experiment =
+        subject.experiments().all.stream()
             .filter(one -> one.clauses().contains(clause))
             .findFirst()
             .orElseThrow();
-    return Objects.requireNonNull(lab(subject).effect(subject, experiment, 1));
+    return Objects.requireNonNull(experiments(subject).effect(subject, experiment, 1));
   }
 
   private Effect moreCalls(String queryCpu) {
@@ -86,7 +100,7 @@ class AuditClaimsScenarioTest {
     assertThat(slowStart("readiness: {path: /}").kind()).isEqualTo(Kind.DIRECT);
   }
 
-  private static Subject guessing(String call) {
+  private static AuditedSystem guessing(String call) {
     String spec =
         """
         configuration: {guessed-share: 100%%, guessed-probe: 0%%, guessed-timeout: 1s}
@@ -100,10 +114,10 @@ class AuditClaimsScenarioTest {
     return subject(spec.formatted(call));
   }
 
-  private List<String> sentences(Subject subject, String clause) {
+  private List<String> sentences(AuditedSystem subject, String clause) {
     Effect effect = effect(subject, clause);
-    Spot spot =
-        new Spot(
+    ConfirmedOutage outage =
+        new ConfirmedOutage(
             Kind.DIRECT,
             subject.outline.part("config"),
             List.of(effect),
@@ -112,21 +126,21 @@ class AuditClaimsScenarioTest {
             null,
             List.of(),
             true);
-    GuessCheck check = new GuessCheck(spot, new Variants(subject), lab(subject));
+    GuessCheck check = new GuessCheck(outage, new Variants(subject), experiments(subject));
     check.test();
     return new FindingWords(
-            spot, subject.outline.flows(), new Knowledge(subject), FindingWords.Size.FULL)
+            outage, subject.outline.flows(), new Knowledge(subject), FindingWords.Size.FULL)
         .text(List.of(), check, true)
         .sentences();
   }
 
   @Test
   void guessedCallIsAQuestion() {
-    Subject subject = guessing("timeout: $(guessed-timeout), share: $(guessed-share)");
+    AuditedSystem subject = guessing("timeout: $(guessed-timeout), share: $(guessed-share)");
 
     assertThat(Guess.of(subject))
         .extracting(Guess::topic)
-        .containsOnlyOnce(Topic.CALL, Topic.PROBE);
+        .containsOnlyOnce(GuessTopic.CALL, GuessTopic.PROBE);
     for (String fault : List.of("config is down", "config returns errors")) {
       assertThat(sentences(subject, fault))
           .startsWith("Does web call config for its requests? If so, this finding applies.")
@@ -136,7 +150,7 @@ class AuditClaimsScenarioTest {
 
   @Test
   void findingNamesOnlyTheAlternativesThatWereRun() {
-    Subject subject = guessing("timeout: $(guessed-timeout)");
+    AuditedSystem subject = guessing("timeout: $(guessed-timeout)");
 
     assertThat(sentences(subject, "config is down"))
         .contains("It also holds with timeout 500ms from web to config.");

@@ -16,17 +16,17 @@ import java.util.List;
  * @param services those of each team
  * @param perSecond the requests of all teams
  */
-record Company(int teams, int services, int perSecond) {
+public record Company(int teams, int services, int perSecond) {
   private static final ScenarioReader READER =
       new ScenarioReader(
           ModelCatalog.load().withBuiltIns(MetricVocabulary.ENGINE_METRICS, List.of()));
 
-  static Emulation read(String text) {
+  public static Emulation read(String text) {
     return Emulation.of(
         READER.read(new ScenarioSource("company.yaml", text), Overrides.NONE), List.of(), 1);
   }
 
-  static String file(String spec) {
+  public static String file(String spec) {
     return "apiVersion: cascade/v1alpha1\nkind: Scenario\nmetadata: {name: company}\nspec:\n"
         + ("duration: 2m\n" + spec).indent(2);
   }
@@ -35,7 +35,7 @@ record Company(int teams, int services, int perSecond) {
     return read(text());
   }
 
-  String text() {
+  public String text() {
     List<String> routes = new ArrayList<>();
     List<String> deployments = new ArrayList<>();
     List<String> loads = new ArrayList<>();

@@ -7,6 +7,20 @@ import dev.cascade.models.world.Slow;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.study.StudyException;
+import dev.cascade.study.audit.execution.AuditListener;
+import dev.cascade.study.audit.execution.Cost;
+import dev.cascade.study.audit.execution.Effect;
+import dev.cascade.study.audit.execution.ExperimentRunner;
+import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Experiment;
+import dev.cascade.study.audit.experiment.Pairs;
+import dev.cascade.study.audit.experiment.Timetable;
+import dev.cascade.study.audit.finding.ConfirmedOutage;
+import dev.cascade.study.audit.finding.FullSize;
+import dev.cascade.study.audit.finding.OutageSearch;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.Finding;
+import dev.cascade.study.audit.result.Remedy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,30 +71,31 @@ class LargeAuditScenarioTest {
 
   @Test
   void aFindingThatTheBudgetLeavesOnASmallerSystemSaysSo() {
-    Subject subject = Subject.of(COMPANY.emulation());
-    Disturbance slow = subject.disturbances().only(List.of("cluster/team2-1")).get(0);
+    AuditedSystem subject = AuditedSystem.of(COMPANY.emulation());
+    Experiment slow = subject.experiments().only(List.of("cluster/team2-1")).get(0);
     try (Runner runner = Runner.onAllCores()) {
-      Lab lab = new Lab(runner, Timetable.of(subject), 1, 100, 0);
-      lab.reduce(subject);
-      Effect effect = Objects.requireNonNull(lab.effect(subject, slow, 1));
-      WeakSpots weakSpots = new WeakSpots(lab, subject);
-      WeakSpots.Mechanism mechanism = weakSpots.mechanism(effect);
-      Spot spot =
-          weakSpots.spot(
-              mechanism.kind(), weakSpots.part(mechanism), List.of(effect), effect, List.of(1L));
+      ExperimentRunner experiments = new ExperimentRunner(runner, Timetable.of(subject), 1, 100, 0);
+      experiments.reduce(subject);
+      Effect effect = Objects.requireNonNull(experiments.effect(subject, slow, 1));
+      OutageSearch outageSearch = new OutageSearch(experiments, subject);
+      OutageSearch.Mechanism mechanism = outageSearch.mechanism(effect);
+      ConfirmedOutage outage =
+          outageSearch.outage(
+              mechanism.kind(), outageSearch.part(mechanism), List.of(effect), effect, List.of(1L));
       Findings findings =
           new Findings(
-              lab,
+              experiments,
               subject,
               List.of(effect),
-              new Findings.Wishes(false, 0, Map.of(), List.of()),
-              new FullSize(lab, null),
+              new Findings.Options(false, 0, Map.of(), List.of()),
+              new FullSize(experiments, null),
               stage -> {});
       List<Finding> found = new ArrayList<>();
 
-      lab.within(0, () -> found.addAll(findings.of(Map.of(spot, List.of(effect)), Map.of())));
+      experiments.within(
+          0, () -> found.addAll(findings.of(Map.of(outage, List.of(effect)), Map.of())));
 
-      assertThat(spot.chain()).isNotEmpty();
+      assertThat(outage.chain()).isNotEmpty();
       assertThat(found.get(0).isFullSize()).isFalse();
       assertThat(found.get(0).chain()).isEmpty();
       assertThat(String.join(" ", found.get(0).sentences())).contains("not run at full size");

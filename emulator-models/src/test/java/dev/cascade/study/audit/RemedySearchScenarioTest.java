@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.batch.Runner;
+import dev.cascade.study.audit.result.Finding;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

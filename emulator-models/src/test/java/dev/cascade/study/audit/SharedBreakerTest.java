@@ -2,13 +2,19 @@ package dev.cascade.study.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.scenario.graph.Key;
+import dev.cascade.study.audit.change.CallChanges;
+import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.finding.Guess;
+import dev.cascade.study.audit.finding.GuessTopic;
+import dev.cascade.study.audit.system.Outline;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** An audit changes and varies what routes share without making it unequal (issue 67). */
 class SharedBreakerTest {
-  private final Subject system =
-      Subject.of(
+  private final AuditedSystem system =
+      AuditedSystem.of(
           Company.read(
               """
       apiVersion: cascade/v1alpha1
@@ -50,7 +56,7 @@ class SharedBreakerTest {
   @Test
   void guessedSizeIsVariedForAllRoutesAtOnce() {
     assertThat(Guess.of(system))
-        .filteredOn(guess -> guess.topic() == Topic.SLOTS)
+        .filteredOn(guess -> guess.topic() == GuessTopic.SLOTS)
         .extracting(guess -> guess.value().path())
         .containsExactly("configuration.bulkhead.size");
   }

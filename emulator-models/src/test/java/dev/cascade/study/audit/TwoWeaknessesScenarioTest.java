@@ -8,6 +8,8 @@ import dev.cascade.run.Verdict;
 import dev.cascade.run.Version;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.result.Fact;
+import dev.cascade.study.audit.experiment.Kind;
+import dev.cascade.study.audit.result.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

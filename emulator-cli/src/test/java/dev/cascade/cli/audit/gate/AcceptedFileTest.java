@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.cascade.cli.process.UsageException;
 import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioSource;
-import dev.cascade.study.audit.Acceptance;
+import dev.cascade.study.audit.result.Acceptance;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.cascade.models.planted.audit;
 
 import dev.cascade.models.planted.audit.Weakness.Mechanism;
-import dev.cascade.study.audit.AuditReport;
-import dev.cascade.study.audit.Finding;
-import dev.cascade.study.audit.Harm;
-import dev.cascade.study.audit.Kind;
-import dev.cascade.study.audit.Trigger;
+import dev.cascade.study.audit.execution.Harm;
+import dev.cascade.study.audit.experiment.Kind;
+import dev.cascade.study.audit.experiment.Trigger;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.Finding;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;

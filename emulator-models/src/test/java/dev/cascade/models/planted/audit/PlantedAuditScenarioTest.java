@@ -9,7 +9,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.study.audit.Audit;
-import dev.cascade.study.audit.AuditReport;
+import dev.cascade.study.audit.result.AuditReport;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

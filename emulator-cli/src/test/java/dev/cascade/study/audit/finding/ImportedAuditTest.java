@@ -1,0 +1,159 @@
+package dev.cascade.study.audit.finding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.importer.Imported;
+import dev.cascade.importer.Importer;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.run.result.Line;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.study.audit.Audit;
+import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.Finding;
+import dev.cascade.study.audit.result.Lint;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Audits of imported systems claim only what is known, and ask in the owner's terms. */
+@Tag("incident")
+class ImportedAuditTest {
+  private static final ScenarioReader READER = new ScenarioReader(ModelCatalog.load());
+  private static final String WEB =
+      """
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: web}
+      spec:
+        replicas: 2
+        template:
+          spec:
+            containers:
+              - name: web
+                image: shop/web
+                ports: [{containerPort: 80}]
+                env: [{name: DATABASE_URL, value: "postgres://postgres:5432/shop"}]
+                livenessProbe: {httpGet: {path: /live, port: 80}}
+      """;
+  private static final String PATHS =
+      "services: {web: {threads: 4, paths: {/: {rate: 3/s}, /cart: {rate: 1/s, calls: {postgres: {}}}}}}";
+
+  @TempDir Path folder;
+
+  private Emulation imported(String facts) throws IOException {
+    Path out = Files.createTempDirectory(folder, "out");
+    Files.writeString(out.resolve("system.yaml"), facts);
+    Path manifest = Files.writeString(folder.resolve("web.yaml"), WEB);
+    Imported imported =
+        new Importer(out, READER, stage -> {})
+            .run(List.of(manifest), InputStream.nullInputStream());
+    assertThat(imported.warnings()).as(facts).isEmpty();
+    String text = Files.readString(imported.scenario()).replaceFirst("valuesFile:.*", "");
+    return Emulation.of(
+        READER.read(new ScenarioSource("shop", text), Overrides.NONE), List.of(), 1);
+  }
+
+  private AuditReport audit(String facts, String part, int budget) throws IOException {
+    try (Runner runner = Runner.onAllCores()) {
+      return Audit.of(imported(facts)).only(List.of(part)).budget(budget).remedies(0).run(runner);
+    }
+  }
+
+  @Test
+  void pastedLineStatesTheAlternative() throws IOException {
+    AuditedSystem subject = AuditedSystem.of(imported(""));
+    Knowledge known = new Knowledge(subject);
+    Set<GuessTopic> topics = new TreeSet<>();
+    for (Guess guess : Guess.of(subject)) {
+      Guess.Choice choice = guess.furthest(true).orElse(guess.choices().get(0));
+      String line = FactLine.of(choice, known);
+      if (line != null && topics.add(guess.topic())) {
+        AuditedSystem stated = AuditedSystem.of(imported(line));
+        assertThat(Guess.of(stated))
+            .as(line)
+            .noneMatch(one -> one.value().path().equals(guess.value().path()));
+        assertThat(stated.document().text())
+            .as(line)
+            .contains(
+                guess.key()
+                    + ": "
+                    + (guess.topic() == GuessTopic.WORK ? "500us" : choice.alternative()));
+      }
+    }
+    assertThat(topics)
+        .contains(
+            GuessTopic.NEED,
+            GuessTopic.PROBE,
+            GuessTopic.TIMEOUT,
+            GuessTopic.SLOTS,
+            GuessTopic.REPLICAS,
+            GuessTopic.RATE,
+            GuessTopic.WORK);
+  }
+
+  @Test
+  void cascadeAsksForTheTimeoutOfItsPath() throws IOException {
+    AuditReport report = audit(PATHS, "postgres", 100);
+    Finding first = report.findings().get(0);
+
+    assertThat(first.id()).isEqualTo("spreads/web");
+    assertThat(String.join(" ", first.sentences())).contains("has no timeout (assumed)");
+    assertThat(report.questions().get(0).fact())
+        .isEqualTo("services: {web: {paths: {/cart: {calls: {postgres: {timeout: 2s}}}}}}");
+    assertThat(report.findings())
+        .flatMap(Finding::lines)
+        .noneMatch(
+            line ->
+                line.text().matches(".*(web-|cluster/web).*") && line.label() != Line.Label.NOTE);
+  }
+
+  @Test
+  void realRateAloneNamesNoVictims() throws IOException {
+    AuditReport report = audit("services: {web: {rate: 3/s}}", "postgres", 14);
+
+    assertThat(report.caveats())
+        .singleElement()
+        .asString()
+        .contains("calls of web")
+        .doesNotContain("rates");
+    assertThat(report.findings())
+        .filteredOn(Finding::isPlain)
+        .singleElement()
+        .satisfies(
+            one -> {
+              assertThat(one.title()).isEqualTo("Requests may depend on postgres");
+              assertThat(one.sentences()).noneMatch(sentence -> sentence.contains("%"));
+              assertThat(one.isUncertain()).isTrue();
+              assertThat(one.untestedGuesses())
+                  .isNotEmpty()
+                  .noneMatch(
+                      guess ->
+                          one.dependsOn().stream()
+                              .anyMatch(asked -> asked.path().equals(guess.path())));
+            });
+  }
+
+  @Test
+  void assumedSystemGetsNoPairsAndOnlyTheNamedFaults() throws IOException {
+    AuditReport report = audit("services: {web: {rate: about 4/s}}", "web", 100);
+
+    assertThat(report.experiments()).allMatch(row -> row.faults().size() == 1);
+    assertThat(report.findings())
+        .flatMap(Finding::faults)
+        .allMatch(fault -> fault.target().equals("cluster/web"));
+    assertThat(report.findings()).map(Finding::lint).contains(Lint.PRE_STOP);
+    assertThat(report.questions()).noneMatch(one -> one.values().contains("web-lb"));
+  }
+}

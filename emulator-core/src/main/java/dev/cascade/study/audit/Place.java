@@ -1,9 +1,0 @@
-package dev.cascade.study.audit;
-
-/**
- * A place in the user's own files.
- *
- * @param file relative to the working directory, with slashes
- * @param line from 1
- */
-public record Place(String file, int line) {}

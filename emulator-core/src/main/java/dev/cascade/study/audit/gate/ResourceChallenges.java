@@ -1,0 +1,139 @@
+package dev.cascade.study.audit.gate;
+
+import dev.cascade.node.Quantity;
+import dev.cascade.scenario.graph.Key;
+import dev.cascade.scenario.graph.Setting;
+import dev.cascade.study.audit.experiment.Timetable;
+import dev.cascade.study.audit.gate.ChangedPart.Side;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+
+/** Derives uses of memory for a part's new limit or heap, and finds resources that only grow. */
+public record ResourceChallenges(ChangedPart part) {
+  private static final double NONE = Double.POSITIVE_INFINITY;
+  private static final double MEBI = 1 << 20;
+  private static final String LIMIT = "resources\\.limits\\.memory";
+  private static final String HEAP = "memory\\.heap\\.size";
+
+  public static void addTo(ChangedPart part) {
+    ResourceChallenges resources = new ResourceChallenges(part);
+    resources.addFullHeap();
+    part.take("(.*\\.)?resources\\.(requests\\..*|limits\\.memory)|" + HEAP)
+        .forEach(resources::add);
+    part.changes("resources\\.limits\\.cpu").stream()
+        .filter(one -> amount(one.after(), 0) > amount(one.before(), NONE))
+        .forEach(part.roomier::add);
+  }
+
+  /** Cores or bytes. */
+  private static double amount(String written, double otherwise) {
+    String text = written.replaceAll("[\"' ]", "");
+    return text.isEmpty() ? otherwise : Quantity.parse(text).cores();
+  }
+
+  private static double limit(Side side) {
+    return amount(side.resources().get(Key.LIMITS).get(Key.MEMORY).text(), NONE);
+  }
+
+  private static Setting heap(Side side) {
+    return side.part().config().get(Key.MEMORY).get(Key.HEAP).get(Key.SIZE);
+  }
+
+  private static String size(double bytes) {
+    return (long) Math.ceil(bytes / MEBI) + "Mi";
+  }
+
+  private void add(Difference change) {
+    boolean isRequest = change.key().contains("requests.");
+    // A limit without a request is also the request.
+    Setting limit =
+        part.old
+            .resources()
+            .get(Key.LIMITS)
+            .get(change.key().endsWith("cpu") ? Key.CPU : Key.MEMORY);
+    double old = amount(change.before(), isRequest ? amount(limit.text(), 0) : NONE);
+    double now = amount(change.after(), 0);
+    if (change.key().matches(HEAP)) {
+      if (now == 0 || old == NONE) {
+        part.leaveOpen(List.of(change), "no file tells the default size of its heap");
+      } else if (now < old && old < limit(part.old)) {
+        addLower(change, old, now);
+      }
+    } else if (now >= old) {
+      part.roomier.add(change);
+    } else if (isRequest || now == 0) {
+      part.leaveOpen(List.of(change), "its effect depends on what else runs on the machine");
+    } else {
+      addLower(change, old, now);
+    }
+  }
+
+  private void addLower(Difference change, double old, double now) {
+    Setting used = part.now.part().config().get(Key.MEMORY).get(Key.BASE);
+    Setting request = part.old.resources().get(Key.REQUESTS).get(Key.MEMORY);
+    boolean isOwn = change.key().matches(LIMIT);
+    boolean isMeasured = isOwn && Differences.isStated(used);
+    StatedNeed need = StatedNeed.NONE;
+    if (isMeasured) {
+      need = need.or(used, ChangedPart.ROOM * amount(used.text(), 0), "its usual use");
+    } else if (isOwn
+        && amount(request.text(), 0) < old) { // one that repeats the limit tells no use
+      need = need.or(request, amount(request.text(), 0), "its former request");
+    }
+    boolean isNeeded = need.amount() > now;
+    double use = Math.min(ChangedPart.between(old, now), isNeeded ? need.amount() : NONE);
+    add(
+        List.of(change),
+        isNeeded || (!isMeasured && old < NONE && now <= ChangedPart.MODEST * old),
+        "its use of memory reaches " + size(use) + (isNeeded || isMeasured ? need.source() : ""),
+        any -> use,
+        side -> side.equals(part.old) ? old : now);
+  }
+
+  /** A process needs more than its heap, so a limit of the same size is too low. */
+  private void addFullHeap() {
+    ToDoubleFunction<Side> use = side -> amount(heap(side).text(), 0) + MEBI;
+    List<Difference> causes = part.changes(LIMIT + "|memory|" + HEAP);
+    if (!causes.isEmpty()
+        && Differences.isStated(heap(part.now))
+        && (limit(part.now) < limit(part.old)
+            || !heap(part.now).text().equals(heap(part.old).text()))
+        && use.applyAsDouble(part.old) <= limit(part.old)) {
+      add(
+          causes,
+          true,
+          "it fills its heap of %s, and needs 1Mi beside it".formatted(heap(part.now).text()),
+          use,
+          ResourceChallenges::limit);
+    }
+  }
+
+  private void add(
+      List<Difference> causes,
+      boolean objects,
+      String condition,
+      ToDoubleFunction<Side> use,
+      ToDoubleFunction<Side> limit) {
+    part.challenge("less-memory", causes, "%s runs out of memory sooner")
+        .objectingIf(objects)
+        .add(
+            condition,
+            side -> {
+              Map<String, String> program = Bench.threads(1, 1);
+              program.put("memory", "{}");
+              if (limit.applyAsDouble(side) < NONE) {
+                program.put(
+                    "resources",
+                    "{limits: {memory: %d}}".formatted((long) limit.applyAsDouble(side)));
+              }
+              String work =
+                  "{path: %s, hold: 10ms, extraMemory: %s}"
+                      .formatted(Bench.PATH, size(use.applyAsDouble(side)));
+              return new Bench(side.system())
+                  .server(part.label(), 1, program, work)
+                  .users(part.label(), 2, 1);
+            },
+            2 * Timetable.BUCKET);
+  }
+}

@@ -1,0 +1,5 @@
+/** An audit's report, as data. */
+@NullMarked
+package dev.cascade.study.audit.result;
+
+import org.jspecify.annotations.NullMarked;

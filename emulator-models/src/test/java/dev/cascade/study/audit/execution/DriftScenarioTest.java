@@ -1,0 +1,113 @@
+package dev.cascade.study.audit.execution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.run.batch.Runner;
+import dev.cascade.study.audit.Company;
+import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Experiment;
+import dev.cascade.study.audit.experiment.Kind;
+import dev.cascade.study.audit.experiment.Timetable;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** An audit blames no trigger for a backlog that comes without it (issue 54). */
+class DriftScenarioTest {
+  private static final String CRASH_LOOP =
+      "resources: {limits: {cpu: 10m}}, liveness: {type: exec, failureThreshold: 5}, config: {queue: mail, threads: 4}";
+
+  private static Effect effect(String mailer, String part, Experiment.Family family) {
+    String spec =
+        """
+        topology:
+          - {name: mail, model: work-queue, config: {protocol: rabbitmq}}
+          - name: cluster
+            model: kubernetes
+            config:
+              warmStart: true
+              deployments:
+                - {name: mailer, replicas: 1, model: worker, %s}
+                - name: web
+                  replicas: 1
+                  nodePorts: [30080]
+                  readiness: {path: /}
+                  liveness: {path: /}
+                  server: {threads: 4, queue: {capacity: 10}, endpoints: [{path: /}]}
+          - {name: lb, model: balancer, config: {target: cluster/web, preset: haproxy}}
+        load:
+          - {name: users, executor: constant-arrival-rate, target: lb, path: /, rate: 2/s, timeout: 5s}
+          - {name: senders, executor: constant-arrival-rate, arrivals: constant, target: mail, path: /, rate: 2/s, timeout: 5s}
+        properties:
+          - name: fresh
+            always: orElse(max(gauge('queue_oldest_message_age_seconds')), 0.0) < 30.0
+        """
+            .formatted(mailer);
+    return effectIn(spec, part, family);
+  }
+
+  private static Effect effectIn(String spec, String part, Experiment.Family family) {
+    AuditedSystem subject = AuditedSystem.of(Company.read(Company.file(spec)));
+    Experiment trigger =
+        subject.experiments().only(List.of(part)).stream()
+            .filter(one -> one.family() == family && one.waitsForStarts())
+            .findFirst()
+            .orElseThrow();
+    try (Runner runner = Runner.onAllCores()) {
+      ExperimentRunner experiments =
+          new ExperimentRunner(runner, Timetable.of(subject), 1, 10, Long.MAX_VALUE);
+      return Objects.requireNonNull(experiments.effect(subject, trigger, 1));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {CRASH_LOOP, "config: {queue: mail, threads: 1, cpu: 600ms}"})
+  void stuckRolloutIsNotBlamedForTheBacklogOfAnotherPart(String mailer) {
+    Effect effect = effect(mailer, "cluster/web", Experiment.Family.SLOW_START);
+
+    assertThat(effect.length()).isGreaterThan(Timetable.LONG_RECOVERY);
+    assertThat(effect.podEffects().stuck()).containsExactly("web");
+    assertThat(effect.harms()).isEmpty();
+    assertThat(effect.violated()).isEmpty();
+  }
+
+  /** Each request leaves a job that takes 0.25 % of the core, so feed is full after 200 s. */
+  @Test
+  void crashLoopIsNotBlamedForRequestsThatDegradeLate() {
+    String spec =
+        """
+        topology:
+          - name: feed
+            model: service
+            config: {cores: 1, threads: 4, queue: {capacity: 10}, endpoints: [{path: /feed, cpu: 20ms, leakedJob: {name: poll, every: 20s, cpu: 50ms}}]}
+          - name: cluster
+            model: kubernetes
+            config:
+              warmStart: true
+              deployments:
+                - {name: web, replicas: 1, nodePorts: [30080], readiness: {path: /}, liveness: {path: /}, server: {startTime: 50s, threads: 4, queue: {capacity: 10}, endpoints: [{path: /}]}}
+        load:
+          - {name: users, executor: constant-arrival-rate, target: cluster/web, path: /, rate: 2/s, timeout: 5s}
+          - {name: readers, executor: constant-arrival-rate, arrivals: constant, target: feed, path: /feed, rate: 2/s, timeout: 1s}
+        """;
+
+    Effect effect = effectIn(spec, "cluster/web", Experiment.Family.WHOLE);
+
+    assertThat(effect.length()).isGreaterThan(Timetable.LONG_RECOVERY);
+    assertThat(effect.harms()).extracting(harm -> harm.flow().path()).containsExactly("/");
+  }
+
+  /** With 2 % of spare capacity, the messages of 45 s take over half an hour to clear. */
+  @Test
+  void backlogThatOnlyTheTriggerLeavesIsStillMetastable() {
+    Effect effect =
+        effect(
+            "config: {queue: mail, threads: 1, cpu: 490ms}",
+            "cluster/mailer",
+            Experiment.Family.WHOLE);
+
+    assertThat(effect.kind()).isEqualTo(Kind.METASTABLE);
+  }
+}
