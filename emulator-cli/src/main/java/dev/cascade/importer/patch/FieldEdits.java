@@ -1,6 +1,5 @@
 package dev.cascade.importer.patch;
 
-
 import dev.cascade.importer.draft.Keys;
 import dev.cascade.importer.draft.Service;
 import dev.cascade.importer.patch.Declared.Slot;
