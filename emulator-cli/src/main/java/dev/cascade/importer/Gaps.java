@@ -327,8 +327,15 @@ final class Gaps {
 
   /** Gives a server without traces its operation under one more path. */
   static void alsoServe(Service server, String path) {
-    Operation main = server.operations.get(0);
-    add(server, new Operation(path, main.keys(), main.calls()));
+    alsoServe(server, mainPath(server), path);
+  }
+
+  /** The same for the operation at a known path; false if there is none. */
+  static boolean alsoServe(Service server, String known, String path) {
+    Optional<Operation> found =
+        server.operations.stream().filter(one -> one.path().equals(known)).findFirst();
+    found.ifPresent(one -> add(server, new Operation(path, one.keys(), one.calls())));
+    return found.isPresent();
   }
 
   static void add(Service service, Operation operation) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -60,7 +61,8 @@ final class Messaging {
   }
 
   /** A server's model takes no messages, so a worker beside it passes them on. */
-  static void addConsumer(Draft draft, StackTable table, Service server) {
+  static void addConsumer(
+      Draft draft, StackTable table, Service server, UnaryOperator<Service> queueIn) {
     if (server.role() != Role.SERVER || server.proxy != null || server.hasSpans) {
       return;
     }
@@ -80,7 +82,7 @@ final class Messaging {
                             "*rabbitmq.listener*",
                             "*bindings*group",
                             "group.id"));
-    Stream.concat(Stream.ofNullable(server.statedQueue), brokers)
+    Stream.concat(Stream.ofNullable(server.statedQueue).map(queueIn), brokers)
         .filter(one -> Model.of(one).holdsMessages())
         .findFirst()
         .ifPresent(

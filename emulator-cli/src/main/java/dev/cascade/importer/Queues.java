@@ -42,7 +42,9 @@ final class Queues {
   static void settle(Draft draft, StackTable table) {
     Queues queues = new Queues(draft, table);
     List.copyOf(draft.services.values()).forEach(queues::settleWorker);
-    List.copyOf(draft.services.values()).forEach(one -> Messaging.addConsumer(draft, table, one));
+    List.copyOf(draft.services.values())
+        .forEach(one -> Messaging.addConsumer(draft, table, one, queues::queueOfServer));
+    draft.services.values().forEach(one -> StatedSlots.applyToConsumer(draft, one));
     draft.services.values().stream()
         .filter(one -> Model.of(one).holdsMessages())
         .forEach(queues::settleQueue);
@@ -148,6 +150,15 @@ final class Queues {
       store.emulateAs(Role.BROKER);
       return store;
     }
+    return queueBeside(store);
+  }
+
+  /** A server's requests may need the store too, so it stays what it is. */
+  private Service queueOfServer(Service store) {
+    return store.role() == Role.BROKER ? store : queueBeside(store);
+  }
+
+  private Service queueBeside(Service store) {
     return draft.services.values().stream()
         .filter(one -> store.equals(one.keptIn))
         .findFirst()

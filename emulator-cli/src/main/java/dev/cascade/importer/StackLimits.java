@@ -7,6 +7,7 @@ import dev.cascade.importer.draft.Origin;
 import dev.cascade.importer.draft.Role;
 import dev.cascade.importer.draft.Service;
 import dev.cascade.importer.draft.Shown;
+import dev.cascade.importer.stack.Found;
 import dev.cascade.importer.stack.StackReader;
 import dev.cascade.importer.stack.StackTable;
 import dev.cascade.scenario.GuessedValue;
@@ -51,6 +52,8 @@ final class StackLimits {
     for (Service service : draft.services.values()) {
       ServerLimits server = new ServerLimits(draft, service, table, values);
       server.settle(Need.of(draft, overlaps, rate, service));
+      StatedSlots.applyToWorker(draft, server);
+      limits.noteAssumedStack(server);
       limits.servers.put(service.name, server);
     }
     for (ServerLimits caller : limits.servers.values()) {
@@ -66,6 +69,22 @@ final class StackLimits {
     limits.keep("queue", limits.servers.values().stream().map(server -> server::guessQueue));
     limits.keep("timeout", limits.clients.stream().map(client -> client::guessTimeout));
     limits.noteDefaultSlots();
+  }
+
+  /** The programs of one image share its libraries and files, but not all run its server. */
+  private void noteAssumedStack(ServerLimits server) {
+    Found found = server.program;
+    if (found != null
+        && server.service.config.get("preset") != null
+        && !server.service.clues.commands.isEmpty()
+        && !found.stack().recognise().commands().isEmpty()
+        && !server.reader.hasStartCommand(found.stack())) {
+      draft.note(
+          "",
+          "Assumed: %s runs %s, which its command does not name.",
+          Shown.name(server.service.name),
+          Shown.name(found.stack().name()));
+    }
   }
 
   /** The names come last, as the screen cuts a long note. */

@@ -87,7 +87,24 @@ final class StatedCalls {
         .orElse(all);
   }
 
+  private void limitProcesses(About about) {
+    Service service = about.service();
+    if (Model.of(service) != Model.SERVICE) {
+      stated.refuse(service, about.part().workerTimeout());
+      return;
+    }
+    // As in the table of stacks, 3650d lifts a preset's limit.
+    file.resolve(
+            service,
+            about.part().workerTimeout(),
+            Dimension.TIMEOUT,
+            service.name + "-worker-timeout")
+        .map(one -> one.value().equals("none") ? new Keys.Setting("3650d", one.origin()) : one)
+        .ifPresent(one -> service.config.state("workerTimeout", one));
+  }
+
   void apply() {
+    services.forEach(this::limitProcesses);
     services.forEach(this::addPaths);
     services.forEach(this::addAskedPaths);
     services.forEach(
@@ -213,7 +230,7 @@ final class StatedCalls {
   private void addAskedPaths(About about) {
     for (Link link : about.requests().flatMap(one -> stated.links(one).stream()).toList()) {
       Located<String> written = link.facts().path();
-      if (written == null || about.service().proxy != null) {
+      if (written == null) {
         continue;
       }
       List<Service> members = draft.behind(link.target());
@@ -410,10 +427,9 @@ final class StatedCalls {
     Service service = about.service();
     Facts.Part part = about.part();
     Model model = Model.of(service);
-    stated.refuse(
-        service,
-        model == Model.SERVICE ? null : part.processes(),
-        model == Model.SERVICE || model == Model.WORKER ? null : part.threads());
+    if (model != Model.SERVICE && model != Model.WORKER && !service.statedSlots.all().isEmpty()) {
+      stated.refuse(service, part.processes(), part.threads());
+    }
     if (service.source == null
         && draft.services.values().stream().noneMatch(one -> service.equals(one.keptIn))
         && (service.statedQueue != null

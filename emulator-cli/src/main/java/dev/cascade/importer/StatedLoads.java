@@ -12,9 +12,12 @@ import dev.cascade.importer.facts.Dimension;
 import dev.cascade.importer.facts.Facts;
 import dev.cascade.importer.facts.Value;
 import dev.cascade.node.Suggestion;
+import dev.cascade.scenario.config.ByName;
 import dev.cascade.scenario.config.Located;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,9 @@ final class StatedLoads {
   private final Routing routing;
   private final Names names;
   private final List<Load> loads;
+
+  /** The paths that routes ask of their targets, by the names of their loads. */
+  private final Map<String, String> asked = new LinkedHashMap<>();
 
   StatedLoads(Statements stated, Routing routing, Names names, List<Load> loads) {
     this.stated = stated;
@@ -79,6 +85,9 @@ final class StatedLoads {
             .ifPresent(name -> add(name, null, user));
       }
     }
+    stated.services().stream()
+        .filter(one -> one.service().proxy != null)
+        .forEach(one -> one.paths().forEach(route -> redirect(one.service(), route)));
     // A proxy's rate is shared by the loads that have none of their own.
     for (boolean ofProxies : List.of(false, true)) {
       for (var item : stated.file.facts.parts()) {
@@ -95,6 +104,60 @@ final class StatedLoads {
     return stated.meets(name, List.of(load.target())) || stated.meets(name, load.proxies());
   }
 
+  private static String prefix(String path) {
+    return StatedParts.prefix(path).replaceFirst("/?$", "/");
+  }
+
+  /** Whether a load takes a route of a proxy, and no longer one. */
+  private boolean takes(Load load, Service proxy, ByName.Item<Facts.Requests> route) {
+    String own = prefix(route.name().value());
+    String path = load.path() + "/";
+    return passes(load, proxy.name)
+        && path.startsWith(own)
+        && stated.links(route.value()).stream().limit(1).allMatch(one -> passes(load, one.target()))
+        && Proxies.passing(proxy).stream()
+            .noneMatch(
+                one ->
+                    one.takes(load.host(), load.path())
+                        && prefix(one.path()).length() > own.length());
+  }
+
+  /** A balancer rewrites no path, so the target gets a copy of the asked one below the route. */
+  private void redirect(Service proxy, ByName.Item<Facts.Requests> route) {
+    Located<String> written =
+        route.value().callees().stream().findFirst().map(one -> one.value().path()).orElse(null);
+    if (written == null) {
+      return;
+    }
+    List<Load> assumed =
+        loads.stream()
+            .filter(
+                one ->
+                    takes(one, proxy, route) && one.path().endsWith(Gaps.REQUEST) && !traced(one))
+            .toList();
+    if (assumed.isEmpty()) {
+      stated.file.warn(
+          written.tree().location(), "No assumed load takes this route, so its path is left out.");
+    }
+    String start = prefix(route.name().value());
+    for (Load load : assumed) {
+      List<Service> servers = draft.behind(load.target());
+      String path = Statements.path(servers.get(0), written);
+      String below = (path + "/").startsWith(start) ? path : start + path.substring(1);
+      if (servers.stream().allMatch(one -> Gaps.alsoServe(one, path, below))) {
+        asked.put(load.name(), path);
+        loads.set(
+            loads.indexOf(load),
+            routing.lead(
+                new Load(load.name(), load.target(), below, load.perSecond(), load.origin())));
+      }
+    }
+  }
+
+  private String pathOf(Load load) {
+    return asked.getOrDefault(load.name(), load.path());
+  }
+
   private void apply(String name, Facts.Part part) {
     Service service = draft.behind(name).get(0);
     List<Load> guessed =
@@ -103,16 +166,13 @@ final class StatedLoads {
                 load ->
                     stated.meets(name, List.of(load.target()))
                         && load.stated() == null
+                        && !asked.containsKey(load.name())
                         && !traced(load))
             .toList();
     for (var item : part.paths().items()) {
       String path = Statements.path(service, item.name());
-      String prefix = StatedParts.prefix(item.name().value()).replaceFirst("/?$", "/");
       Predicate<Load> isHere =
-          load ->
-              service.proxy == null
-                  ? load.path().equals(path)
-                  : (load.path() + "/").startsWith(prefix);
+          load -> service.proxy == null ? pathOf(load).equals(path) : takes(load, service, item);
       if (rate(name, path, item.value().rate(), isHere) && part.all().rate() == null) {
         loads.removeAll(guessed);
       }
@@ -177,7 +237,7 @@ final class StatedLoads {
       String path = Statements.path(service, item.name());
       Stream<String> askers =
           Stream.concat(
-              loads.stream().filter(one -> one.path().equals(path)).map(Load::target),
+              loads.stream().filter(one -> pathOf(one).equals(path)).map(Load::target),
               draft.services.values().stream()
                   .flatMap(Calls::of)
                   .filter(one -> one.path().equals(path))

@@ -314,7 +314,10 @@ final class StatedParts {
                 routes.add(Route.to(target, origin));
               }
             });
-    stated.links(about.part().all()).forEach(link -> limit(routes, any -> true, about, link));
+    for (Link link : stated.links(about.part().all())) {
+      stated.refuse(service, link.facts().path());
+      limit(routes, any -> true, about, link);
+    }
     service.proxy = proxy.with(routes);
   }
 
@@ -334,7 +337,7 @@ final class StatedParts {
           link.at(),
           "No load takes a proxy's route to a store. If its requests need the store, state kind: server.");
     }
-    stated.refuse(about.service(), facts.path(), facts.share(), facts.repeat(), facts.pool());
+    stated.refuse(about.service(), facts.share(), facts.repeat(), facts.pool());
     Keys limits = stated.limits(about, link);
     limits.remove(CallLimits.POOL_SIZE);
     Keys.Setting max = limits.remove("retries.max");

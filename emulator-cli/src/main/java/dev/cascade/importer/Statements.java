@@ -6,6 +6,7 @@ import dev.cascade.importer.draft.Operation;
 import dev.cascade.importer.draft.Role;
 import dev.cascade.importer.draft.Service;
 import dev.cascade.importer.draft.Shown;
+import dev.cascade.importer.draft.Strength;
 import dev.cascade.importer.draft.Words;
 import dev.cascade.importer.facts.Dimension;
 import dev.cascade.importer.facts.Facts;
@@ -169,10 +170,13 @@ final class Statements {
       if (value != null) {
         file.warn(
             value.tree().location(),
-            "The fact in column %d is left out, as %s is emulated as a %s. Maybe state its kind?",
+            "The fact in column %d is left out, as %s is emulated as a %s. Maybe %s?",
             value.tree().location().column(),
             Shown.name(service.name),
-            service.role() == Role.SCHEDULED ? "scheduled job" : Model.of(service).word);
+            service.role() == Role.SCHEDULED ? "scheduled job" : Model.of(service).word,
+            service.decisions().roleEvidence().strength() == Strength.STATED
+                ? "remove the fact"
+                : "state its kind");
       }
     }
   }

@@ -238,6 +238,7 @@ class FactsTest {
       web: {source: app/gone.rb:3}                    | does not exist
       web: {paths: [/gone]}                           | No load, call or probe
       db: {threads: 3}                                | emulated as a database
+      db: {kind: database, threads: 3}                | Maybe remove the fact?
       db: {consumes: db}                              | is left out
           db: {calls: [web]}                              | cannot call web
       payments: {calls: {web: {path: /request}}}      | for ever
@@ -400,6 +401,107 @@ class FactsTest {
     assertThat(plan.loads()).extracting(Load::target).containsExactly("web", "rabbitmq");
     assertThat(plan.merge().draft().notes)
         .noneMatch(one -> one.text().contains("in the background"));
+  }
+
+  private String notes() {
+    return plan.merge().draft().notes.stream().map(Draft.Note::text).toList().toString();
+  }
+
+  @Test
+  void eachRouteHasItsOwnRateAndPath() throws IOException {
+    state(
+        """
+        users: [gateway]
+        services:
+          gateway:
+            kind: proxy
+            paths:
+              /: {rate: 5/s, calls: [web: {path: /home}]}
+              /find: {calls: [web: {path: /search, timeout: 7s}]}
+              /orders: {rate: 2/s, calls: [orders]}
+          web:
+            paths: {/home: {onlyCalls: []}, /search: {rate: 3/s, onlyCalls: [db]}}
+        """);
+
+    assertThat(warnings()).isEmpty();
+    assertThat(loads())
+        .containsExactlyInAnyOrder(
+            "web/home 5.0", "web/find/search 3.0", "orders/orders/request 2.0");
+    assertThat(calls("web", "/find/search")).extracting(Call::target).containsExactly("db");
+    assertThat(text).contains("timeout: 7s");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          celery worker -c 8 | processes: 2             | 2  | true
+          celery worker      | processes: 1, threads: 9 | 9  | false
+          sidekiq -c 7       | processes: 2             | 14 | false
+          ./run              | processes: 3             | 3  | true
+          """)
+  void workerRunsProcessesTimesThreads(String command, String facts, int jobs, boolean isForked)
+      throws IOException {
+    write("compose.yaml", SHOP + "  jobs: {image: shop/jobs, command: %s}".formatted(command));
+
+    state("services: {jobs: {consumes: rabbitmq, %s}}".formatted(facts));
+
+    assertThat(warnings()).isEmpty();
+    assertThat(service("jobs").config.get("threads").value()).isEqualTo(jobs);
+    assertThat(text).contains("prefork: " + isForked);
+  }
+
+  @Test
+  void threadsOfAConsumerAreMembers() throws IOException {
+    state(
+        "{add: [log: {kind: kafka}], services: {mailer: {consumes: log, replicas: 2, threads: 3}}}");
+
+    assertThat(warnings()).isEmpty();
+    assertThat(service("mailer").replicas()).isEqualTo(6);
+    assertThat(notes()).contains("3 threads of mailer");
+  }
+
+  @Test
+  void threadsOfAnAutoscaledConsumerAreRefused() throws IOException {
+    write(
+        FactsFile.COMMITTED,
+        "{add: [log: {kind: kafka}], services: {web: {consumes: log, threads: 3}}}");
+    String scaler =
+        """
+        ---
+        apiVersion: autoscaling/v1
+        kind: HorizontalPodAutoscaler
+        metadata: {name: web}
+        spec: {scaleTargetRef: {kind: Deployment, name: web}, maxReplicas: 2}
+        """;
+
+    read(
+        write(
+            "web.yaml",
+            PROBED
+                    .formatted("/a", "/a")
+                    .replaceFirst("livenessProbe.*", "resources: {requests: {cpu: 1}}")
+                + scaler));
+
+    assertThat(warnings()).singleElement().asString().contains("emulated as a consumer");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"$PAY_DEADLINE ms, 750ms", "none, 3650d"})
+  void workerTimeoutReplacesThatOfTheStack(String written, String value) throws IOException {
+    state("services: {web: {workerTimeout: %s}}".formatted(written));
+
+    assertThat(text).contains("workerTimeout: " + value);
+  }
+
+  @Test
+  void serverTakesJobsFromADatabase() throws IOException {
+    state("services: {web: {consumes: db}}");
+
+    assertThat(service("web-consumer").source).isEqualTo(service("db-jobs"));
+    assertThat(plan.loads()).extracting(Load::target).containsExactly("web", "db-jobs");
+    assertThat(notes()).doesNotContain("in the background");
   }
 
   @Test

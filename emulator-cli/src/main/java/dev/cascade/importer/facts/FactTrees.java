@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class FactTrees {
   /** The keys whose values can also stand in the deployment's files. */
   private static final String LIMITS =
-      "replicas|processes|threads|timeout|retries|pool|failures|window|openFor";
+      "replicas|processes|threads|workerTimeout|timeout|retries|pool|failures|window|openFor";
 
   private record Item(String name, Tree value) {}
 

@@ -45,6 +45,8 @@ public record Facts(
           @Nullable Located<Value> processes,
       @JsonPropertyDescription("Requests or jobs that each process serves at once.")
           @Nullable Located<Value> threads,
+      @JsonPropertyDescription("Time of a request after which its process is killed, or none.")
+          @Nullable Located<Value> workerTimeout,
       @JsonPropertyDescription("Queue, broker or database from which it takes jobs.")
           @Nullable Located<String> consumes,
       @JsonProperty(defaultValue = "{}")
