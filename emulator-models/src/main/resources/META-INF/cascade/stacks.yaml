@@ -1039,6 +1039,21 @@
   overrides:
     - {key: threads, flags: [--concurrency, -c, --autoscale], variables: [CELERY_WORKER_CONCURRENCY]}
 
+- name: celery-solo
+  role: worker
+  title: Celery with its solo pool
+  version: "5.6"
+  source: celery/celery, app/defaults.py and concurrency/solo.py
+  settings:
+    threads: 1 # whatever the concurrency is
+    prefetchPerThread: 4
+    acknowledge: early
+  clients: {http: requests, grpc: grpc-client, sql: django, redis: redis-py}
+  recognise:
+    commands: [celery worker --pool=solo, celery worker --pool solo, celery worker -P solo, celery worker -Psolo]
+  advice:
+    threads: "replace --pool=solo by --pool=prefork --concurrency={value}"
+
 # ---- proxies
 
 - name: ingress-nginx

@@ -69,6 +69,9 @@ final class OutsideParts {
   private final Map<String, Setting> added = new LinkedHashMap<>();
   private final Set<String> ownHosts = new TreeSet<>();
 
+  /** The stores that may be switched off, or be a deployed one under its public name. */
+  private final Set<String> doubtful = new TreeSet<>();
+
   OutsideParts(Draft draft, Notes notes) {
     this.draft = draft;
     this.notes = notes;
@@ -140,7 +143,13 @@ final class OutsideParts {
               .anyMatch(one -> !one.isExternal && one.kind() == product.kind())) {
         noteMissing(caller, setting);
       }
-      return store(product, identity, setting);
+      String name = store(product, identity, setting);
+      if (isLocal
+          || draft.services.values().stream()
+              .anyMatch(one -> !one.isExternal && product.name().equals(one.product()))) {
+        doubtful.add(name);
+      }
+      return name;
     }
     if (isLocal) {
       noteMissing(caller, setting);
@@ -282,7 +291,9 @@ final class OutsideParts {
               .anyMatch(one -> one.dependencies().containsKey(name))) {
             notes.gap(
                 evidence.place(),
-                "The files only name these, so their sizes and replicas are assumptions",
+                doubtful.contains(name)
+                    ? "The files only name these. Their use, sizes and replicas are assumptions; `remove` any that is off or a duplicate"
+                    : "The files only name these, so their sizes and replicas are assumptions",
                 Shown.name(name));
           } else {
             draft.services.remove(name);

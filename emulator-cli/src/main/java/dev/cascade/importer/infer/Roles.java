@@ -32,6 +32,13 @@ public final class Roles {
   private static final Pattern REPLICATION =
       Pattern.compile("(?i)master|primary|replica|peer|seed|cluster|quorum");
 
+  /** The five fields of a crontab's line, before its command. */
+  private static final Pattern CRONTAB =
+      Pattern.compile("(?<![^\\s\"'])(?=[0-9/, -]{0,80}+\\*)([0-9*][0-9*/,-]*+ ++){5}[A-Za-z./]");
+
+  private static final Pattern CONSUMER_GROUP =
+      Pattern.compile("\\s--[a-z.-]{0,20}consumer[._-]group");
+
   private Roles() {}
 
   /**
@@ -94,7 +101,13 @@ public final class Roles {
   public static @Nullable Product ofCommand(Products products, String command) {
     String[] steps = command.strip().split("(&&|;|(?<!\\\\)\\n)(?=\\s{0,80}+[^\\s\"'])", -1);
     String last = OPTION.matcher(steps[steps.length - 1]).replaceAll(" ");
-    return ofName(products, FOLDER.matcher(last).replaceAll(" "));
+    if (CRONTAB.matcher(last).find()) {
+      return products.find("scheduler");
+    }
+    Product named = ofName(products, FOLDER.matcher(last).replaceAll(" "));
+    return named != null && CONSUMER_GROUP.matcher(steps[steps.length - 1]).find()
+        ? products.find("consumer")
+        : named;
   }
 
   static boolean isServing(String name) {

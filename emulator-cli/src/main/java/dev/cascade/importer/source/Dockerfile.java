@@ -17,7 +17,7 @@ public final class Dockerfile {
   record Copy(String source, String target) {}
 
   private static final Pattern INSTRUCTION =
-      Pattern.compile("(?is)\\s*+(FROM|ENV|CMD|ENTRYPOINT|COPY|ADD)\\s++(.*+)");
+      Pattern.compile("(?is)\\s*+(FROM|ENV|CMD|ENTRYPOINT|COPY|ADD|WORKDIR)\\s++(.*+)");
   private static final Pattern FROM =
       Pattern.compile("(?i)(?:--platform=\\S++\\s++)?(\\S++)(?:\\s++AS\\s++(\\S++))?\\s*+");
   private static final Pattern PAIR =
@@ -33,6 +33,9 @@ public final class Dockerfile {
 
   /** The paths that this stage and the earlier ones copy from the context. */
   final List<String> sources = new ArrayList<>();
+
+  /** The working directory, with a slash at its end. */
+  String folder = "/";
 
   @Nullable Clue image;
   @Nullable Clue entrypoint;
@@ -60,6 +63,7 @@ public final class Dockerfile {
         switch (instruction.group(1).toUpperCase(Locale.ROOT)) {
           case "FROM" -> stage = stage.next(clue, stages);
           case "COPY", "ADD" -> stage.copy(clue.known());
+          case "WORKDIR" -> stage.enter(unquoted(clue.known()));
           case "ENV" -> stage.set(clue);
           case "CMD" -> stage.command = words(clue);
           default -> stage.entrypoint = words(clue);
@@ -85,6 +89,7 @@ public final class Dockerfile {
         next.copies.addAll(base.copies);
         next.entrypoint = base.entrypoint;
         next.command = base.command;
+        next.folder = base.folder;
       }
       if (from.group(2) != null) {
         stages.put(from.group(2), next);
@@ -106,6 +111,10 @@ public final class Dockerfile {
       sources.add(paths.get(i));
       copies.add(new Copy(paths.get(i), paths.get(paths.size() - 1)));
     }
+  }
+
+  private void enter(String path) {
+    folder = (path.startsWith("/") ? "" : folder) + path.replaceFirst("/?$", "/");
   }
 
   private void set(Clue line) {

@@ -123,6 +123,10 @@ record ImageFiles(SourceTree tree, Container container, Notes notes) {
                       || ("/" + copy.source())
                           .endsWith("/" + path.substring(path.lastIndexOf('/') + 1)))
           .forEach(copy -> found.addAll(tree.find(build.context(), List.of(copy.source()))));
+      String folder = build.dockerfile().folder;
+      if (path.startsWith(folder)) {
+        found.addAll(tree.find(build.context(), List.of(path.substring(folder.length()))));
+      }
     }
     if (container.folder != null) {
       found.addAll(

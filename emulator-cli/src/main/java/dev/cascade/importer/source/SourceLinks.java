@@ -294,7 +294,21 @@ final class SourceLinks {
         preferring(
             applications, one -> title.containsAll(Products.words(Products.baseName(one.image))));
     if (own.stream().map(one -> one.program.code).distinct().count() == 1) {
-      own.stream().filter(one -> one.folder == null).forEach(one -> take(one, roots.get(0)));
+      Path root = roots.get(0);
+      boolean hasModules =
+          projects.stream()
+              .anyMatch(
+                  one ->
+                      !one.equals(root) && !Collections.disjoint(layoutsOf(one), layoutsOf(root)));
+      for (Container one : own.stream().filter(any -> any.folder == null).toList()) {
+        take(one, root);
+        if (hasModules && one.build == null) {
+          notes.gap(
+              one.program.place,
+              "The source is assumed to be the top folder, whose modules are not read. State `folder` for",
+              Shown.name(one.program.service.name));
+        }
+      }
     }
   }
 }
