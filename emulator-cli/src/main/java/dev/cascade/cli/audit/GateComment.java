@@ -97,7 +97,7 @@ public final class GateComment {
       return "No objection: all that is new or worse is accepted.";
     }
     if (open == 0 && passed(Margin.LESS).findAny().isPresent()) {
-      return "No objection, but the system bears less than before.";
+      return "No objection, but the system tolerates less than before.";
     }
     if (open == 0) {
       return report.experiments().isEmpty()
