@@ -55,6 +55,7 @@ final class Merge {
     merged.network.merge(traced.network);
     noteRealNames();
     merged.unemulatedFailures.addAll(deployed.unemulatedFailures);
+    merged.invalid.addAll(deployed.invalid);
     merged.notes.addAll(deployed.notes);
     merged.notes.addAll(traced.notes);
   }

@@ -43,7 +43,7 @@ public final class Planned {
   /** Limits that no fact states. */
   private static final Pattern OTHER =
       Pattern.compile(
-          "idle|keep.?alive|session|recycle|lifetime|overflow|(^|[_.-])min[_.-]|(connect(ion)?|pool|shutdown|graceful).?timeout");
+          "idle|keep.?alive|session|recycle|lifetime|overflow|minutes|hours|(^|[_.-])min[_.-]|(connect(ion)?|pool|shutdown|graceful).?timeout");
 
   final Importer.Plan plan;
 
@@ -62,6 +62,12 @@ public final class Planned {
     text = plan.text().with(List.of());
     origins = plan.text().origins();
     facts = plan.facts().tree;
+  }
+
+  /** The settings whose values are not valid here, but not so in another import. */
+  public Stream<String> invalidBeyond(Planned other) {
+    return plan.merge().draft().invalid.stream()
+        .filter(one -> !other.plan.merge().draft().invalid.contains(one));
   }
 
   /**

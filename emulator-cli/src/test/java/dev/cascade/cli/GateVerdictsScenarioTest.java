@@ -65,11 +65,19 @@ class GateVerdictsScenarioTest {
       "services: {web: {image: example/shop, ports: ['80:8000'], %s}}";
   private static final String NGINX = "nginx.ingress.kubernetes.io/proxy-";
   private static final String LIVENESS = "livenessProbe: {httpGet: {path: /up, port: 8080}}";
-  private static final String TOLD = "bears less than before";
+  private static final String TOLD = "tolerates less than before";
   private static final String PASSED = "Not worse if";
 
   /** Files in which each side has its own text for the @. */
-  private record Inputs(String deployment, String facts) {
+  private record Inputs(String deployment, String facts, String values) {
+    Inputs(String deployment, String facts) {
+      this(deployment, facts, "");
+    }
+
+    Inputs with(String newValues) {
+      return new Inputs(deployment, facts, "topology." + newValues);
+    }
+
     Change gives(String expected, String before, String after) {
       return new Change(this, expected, before, after);
     }
@@ -120,7 +128,36 @@ class GateVerdictsScenarioTest {
         compose(
             "environment: {SPRING_DATASOURCE_URL: 'jdbc:postgresql://db/a', STOCK_URL: 'http://stock:80', @}}, stock: {image: example/stock");
     Inputs replicas = plain(PODS.formatted("args: []").replace("replicas: 2", "replicas: @"));
+    String web = "cluster.deployments.web.";
+    Inputs used = limit.with(web + "server.memory.base: 200MiB");
+    Inputs tries =
+        call("timeout: 9s, retries: 2", "").with("web.endpoints.request.calls.bank: {@}");
     return Stream.of(
+        used.gives(TOLD, "memory: 1e9", "memory: 0.5Gi"),
+        used.gives("less-memory/web", "memory: 320Mi", "memory: 280M"),
+        tries.gives("shorter-timeout/web/bank", "totalTimeout: 8s", "totalTimeout: 2s"),
+        tries.gives(
+            "time for retries", "timeout: 2s, totalTimeout: 9s", "timeout: 3s, totalTimeout: 4s"),
+        limit.gives("memory of web: the new value is not valid", "memory: 512Mi", "memory: 512m"),
+        plain(INGRESS.replace("@", ""))
+            .with(
+                "cluster.deployments.ingress.config: {preset: envoy, retries: {max: 1, perTryTimeout: @}}")
+            .gives("shorter-timeout/ingress", "8s", "2s"),
+        plain(
+                INGRESS
+                    .replace("@", "")
+                    .replace("[]", "[gunicorn, app, --threads=4, --keep-alive=5]"))
+            .with("cluster.deployments.ingress.config.upstreamIdleTimeout: @")
+            .gives("keep-alive-race/ingress", "2s", "60s"),
+        compose("scale: 1}, stock: {image: example/stock, ports: [81], scale: @")
+            .gives("Removed: stock", "2", "0"),
+        pod("").with(web + "replicas: @").gives("direct/fails-by-itself", "2", "0"),
+        pod("resources: {requests: {cpu: @}}")
+            .with(web + "hpa: {minReplicas: 2, maxReplicas: 8, averageUtilization: 60%}")
+            .gives(TOLD, "100m", "200m"),
+        compose("mem_limit: 1g, command: java -Xmx@ -jar a.jar").gives("did not fit", "2g", "64m"),
+        compose("command: gunicorn app --timeout @").gives(TOLD, "0", "60"),
+        compose("command: gunicorn app @").gives("shorter-timeout/web", "--timeout 0", ""),
         limit.gives("less-memory/web", "memory: 1Gi", "memory: 512Mi"),
         limit.gives(TOLD, "memory: 1200Mi", "memory: 1000Mi"),
         limit.gives(TOLD, "", "memory: 512Mi"),
@@ -185,6 +222,7 @@ class GateVerdictsScenarioTest {
     if (!files.facts().isEmpty()) {
       Files.writeString(side.resolve(".cascade/system.yaml"), files.facts().replace("@", value));
     }
+    Files.writeString(side.resolve(".cascade/values.yaml"), files.values().replace("@", value));
     return side.toString();
   }
 

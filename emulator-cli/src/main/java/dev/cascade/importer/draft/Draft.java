@@ -83,6 +83,9 @@ public final class Draft {
   /** The ways in which the real system is known to fail and its scenario does not, as clauses. */
   public final Set<String> unemulatedFailures = new LinkedHashSet<>();
 
+  /** The settings that are left out because their values are not valid. */
+  public final Set<String> invalid = new LinkedHashSet<>();
+
   public final List<Note> notes = new ArrayList<>();
 
   /** The service of this name, which is added if it is new. */

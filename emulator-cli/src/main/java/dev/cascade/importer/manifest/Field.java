@@ -33,6 +33,13 @@ public record Field(
           "(\\s*+)(?:- name: |- |export |ENV |ARG |variable )?+[\"':]?+([\\w.-]{0,200}+)[\"']?+\\s*+[:=]?+\\s*+(.*+)",
           Pattern.DOTALL);
 
+  /** The beginning of a block in braces, of a list's item without a number, or of a section. */
+  private static final Pattern BLOCK = Pattern.compile("[^{]++\\{(?!\\S)|- [^0-9]++$|(\\[[^,]*]$)");
+
+  /** Puma's threads, of which import reads only the maximum. */
+  private static final Pattern RANGE =
+      Pattern.compile("(?:-t|(?:--)?threads) (?:--threads=)?([0-9]++[,:]).*");
+
   /** Deeper lines count as indented this far, which bounds their names. */
   private static final int MAX_INDENT = 40;
 
@@ -45,6 +52,9 @@ public record Field(
   Map<String, Field> lines() {
     Map<String, Field> parts = new LinkedHashMap<>();
     TreeMap<Integer, String> keys = new TreeMap<>();
+    // Equal lines differ by the blocks around them; hashes keep their paths short.
+    TreeMap<Integer, Integer> blocks = new TreeMap<>();
+    Map<String, Integer> seen = new TreeMap<>();
     int number = places.get(0).line();
     for (String line : value.get(0).lines().toList()) {
       number++;
@@ -53,6 +63,13 @@ public record Field(
         int indent = Math.min(MAX_INDENT, key.end(1));
         keys.tailMap(indent).clear();
         keys.put(indent, key.group(2));
+        blocks.tailMap(indent).clear();
+        Matcher block = BLOCK.matcher(line.split(" #", 2)[0].strip());
+        if (block.lookingAt()) {
+          int level = block.group(1) == null ? indent : -1;
+          String head = blocks.headMap(level).values() + block.group().replaceAll("[\\s\"']", "");
+          blocks.put(level, (head + seen.merge(head, 1, Integer::sum)).hashCode());
+        }
         String dotted = String.join(".", keys.values());
         if (!line.strip().equals(key.group(2) + ":")) {
           // Any other line may be a part of a credential.
@@ -61,7 +78,10 @@ public record Field(
                   .skip(Math.max(0, keys.size() - 2))
                   .collect(Collectors.joining("."));
           boolean isShown =
-              !key.group(3).isEmpty() && Harmless.BUNDLED.isLimit(last) && Words.isName(last);
+              !key.group(3).isEmpty()
+                  && key.start(3) > key.end(2)
+                  && Harmless.BUNDLED.isLimit(last)
+                  && Words.isName(last);
           String[] directives = key.group(3).split(" #", 2)[0].split("; ++(?=[a-z_]++ )", -1);
           Field whole =
               new Field(
@@ -80,7 +100,7 @@ public record Field(
           for (Field argument : arguments) {
             Field part =
                 parts.computeIfAbsent(
-                    dotted + " " + argument.value,
+                    blocks.values() + dotted + " " + argument.value,
                     any -> part(argument.shown.strip(), argument.name));
             part.value.addAll(argument.value);
             part.places.add(Location.of(file(), number, 0));
@@ -101,11 +121,19 @@ public record Field(
       boolean isShown =
           key.matches("-[A-Za-z]|--[a-z][a-z.-]*")
               && !Unread.shown(key.replaceFirst("--?", ""), true).equals(Words.ID);
+      Matcher range = RANGE.matcher((key.isEmpty() ? name : key) + " " + word);
+      String minimum = range.matches() ? range.group(1) : "";
+      if (!minimum.isEmpty()) {
+        parts
+            .computeIfAbsent(" minimum", any -> part(shown + " minimum", "minimum"))
+            .value
+            .add(minimum);
+      }
       parts
           .computeIfAbsent(
               key, any -> part(isShown ? shown + " " + key : shown, key.isEmpty() ? name : key))
           .value
-          .add(word);
+          .add(word.replace(minimum, ""));
       flag = key.equals(word) ? key : "";
     }
     return parts;
@@ -152,6 +180,7 @@ public record Field(
 
   /** Whether its value is a number, with or without a unit. */
   public boolean isAmount() {
-    return String.join("", value).matches("[0-9]{1,12}(\\.[0-9]+)?[A-Za-z%]{0,3},?");
+    return String.join("", value)
+        .matches("-?[0-9]{1,12}(\\.[0-9]+)?([ehm][0-9]{1,2})?[A-Za-z%]{0,3},?");
   }
 }

@@ -18,6 +18,9 @@ public final class Notes {
 
   private record Topic(Draft.Note.Kind kind, String text) {}
 
+  private static final Topic INVALID =
+      new Topic(Draft.Note.Kind.GAP, "Values that are not valid are left out");
+
   private final Map<Topic, Map<String, Location>> subjects = new LinkedHashMap<>();
 
   public final Unread unread = new Unread();
@@ -53,7 +56,7 @@ public final class Notes {
     if (value.tree() instanceof Tree.Scalar) {
       value.accept();
     }
-    gap(value, "Values that are not valid are left out", Shown.of("%s of %s", key, owner));
+    gap(value, INVALID.text(), Shown.of("%s of %s", key, owner));
   }
 
   /**
@@ -79,6 +82,7 @@ public final class Notes {
           }
           draft.note(kind, place, "%s: %s.", topic.text(), all);
         });
+    draft.invalid.addAll(subjects.getOrDefault(INVALID, Map.of()).keySet());
     unread.writeTo(draft);
   }
 

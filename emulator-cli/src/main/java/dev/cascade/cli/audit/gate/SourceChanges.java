@@ -35,10 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives two imports their facts and values, and lists the changes that their comparison lacks. */
 final class SourceChanges {
-  /**
-   * Settings that are tried one by one, at one reading of the scenario each; further ones count as
-   * compared.
-   */
+  /** Settings that are tried one by one, at one reading of the scenario each. */
   private static final int MAX_TRIED = 100;
 
   private static final Pattern PROBE =
@@ -110,6 +107,9 @@ final class SourceChanges {
             before,
             before.planned(reader, earlier, own -> FactTrees.completed(own, planned.facts)),
             earlier);
+    planned
+        .invalidBeyond(old.planned)
+        .forEach(one -> notJudged.add(one + ": the new value is not valid, and counts as absent."));
     followProbes();
     compareSettings();
     List<Origin.Value> consumed = consumed(now, old);
@@ -201,6 +201,11 @@ final class SourceChanges {
           notJudged.add(path + " in your values: no experiment compares it.");
         }
       }
+    }
+    if (tried > MAX_TRIED) {
+      notJudged.add(
+          "More than %d settings differ, so this list may lack some. Maybe split the change?"
+              .formatted(MAX_TRIED));
     }
   }
 

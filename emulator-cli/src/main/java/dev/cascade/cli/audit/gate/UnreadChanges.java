@@ -56,9 +56,10 @@ final class UnreadChanges {
       Pattern.compile(
           "(?i).*(\\.(ya?ml|toml|hcl|bicep)(\\.\\w+)?|Dockerfile[^/]*|(entrypoint|start)[^/]*\\.sh|(config|settings|task.?def)[^/]*\\.json)");
 
-  /** An instruction of a Dockerfile that does not act when the container runs. */
+  /** An instruction of a Dockerfile that cannot set a limit of the running container. */
   private static final Pattern BUILD_STEP =
-      Pattern.compile("(?ms)^(?!ENV|CMD|ENTRYPOINT|STOPSIGNAL)[A-Z]++ .*?(?=^[A-Z]++ |\\z)");
+      Pattern.compile(
+          "(?ms)^(?!ENV|CMD|ENTRYPOINT|STOPSIGNAL|HEALTHCHECK|ARG \\w++=[0-9])[A-Z]++ .*?(?=^[A-Z]++ |\\z)");
 
   /** Sentences that bind a variable; each searches all services. */
   private static final int MAX_BINDINGS = 20;

@@ -75,6 +75,33 @@ class SourceChangesTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"location /a {, location /b {", "server {, server {", "[a], [b]", "- to: a, - to: b"})
+  void listsValuesThatTwoBlocksSwap(String one, String other) throws IOException {
+    String files = SHOP.formatted("A: b") + "== a.conf\n%s\n  burst %d\n%s\n  burst %d\n";
+
+    assertThat(
+            Compared.of(
+                    folder, files.formatted(one, 1, other, 9), files.formatted(one, 9, other, 1))
+                .all())
+        .contains("burst");
+  }
+
+  @Test
+  void newVariableWithItsFactIsJudged() throws IOException {
+    String now = stating("calls: [db: {timeout: $WAIT}]").replace("A: b", "WAIT: 1s");
+
+    assertThat(Compared.of(folder, SHOP.formatted(""), now).all()).contains("→ 1s");
+  }
+
+  @Test
+  void listsTheMinimumOfARange() throws IOException {
+    String old = SHOP.formatted("A: b").replace("gunicorn app --threads 4", "puma -t 2:8");
+
+    assertThat(Compared.of(folder, old, old.replace("2:8", "1:4")).all())
+        .isEqualTo("threads of web: 8 → 4\ncommand minimum of web: not emulated.");
+  }
+
   @Test
   void valueOfAProbeStaysWithItsPath() throws IOException {
     String files =
@@ -157,6 +184,11 @@ class SourceChangesTest {
           """
   Dockerfile | CMD ["gunicorn", "--max-requests", "7"] | Dockerfile: import takes nothing from --max-requests.
   Dockerfile | RUN curl --retry 7                     | ''
+  Dockerfile | HEALTHCHECK --timeout=7s CMD check     | Dockerfile: import takes nothing from --timeout.
+  Dockerfile | ARG POOL=7                             | Dockerfile: import takes nothing from POOL.
+  Dockerfile | ARG NODE_VERSION=17                    | ''
+  main.tf    | bytes = 7e9                            | main.tf: import takes nothing from some changed lines.
+  app.env    | q9zMaxKd/7Tw                           | app.env: import takes nothing from some changed lines.
   main.tf    | nodes = 7                              | main.tf: import takes nothing from some changed lines.
   app.env    | APP_VERSION=7                          | ''
   app.env    | IMAGE_URL=http://a7                    | app.env: import takes nothing from some changed lines.

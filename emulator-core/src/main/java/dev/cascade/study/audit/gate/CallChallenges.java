@@ -26,6 +26,9 @@ public final class CallChallenges {
   /** A longer limit is not tried; our choice. */
   static final double LONGEST_SECONDS = 3600;
 
+  /** Import writes ten years for a timeout that is switched off, as by gunicorn's 0. */
+  private static final double OFF_SECONDS = 3650 * 86_400;
+
   /** Limits that differ by less are too close for a time of two digits. */
   private static final double LEAST_RATIO = 1.15;
 
@@ -94,9 +97,8 @@ public final class CallChallenges {
     double now = limit(pair.now());
     if (now > old) {
       addHang(change, pair);
-      return;
     }
-    if (now == old
+    if (now >= old
         && (change.key().endsWith("totalTimeout") || now < pair.now().timeoutSeconds())
         && seconds(change.after()) < seconds(change.before())
         && pair.now().retries() >= Math.max(1, pair.old().retries())) {
@@ -246,7 +248,7 @@ public final class CallChallenges {
           List.of(change), now > LONGEST_SECONDS ? ChangedPart.TOO_HIGH : ChangedPart.TOO_CLOSE);
       return null;
     }
-    boolean isFirst = Double.isInfinite(old) && Differences.isStated(change.setting());
+    boolean isFirst = old >= OFF_SECONDS && Differences.isStated(change.setting());
     if (isFirst && need.amount() > now) {
       double seconds = Math.min(need.amount(), ChangedPart.between(borne, now));
       return new Wait(seconds, Timetable.text(seconds) + need.source(), true);
@@ -255,7 +257,7 @@ public final class CallChallenges {
     // A default that comes back contradicts the file that had lifted it.
     boolean wasLifted =
         !isFirst && change.before().equals("none") && !part.all.isGuess(change.setting());
-    return new Wait(seconds, Timetable.text(seconds), Double.isFinite(old) || wasLifted);
+    return new Wait(seconds, Timetable.text(seconds), (!isFirst && old < NONE) || wasLifted);
   }
 
   /** A longer wait is tried where nobody is left to want the answer. */

@@ -57,7 +57,9 @@ public record ResourceChallenges(ChangedPart part) {
     if (change.key().matches(HEAP)) {
       if (now == 0 || old == NONE) {
         part.leaveOpen(List.of(change), "no file tells the default size of its heap");
-      } else if (now < old && old < limit(part.old)) {
+      } else if (old >= limit(part.old)) {
+        part.leaveOpen(List.of(change), "its former heap did not fit its limit");
+      } else if (now < old) {
         addLower(change, old, now);
       }
     } else if (now >= old) {
