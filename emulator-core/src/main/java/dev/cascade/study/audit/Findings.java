@@ -361,7 +361,7 @@ final class Findings {
         words.text(
             entry.alternatives(),
             entry.check(),
-            subject.scenario().guesses().stream().anyMatch(GuessedValue::declared));
+            subject.guesses().stream().anyMatch(GuessedValue::declared));
     List<String> doubts = words.doubts(subject.scenario().metadata().doubts());
     doubts.forEach(doubt -> text.add(Line.Label.NOTE, Line.Rank.CAVEAT, doubt));
     return new Finding(

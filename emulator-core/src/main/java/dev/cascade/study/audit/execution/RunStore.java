@@ -67,8 +67,10 @@ public final class RunStore {
   private final Timetable times;
   private final Function<AuditedSystem, Run> standard;
   private final Map<List<AuditedSystem>, Optional<Occasions>> separating = new LinkedHashMap<>();
-  private final Map<AuditedSystem, List<String>> assumedUnlimited = new LinkedHashMap<>();
   private int finished;
+
+  /** The rounds of runs that have ended. A run that outlives its round is not judged any more. */
+  private int rounds;
 
   /** Creates a store in which a system's standard run says what is slow in its others. */
   RunStore(Runner runner, Timetable times, Function<AuditedSystem, Run> standard) {
@@ -108,6 +110,9 @@ public final class RunStore {
         begun.forEach((run, batch) -> batch.forEach(result -> keep(run, result)));
       } finally {
         begun.values().forEach(Batch::close);
+        synchronized (this) { // closing does not wait for a run that is being judged
+          rounds++;
+        }
       }
     }
   }
@@ -158,14 +163,11 @@ public final class RunStore {
   }
 
   /** The paths of the missing limits that an observation's sentences call assumed. */
-  private List<String> assumedUnlimited(AuditedSystem subject) {
-    return assumedUnlimited.computeIfAbsent(
-        subject,
-        any ->
-            subject.scenario().guesses().stream()
-                .filter(guess -> guess.value().equals("none"))
-                .flatMap(guess -> guess.paths().stream())
-                .toList());
+  private static List<String> assumedUnlimited(AuditedSystem subject) {
+    return subject.guesses().stream()
+        .filter(guess -> guess.value().equals("none"))
+        .flatMap(guess -> guess.paths().stream())
+        .toList();
   }
 
   /** The settings that a release is laid over. Any of them may decide whether it changes a part. */
@@ -216,6 +218,7 @@ public final class RunStore {
           }
           return new Course(seen);
         };
+    int round = rounds;
     emulation.earlyEnd(
         new EarlyEnd(
             List.copyOf(byEnd.headMap(byEnd.lastKey()).keySet()),
@@ -224,7 +227,7 @@ public final class RunStore {
               Observation latest =
                   Objects.requireNonNull(observe.apply(soFar).stages().get(run.length()));
               synchronized (this) { // judging fills the caches of an outline
-                return !plan.isOpen().test(run, latest);
+                return round < rounds || !plan.isOpen().test(run, latest);
               }
             }));
     String name = experiment.triggers().isEmpty() ? "undisturbed" : experiment.words();

@@ -3,6 +3,7 @@ package dev.cascade.study.audit.experiment;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Severity;
 import dev.cascade.run.Emulation;
+import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
@@ -30,12 +31,13 @@ public final class AuditedSystem {
   private final Emulation emulation;
   private final ScenarioDocument document;
   private @Nullable SingleExperiments experiments;
+  private @Nullable List<GuessedValue> guesses;
 
   private AuditedSystem(Emulation emulation, List<String> unjudged) {
     this.emulation = emulation;
     this.unjudged = unjudged;
     this.document = ScenarioDocument.parse("the scenario", emulation.scenario().merged());
-    this.outline = new Outline(emulation.scenario());
+    this.outline = new Outline(emulation.scenario(), document);
   }
 
   public static AuditedSystem of(Emulation given) {
@@ -135,6 +137,14 @@ public final class AuditedSystem {
       experiments = new SingleExperiments(outline);
     }
     return experiments;
+  }
+
+  /** The scenario's guesses, which are kept because finding them parses its text. */
+  public List<GuessedValue> guesses() {
+    if (guesses == null) {
+      guesses = scenario().guesses();
+    }
+    return guesses;
   }
 
   public Scenario scenario() {

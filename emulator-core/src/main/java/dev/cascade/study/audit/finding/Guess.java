@@ -93,7 +93,7 @@ public record Guess(
   public static List<Guess> of(AuditedSystem subject) {
     Outline outline = subject.outline;
     Map<String, GuessedValue> open = new LinkedHashMap<>();
-    subject.scenario().guesses().stream()
+    subject.guesses().stream()
         .filter(value -> !value.alternatives().isEmpty())
         .forEach(value -> open.put(value.path(), value));
     Map<String, Guess> found = new TreeMap<>();

@@ -89,7 +89,7 @@ public final class Headroom {
    * Whether the scenario itself declares its capacity or its load to be a guess, as import does.
    */
   private boolean restsOnGuesses() {
-    return subject.scenario().guesses().stream()
+    return subject.guesses().stream()
         .anyMatch(
             guess ->
                 guess.note().startsWith(Section.CONFIGURATION.key + "." + GuessedValue.PREFIX)

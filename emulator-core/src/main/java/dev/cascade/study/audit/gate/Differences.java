@@ -56,7 +56,7 @@ public final class Differences {
   /** The guesses that a scenario declares, as import does, by each of their paths. */
   public static Map<String, GuessedValue> declared(AuditedSystem subject) {
     Map<String, GuessedValue> byPath = new LinkedHashMap<>();
-    subject.scenario().guesses().stream()
+    subject.guesses().stream()
         .filter(GuessedValue::declared)
         .forEach(guess -> guess.paths().forEach(path -> byPath.put(path, guess)));
     return byPath;

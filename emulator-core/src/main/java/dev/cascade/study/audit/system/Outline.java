@@ -68,13 +68,12 @@ public final class Outline {
   private final Map<String, Set<String>> calledByPart = new TreeMap<>();
   private final Map<String, Part> byLabel = new TreeMap<>();
 
-  public Outline(Scenario scenario) {
+  public Outline(Scenario scenario, ScenarioDocument document) {
     this.scenario = scenario;
     this.graph = SystemGraph.of(scenario);
     this.surroundings = scenario.surroundings();
     this.hopsPerSecond =
         graph.edges().stream().mapToDouble(edge -> Demand.total(edge.demands())).sum();
-    ScenarioDocument document = ScenarioDocument.parse("the scenario", scenario.merged());
     for (Section section : List.of(Section.TOPOLOGY, Section.LOAD)) {
       for (Tree item : document.items(section)) {
         String name = item instanceof Mapping mapping ? mapping.text("name") : null;

@@ -14,6 +14,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -171,6 +173,31 @@ class RunStoreScenarioTest {
             .get(0);
 
     assertThat(effect.podEffects().killed()).containsExactly("stock");
+  }
+
+  @Test
+  void abandonedRunIsNotJudgedBesideTheCaller() {
+    Thread caller = Thread.currentThread();
+    AtomicBoolean hasReturned = new AtomicBoolean();
+    CompletableFuture<Boolean> overlaps = new CompletableFuture<>();
+    RunStore.Plan plan =
+        new RunStore.Plan(
+            List.of(new Run(SHOP, Experiment.NONE, 1, 5), new Run(SHOP, Experiment.NONE, 1, 10)),
+            (run, seen) -> {
+              caller.interrupt();
+              while (!hasReturned.get() && caller.getState() != Thread.State.BLOCKED) {
+                Thread.onSpinWait();
+              }
+              return overlaps.complete(hasReturned.get());
+            });
+
+    try (Runner runner = Runner.onAllCores()) {
+      experiments(runner).store.run(List.of(plan), runner::isStopped);
+      hasReturned.set(true);
+
+      assertThat(Thread.interrupted()).isTrue();
+      assertThat(overlaps.join()).isFalse();
+    }
   }
 
   @Test
