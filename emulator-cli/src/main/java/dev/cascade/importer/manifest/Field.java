@@ -98,9 +98,12 @@ public record Field(
                       arguments.add(
                           new Field(shown, one.split(" ", 2)[0], List.of(one), List.of(), true)));
           for (Field argument : arguments) {
+            String path = blocks.values() + dotted;
+            // Numbers under one key also differ by their turn, whatever the syntax around them.
+            int turn = argument.isAmount() ? seen.merge(path + argument.name, 1, Integer::sum) : 0;
             Field part =
                 parts.computeIfAbsent(
-                    blocks.values() + dotted + " " + argument.value,
+                    path + " " + turn + argument.value,
                     any -> part(argument.shown.strip(), argument.name));
             part.value.addAll(argument.value);
             part.places.add(Location.of(file(), number, 0));

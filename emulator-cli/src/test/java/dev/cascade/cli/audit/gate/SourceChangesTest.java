@@ -76,7 +76,13 @@ class SourceChangesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"location /a {, location /b {", "server {, server {", "[a], [b]", "- to: a, - to: b"})
+  @CsvSource({
+    "location /a {, location /b {",
+    "server {, server {",
+    "[a], [b]",
+    "- to: a, - to: b",
+    "- to: a1, - to: a2"
+  })
   void listsValuesThatTwoBlocksSwap(String one, String other) throws IOException {
     String files = SHOP.formatted("A: b") + "== a.conf\n%s\n  burst %d\n%s\n  burst %d\n";
 
