@@ -260,7 +260,7 @@ class GateScenarioTest {
     String changed =
         MANIFESTS
                 .replace("value: red", "value: secret-blue")
-                .replace("cpu: 200m", "cpu: 100m")
+                .replace("cpu: 200m", "cpu: 300m")
                 .replace("      containers:", "      priorityClassName: low\n      containers:")
             + "---\n"
             + MANIFESTS.replace("web", "admin");
@@ -273,7 +273,7 @@ class GateScenarioTest {
             "could not be judged",
             "env.COLOR",
             "priorityClassName",
-            "200m → 100m",
+            "200m → 300m",
             "without a baseline: admin")
         .doesNotContain("secret-blue", "othing is new or worse");
     assertThat(said.out().lines().filter(line -> !line.contains(folder.toString())))

@@ -152,9 +152,6 @@ class GateVerdictsScenarioTest {
         compose("scale: 1}, stock: {image: example/stock, ports: [81], scale: @")
             .gives("Removed: stock", "2", "0"),
         pod("").with(web + "replicas: @").gives("direct/fails-by-itself", "2", "0"),
-        pod("resources: {requests: {cpu: @}}")
-            .with(web + "hpa: {minReplicas: 2, maxReplicas: 8, averageUtilization: 60%}")
-            .gives(TOLD, "100m", "200m"),
         compose("mem_limit: 1g, command: java -Xmx@ -jar a.jar").gives("did not fit", "2g", "64m"),
         compose("command: gunicorn app --timeout @").gives(TOLD, "0", "60"),
         compose("command: gunicorn app @").gives("shorter-timeout/web", "--timeout 0", ""),
@@ -163,7 +160,6 @@ class GateVerdictsScenarioTest {
         limit.gives(TOLD, "", "memory: 512Mi"),
         limit.gives("", "memory: 512Mi", "memory: 1Gi"),
         limit.gives("could not be judged", "memory: 512Mi", ""),
-        pod("resources: {requests: {cpu: @}}").gives("", "100m", "200m"),
         pod("resources: {@}")
             .gives("less-memory/web", "requests: {memory: 1Gi}", "limits: {memory: 900Mi}"),
         compose("environment: {JAVA_OPTS: -Xmx1g}, @")
@@ -213,6 +209,45 @@ class GateVerdictsScenarioTest {
         threadsAt("2/s").gives("its stated load", "48", "24"));
   }
 
+  static Stream<Change> changesOnNodes() {
+    String web = "cluster.deployments.web.";
+    String budget =
+        "---\n{apiVersion: policy/v1, kind: PodDisruptionBudget, metadata: {name: a}, spec: {selector: {matchLabels: {app: %s}}, %s}}";
+    String graceful =
+        "readinessProbe: {tcpSocket: {port: 8080}}, lifecycle: {preStop: {sleep: {seconds: 10}}}";
+    Inputs five =
+        plain(
+            PODS.formatted(graceful).replace("replicas: 2", "replicas: 5")
+                + budget.formatted("web", "@"));
+    String worker =
+        PODS.split("---", 2)[0]
+            .replace("web", "jobs")
+            .replace("ports: [{containerPort: 8080}], %s", "args: [sidekiq]");
+    Inputs requests = pod("resources: {requests: {@}}");
+    return Stream.of(
+        plain(PODS.formatted("") + "---\n" + worker + "@")
+            .gives("looser-budget/jobs", budget.formatted("jobs", "minAvailable: 1"), ""),
+        five.gives("looser-budget/web", "maxUnavailable: 1", "minAvailable: 50%"),
+        five.gives(TOLD, "maxUnavailable: 0", "maxUnavailable: 1"),
+        requests.gives("lower-cpu-request/web", "cpu: 150m", ""),
+        requests.gives("lower-cpu-request/web", "cpu: 2", "cpu: 1500m"),
+        requests.gives(TOLD, "cpu: 120m", "cpu: 100m"),
+        requests.gives("lower-memory-request/web", "memory: 750Mi", ""),
+        requests
+            .with(web + "server.memory.base: 200MiB")
+            .gives(TOLD, "memory: 1Gi", "memory: 300Mi"),
+        requests.gives("no longer fit its nodes", "cpu: 100m", "cpu: 200m"),
+        requests
+            .with(web + "hpa: {minReplicas: 2, maxReplicas: 8, averageUtilization: 60%}")
+            .gives("fit its nodes. If a surge", "cpu: 100m", "cpu: 200m"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("changesOnNodes")
+  void judgesOnNodes(Change change) throws IOException {
+    judges(change);
+  }
+
   private String side(String name, Inputs files, String value) throws IOException {
     Path side = folder.resolve(name);
     Files.createDirectories(side.resolve(".cascade"));
@@ -240,7 +275,7 @@ class GateVerdictsScenarioTest {
     JsonNode report = OutputOptions.parse(said.out());
     String comment = Files.readString(Path.of(report.at("/markdown").asText()));
     assertThat(said.code()).as(comment).isEqualTo(change.expected().contains("/") ? 1 : 0);
-    assertThat(comment).contains(change.expected());
+    assertThat(comment).contains(change.expected()).doesNotContain("3650d");
     assertThat(comment.isEmpty()).as(comment).isEqualTo(change.expected().isEmpty());
   }
 }

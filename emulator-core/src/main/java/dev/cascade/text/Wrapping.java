@@ -49,6 +49,7 @@ public final class Wrapping {
     List<String> lines = new ArrayList<>();
     String rest = line;
     int from = line.length() - line.stripLeading().length();
+    from += line.startsWith("- ", from) ? 1 : 0; // keep a dash with its first word
     while (rest.length() > columns) {
       int space = rest.lastIndexOf(' ', columns);
       while (space > from && rest.startsWith("%", space + 1)) {

@@ -391,7 +391,10 @@ final class Gate {
       String reason =
           isWorse || one.key().equals("preset") ? null : open.getOrDefault(one, limited.get(one));
       if (reason != null) {
-        notJudged.add("%s, since %s.".formatted(one.words(), reason));
+        Set<String> losses =
+            margins.get(one) == Margin.LESS ? shown.getOrDefault(one, Set.of()) : Set.of();
+        notJudged.add(
+            "%s, since %s. %s".formatted(one.words(), reason, String.join(" ", losses)).strip());
       }
       if (isWorse || !one.key().equals("preset")) {
         boolean isOpen = reason != null || audit.inconclusive() != null;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Derives loads between a part's old and new capacity: of its slots, pools, CPU and replicas. */
 public final class CapacityChallenges {
   /** Our choices: a smaller loss is too close to tell, and a larger one is tried as this one. */
-  private static final double LEAST_RATIO = 1.19;
+  static final double LEAST_RATIO = 1.19;
 
   private static final double MOST_RATIO = 8;
 
@@ -76,7 +76,7 @@ public final class CapacityChallenges {
         : side.part().replicas();
   }
 
-  private static int most(Side side) {
+  static int most(Side side) {
     return (int) hpa(side).get(Key.MAX_REPLICAS).number(side.part().replicas());
   }
 

@@ -50,7 +50,7 @@ public final class ChangedPart {
   /** Why each change is not judged, unless a run objects to it. */
   public final Map<Difference, String> open = new LinkedHashMap<>();
 
-  /** The changes that only give it more CPU or memory. */
+  /** The changes that only raise its limits of CPU or memory. */
   public final Set<Difference> roomier = new LinkedHashSet<>();
 
   private final List<Difference> changes;

@@ -44,6 +44,8 @@ public record Difference(
 
   /** The change that undoes it. */
   String reversal() {
-    return before.isEmpty() ? "remove " + name() : "put %s back to %s".formatted(name(), before);
+    return before.isEmpty()
+        ? "remove " + name()
+        : "put %s back to %s".formatted(name(), RemedyPatch.shown(before));
   }
 }

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 
 /** The settings of a stand-in for the program, and of the cluster around it. */
 final class PodBench {
-  private static final String CLUSTER = "bench-cluster";
+  static final String CLUSTER = "bench-cluster";
+  static final String NEIGHBOR = "bench-neighbor";
 
   /** Our choices: the pods and requests a second of a bench, and its users' patience in seconds. */
   static final int PODS = 2;
@@ -26,6 +27,8 @@ final class PodBench {
 
   final Map<String, String> deployment = new LinkedHashMap<>();
   final Map<String, String> server = new LinkedHashMap<>(Bench.ROOMY);
+  final Map<String, String> neighbor = new LinkedHashMap<>(Bench.ROOMY);
+  private String rest = "";
   String work = "";
   String probeCalls = "";
   String node = "{}";
@@ -35,6 +38,18 @@ final class PodBench {
   PodBench(Map<String, String> own) {
     deployment.put("replicas", String.valueOf(PODS));
     deployment.putAll(own);
+  }
+
+  /** One pod on one node, and a neighbor that requests the rest of it, but for one unit. */
+  static PodBench sharing(String resource, String unit, double own, double all) {
+    PodBench pods = new PodBench(Map.of("replicas", "1"));
+    String request = "{requests: {%s: %d%s}}";
+    if (own > 0) {
+      pods.deployment.put("resources", request.formatted(resource, Math.round(own), unit));
+    }
+    pods.rest = request.formatted(resource, Math.round(all - own - 1), unit);
+    pods.neighbor.put("endpoints", "[{path: /}]");
+    return pods;
   }
 
   PodBench startingIn(double seconds) {
@@ -56,12 +71,15 @@ final class PodBench {
     deployment.put("name", YamlWriter.inFlow(side.part().label()));
     deployment.put("nodePorts", "[30080]");
     deployment.put("server", Change.flow(server));
-    String deployments = "[" + Change.flow(deployment) + "]";
+    String beside =
+        ", {name: %s, replicas: 1, resources: %s, server: %s}"
+            .formatted(NEIGHBOR, rest, Change.flow(neighbor));
+    String deployments = "[" + Change.flow(deployment) + (rest.isEmpty() ? "" : beside) + "]";
     return new Bench(side.system())
         .entry(
             CLUSTER,
             "kubernetes",
-            PODS,
+            rest.isEmpty() ? PODS : 1,
             Bench.pairs("warmStart", "true", "node", node, "deployments", deployments))
         .users(target(side.part()), rate, patience);
   }

@@ -72,6 +72,7 @@ public final class PodChallenges {
       pods.addStart();
       Differences.PROBES.forEach(pods::addProbe);
       new StopChallenges(part).addGrace();
+      new NodeChallenges(part).addDrain();
       if (List.of(Profile.Kind.SERVER, Profile.Kind.PROXY, Profile.Kind.POOLER)
           .contains(part.now.part().kind())) {
         pods.addRollout(part.take("readiness|startupProbe|rollingUpdate\\.maxUnavailable"));

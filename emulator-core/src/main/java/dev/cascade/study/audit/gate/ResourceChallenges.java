@@ -7,6 +7,7 @@ import dev.cascade.study.audit.experiment.Timetable;
 import dev.cascade.study.audit.gate.ChangedPart.Side;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /** Derives uses of memory for a part's new limit or heap, and finds resources that only grow. */
@@ -15,12 +16,13 @@ public record ResourceChallenges(ChangedPart part) {
   private static final double MEBI = 1 << 20;
   private static final String LIMIT = "resources\\.limits\\.memory";
   private static final String HEAP = "memory\\.heap\\.size";
+  private static final String SHARED = "its effect depends on what else runs on the machine";
 
   public static void addTo(ChangedPart part) {
     ResourceChallenges resources = new ResourceChallenges(part);
     resources.addFullHeap();
-    part.take("(.*\\.)?resources\\.(requests\\..*|limits\\.memory)|" + HEAP)
-        .forEach(resources::add);
+    part.take("(.*\\.)?resources\\.limits\\.memory|" + HEAP).forEach(resources::add);
+    part.take("(.*\\.)?resources\\.requests\\..*").forEach(resources::addRequest);
     part.changes("resources\\.limits\\.cpu").stream()
         .filter(one -> amount(one.after(), 0) > amount(one.before(), NONE))
         .forEach(part.roomier::add);
@@ -45,14 +47,7 @@ public record ResourceChallenges(ChangedPart part) {
   }
 
   private void add(Difference change) {
-    boolean isRequest = change.key().contains("requests.");
-    // A limit without a request is also the request.
-    Setting limit =
-        part.old
-            .resources()
-            .get(Key.LIMITS)
-            .get(change.key().endsWith("cpu") ? Key.CPU : Key.MEMORY);
-    double old = amount(change.before(), isRequest ? amount(limit.text(), 0) : NONE);
+    double old = amount(change.before(), NONE);
     double now = amount(change.after(), 0);
     if (change.key().matches(HEAP)) {
       if (now == 0 || old == NONE) {
@@ -64,10 +59,36 @@ public record ResourceChallenges(ChangedPart part) {
       }
     } else if (now >= old) {
       part.roomier.add(change);
-    } else if (isRequest || now == 0) {
-      part.leaveOpen(List.of(change), "its effect depends on what else runs on the machine");
+    } else if (now == 0) {
+      part.leaveOpen(List.of(change), SHARED);
     } else {
       addLower(change, old, now);
+    }
+  }
+
+  private void addRequest(Difference change) {
+    List<Difference> causes = List.of(change);
+    Key key = change.key().endsWith("cpu") ? Key.CPU : Key.MEMORY;
+    boolean isOwn =
+        change.key().startsWith("resources") && part.old.part().isPod() && part.now.part().isPod();
+    Function<Side, String> limits =
+        side -> isOwn ? side.resources().get(Key.LIMITS).get(key).text() : "";
+    // A limit without a request is also the request.
+    double old = amount(change.before(), amount(limits.apply(part.old), 0));
+    double now = amount(change.after(), amount(limits.apply(part.now), 0));
+    double limit = amount(limits.apply(part.now), NONE);
+    if (now > old || (now < old && !isOwn)) {
+      part.leaveOpen(
+          causes, now > old ? "with a higher request it may no longer fit its nodes" : SHARED);
+    } else if (now < Math.min(old, limit) && key == Key.CPU) {
+      new NodeChallenges(part).addCpu(causes, old, now, limit);
+    } else if (now < Math.min(old, limit)) {
+      Setting used = part.now.part().config().get(Key.MEMORY).get(Key.BASE);
+      boolean objects =
+          Differences.isStated(used)
+              ? now < amount(used.text(), 0)
+              : now <= ChangedPart.MODEST * old;
+      new NodeChallenges(part).addMemory(causes, old / MEBI, now / MEBI, limit / MEBI, objects);
     }
   }
 

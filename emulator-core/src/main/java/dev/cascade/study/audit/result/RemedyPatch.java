@@ -37,8 +37,8 @@ public record RemedyPatch(
     }
   }
 
-  /** A value of a setting; empty stands for none. */
+  /** A value of a setting; empty stands for none, as does a timeout of ten years. */
   public static String shown(String value) {
-    return value.isEmpty() ? "none" : value;
+    return value.isEmpty() ? "none" : value.replaceAll("\\b3650d\\b", "none");
   }
 }
