@@ -43,7 +43,7 @@ public final class Planned {
   /** Limits that no fact states. */
   private static final Pattern OTHER =
       Pattern.compile(
-          "idle|keep.?alive|session|recycle|lifetime|overflow|minutes|hours|(^|[_.-])min[_.-]|(connect(ion)?|pool|shutdown|graceful).?timeout");
+          "probe|idle|keep.?alive|session|recycle|lifetime|overflow|minutes|hours|(^|[_.-])min[_.-]|(connect(ion)?|pool|shutdown|graceful).?timeout");
 
   final Importer.Plan plan;
 

@@ -203,7 +203,7 @@ class GateScenarioTest {
     assertThat(comment(report))
         .contains(
             "workers of web: 4 → 2",
-            "sustained 59.5/s before",
+            "sustained at least 59.5/s before",
             "sustains 29.8/s",
             "fewer-slots/web");
     assertThat(

@@ -158,7 +158,9 @@ class GateVerdictsScenarioTest {
         limit.gives("less-memory/web", "memory: 1Gi", "memory: 512Mi"),
         limit.gives(TOLD, "memory: 1200Mi", "memory: 1000Mi"),
         limit.gives(TOLD, "", "memory: 512Mi"),
-        limit.gives("", "memory: 512Mi", "memory: 1Gi"),
+        limit.gives("512Mi → 1Gi", "memory: 512Mi", "memory: 1Gi"),
+        pod("resources: {requests: {memory: 256Mi}, limits: {@}}")
+            .gives("", "memory: 512Mi", "memory: 1Gi"),
         limit.gives("could not be judged", "memory: 512Mi", ""),
         pod("resources: {@}")
             .gives("less-memory/web", "requests: {memory: 1Gi}", "limits: {memory: 900Mi}"),
@@ -230,7 +232,7 @@ class GateVerdictsScenarioTest {
         five.gives("looser-budget/web", "maxUnavailable: 1", "minAvailable: 50%"),
         five.gives(TOLD, "maxUnavailable: 0", "maxUnavailable: 1"),
         requests.gives("lower-cpu-request/web", "cpu: 150m", ""),
-        requests.gives("lower-cpu-request/web", "cpu: 2", "cpu: 1500m"),
+        requests.gives(TOLD, "cpu: 2", "cpu: 1500m"),
         requests.gives(TOLD, "cpu: 120m", "cpu: 100m"),
         requests.gives("lower-memory-request/web", "memory: 750Mi", ""),
         requests

@@ -147,7 +147,10 @@ public final class ManifestFields {
       (isOneOfSeveral ? new ManifestFields(owner, fields, ifName(label) + "'s ") : this)
           .collect(name, and(path, item), items.get(i), key.equals("env") ? items.get(i) : whole);
     }
-    if (!value.isEmpty() && (items.isEmpty() || !key.equals("environment"))) {
+    // A reference stands for its variable.
+    boolean isLabel =
+        whole != null && whole.get("valueFrom").exists() && name.path().endsWith("env.name");
+    if (!value.isEmpty() && !isLabel && (items.isEmpty() || !key.equals("environment"))) {
       List<Location> places =
           Stream.concat(
                   Stream.of(node, whole),

@@ -129,10 +129,10 @@ changes:
     - probe liveness readiness health-check pre-stop autoscal* hpa pdb breaker instance-(class|type) multi-az http-version
   # Last words of those that hold a credential, a version or a text for people
   texts:
-    - password passwd pass secrets? token (api|access|private|public|license|encryption|signing)-key key-base apikey salt credentials?
+    - password passphrase passwd pass secrets? token (api|access|private|public|license|encryption|signing)-key key-base apikey salt credentials?
     - user(name|) (?!group|cluster)*-id certs? certificates? cacert ca audience issuer scopes?
     - version tag image digest sha(256|) checksum commit revision release
-    - title description label banner logo theme brand(ing|) locale language tz timezone contact (display|app|site|service)-name
+    - log-?format title description label banner logo theme brand(ing|) locale language tz timezone contact (display|app|site|service)-name
     - (from|support|admin|sender)-(email|address) e?mail-from (redirect|callback|logout)-ur[il]s? links? csp origins allowed-hosts
   # Those that only feed monitoring, whatever else their names say
   monitoring:

@@ -17,6 +17,7 @@ import dev.cascade.importer.manifest.ManifestFields;
 import dev.cascade.importer.manifest.ManifestFields.Owner;
 import dev.cascade.importer.repository.Repository;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.study.audit.system.Phrases;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -224,7 +225,14 @@ final class UnreadChanges {
   private final Side now;
   private final Set<String> bound = new TreeSet<>();
 
-  /** One for each object or file. */
+  /**
+   * By the names of unread fields: the objects that have just these, and the facts that bind them.
+   */
+  private final Map<String, List<String>> owners = new LinkedHashMap<>();
+
+  private final Map<String, String> bindings = new TreeMap<>();
+
+  /** One for each file, and for the objects with the same changes. */
   final List<String> sentences = new ArrayList<>();
 
   /** The names of the files with a changed object that a later one replaces. */
@@ -235,6 +243,11 @@ final class UnreadChanges {
     this.now = now;
     compareOutside();
     both(now.fields.keySet(), old.fields.keySet()).forEach(this::compare);
+    owners.forEach(
+        (names, all) ->
+            sentences.add(
+                "%s of %s: not emulated.%s"
+                    .formatted(names, Phrases.list(all), bindings.get(names))));
     compareFiles();
   }
 
@@ -290,8 +303,8 @@ final class UnreadChanges {
               .formatted(name, file));
     } else if ((old.fields.containsKey(owner) && now.fields.containsKey(owner))
         || owner.kind().equals("ConfigMap")) {
-      sentences.add(
-          "%s of %s: not emulated.%s".formatted(names(unread), name, binding(unread, null)));
+      owners.computeIfAbsent(names(unread), any -> new ArrayList<>()).add(name);
+      bindings.merge(names(unread), binding(unread, null), String::concat);
     } else if (!owner.isPartOrHarmless()
         && old.consumed(before, before.keySet()).isEmpty()
         && now.consumed(after, after.keySet()).isEmpty()) {
@@ -346,7 +359,8 @@ final class UnreadChanges {
                       && after.containsKey(path)))
           .forEach(changed::remove);
     }
-    // A number that both sides have may be a limit under any name.
+    // A number that both sides have may be a limit under any name. A Secret's key counts as the
+    // Secret does.
     Set<String> numbers = amounts(before);
     numbers.retainAll(amounts(after));
     changed
@@ -360,7 +374,9 @@ final class UnreadChanges {
                                 field,
                                 field.isAmount() && numbers.contains(field.name())
                                     ? Listed.ALL
-                                    : listed)));
+                                    : one.getKey().contains("\nsecretKeyRef\n")
+                                        ? Listed.LIMITS
+                                        : listed)));
     return changed.values().stream()
         .filter(one -> !old.passesOn(one, owner) && !now.passesOn(one, owner))
         .toList();

@@ -94,6 +94,24 @@ class UnreadChangesTest {
         .replace(": not emulated.", "");
   }
 
+  @Test
+  void namesTheSameChangeOfSeveralServicesOnce() throws IOException {
+    String file = "services: {a: &a {image: acme/a, ports: [80], environment: {MODE: %s}}, b: *a}";
+
+    assertThat(unread(file.formatted("x"), file.formatted("y")))
+        .isEqualTo("environment.MODE of a and b");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"SIGNER, ''", "MAX_UPLOADS, env.MAX_UPLOADS of Deployment web"})
+  void keyOfASecretCountsOnlyAsALimit(String name, String expected) throws IOException {
+    String added =
+        "$1- {name: %s, valueFrom: {secretKeyRef: {name: a, key: b}}}\n$0".formatted(name);
+
+    assertThat(unread(CLUSTER, CLUSTER.replaceFirst("( *)- name: DB_POOL", added)))
+        .isEqualTo(expected);
+  }
+
   private static String compose(String keys) {
     return "services:\n  web: {image: acme/web, ports: [80], %s}\n".formatted(keys);
   }

@@ -157,7 +157,7 @@ public final class ChallengeRun {
       isCutShort = false;
       boolean isBorne = !lighter.isEmpty() && failedShare(lighter.get(0)) <= BORNE_SHARE;
       String between = Bench.number(rates.between());
-      return "it sustained %s/s before%s. At %s/s, %d %% now fail."
+      return "it sustained at least %s/s before%s. At %s/s, %d %% now fail."
           .formatted(
               between,
               isBorne ? ", and now sustains " + Bench.number(rates.below()) + "/s" : "",

@@ -15,6 +15,7 @@ record NodeChallenges(ChangedPart part) {
   private static final double SECONDS = 16 * PodBench.PATIENCE;
 
   private static final int MOST_PODS = 50;
+  private static final String NO_DEFAULT = ", no LimitRange gives it a request";
 
   /** Its fewest pods, but two if an autoscaler allows them. */
   private static int pods(Side side) {
@@ -80,13 +81,12 @@ record NodeChallenges(ChangedPart part) {
       return;
     }
     int cores = (int) old + 2;
-    double left =
-        now * CapacityChallenges.most(part.now) / (old * CapacityChallenges.most(part.old));
+    // Use and neighbors are both assumed, so only a pod without any share gets an objection.
     part.challenge("lower-cpu-request", causes, "%s gets less CPU on a busy node")
-        .objectingIf((float) left <= ChangedPart.MODEST)
+        .objectingIf(now == 0)
         .add(
-            "a pod needs %dm of CPU, and busy neighbors have requested the rest of its node"
-                .formatted(Math.round(1000 * use)),
+            "a pod needs %dm of CPU%s, and busy neighbors have requested the rest of its node"
+                .formatted(Math.round(1000 * use), now == 0 ? NO_DEFAULT : ""),
             PodBench.with(
                 side -> {
                   PodBench pods =
@@ -113,7 +113,8 @@ record NodeChallenges(ChangedPart part) {
     part.challenge("lower-memory-request", causes, "%s is evicted sooner from a full node")
         .objectingIf(objects)
         .add(
-            "a pod uses %dMi, and neighbors request and fill the rest of its node".formatted(use),
+            "a pod uses %dMi%s, and neighbors request and fill the rest of its node"
+                .formatted(use, now == 0 ? NO_DEFAULT : ""),
             PodBench.with(
                 side -> {
                   PodBench pods =

@@ -25,7 +25,7 @@ public record ResourceChallenges(ChangedPart part) {
     part.take("(.*\\.)?resources\\.requests\\..*").forEach(resources::addRequest);
     part.changes("resources\\.limits\\.cpu").stream()
         .filter(one -> amount(one.after(), 0) > amount(one.before(), NONE))
-        .forEach(part.roomier::add);
+        .forEach(one -> resources.addHigher(one, Key.CPU));
   }
 
   /** Cores or bytes. */
@@ -58,7 +58,7 @@ public record ResourceChallenges(ChangedPart part) {
         addLower(change, old, now);
       }
     } else if (now >= old) {
-      part.roomier.add(change);
+      addHigher(change, Key.MEMORY);
     } else if (now == 0) {
       part.leaveOpen(List.of(change), SHARED);
     } else {
@@ -84,11 +84,15 @@ public record ResourceChallenges(ChangedPart part) {
       new NodeChallenges(part).addCpu(causes, old, now, limit);
     } else if (now < Math.min(old, limit)) {
       Setting used = part.now.part().config().get(Key.MEMORY).get(Key.BASE);
-      boolean objects =
-          Differences.isStated(used)
-              ? now < amount(used.text(), 0)
-              : now <= ChangedPart.MODEST * old;
+      boolean objects = Differences.isStated(used) ? now < amount(used.text(), 0) : now == 0;
       new NodeChallenges(part).addMemory(causes, old / MEBI, now / MEBI, limit / MEBI, objects);
+    }
+  }
+
+  /** A pod's limit without a request is also its request, and so is worth a comment. */
+  private void addHigher(Difference change, Key key) {
+    if (!part.now.part().isPod() || part.now.resources().get(Key.REQUESTS).get(key).isGiven()) {
+      part.roomier.add(change);
     }
   }
 
