@@ -166,6 +166,7 @@ final class Merge {
         one -> service.serverRoutes.add(one.withTarget(deployedName(Proxies.target(one)))));
     service.aliases.addAll(given.aliases);
     service.mayBeAbsent = given.mayBeAbsent;
+    service.isMadeUp = given.isMadeUp;
     service.isDoubtfulWorker = given.isDoubtfulWorker;
     service.clues = given.clues.renamed(this::deployedName);
     service.deployment.merge(given.deployment);

@@ -192,6 +192,8 @@ final class ScenarioText {
     for (Service service : draft.services.values()) {
       if (service.keptIn != null) {
         standIns.put(service.name, service.keptIn.name);
+      } else if (service.isMadeUp) {
+        standIns.put(service.name, service.name);
       }
     }
     Coverage coverage = new Coverage(draft, loads);

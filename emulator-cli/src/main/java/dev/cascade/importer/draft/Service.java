@@ -60,6 +60,9 @@ public final class Service {
   /** Whether its address is in the cluster, where the files have no such service. */
   public boolean mayBeAbsent;
 
+  /** Whether it stands for a part of the platform that no file describes. */
+  public boolean isMadeUp;
+
   /** The service that it is really part of: the store of a queue, or the server of a consumer. */
   public @Nullable Service keptIn;
 

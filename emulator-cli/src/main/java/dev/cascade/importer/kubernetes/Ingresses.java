@@ -411,6 +411,7 @@ final class Ingresses {
     for (int i = 2; draft.services.containsKey(name) || draft.groups.containsKey(name); i++) {
       name = "ingress-" + i;
     }
+    draft.service(name).isMadeUp = true;
     return draft.service(name);
   }
 }

@@ -334,6 +334,7 @@ final class Findings {
                     entry.check().decisive.stream().map(Guess.Choice::guess),
                     entry.untested().stream().filter(any -> entry.outage().isPlain()))
                 .anyMatch(one -> one.topic() == GuessTopic.CALL && known.lacksPaths(one.owner()))
+            || known.isOfPlatform(entry.outage().part())
             || known.isTriggerAssumed(entry.outage()));
   }
 
@@ -362,7 +363,10 @@ final class Findings {
             entry.alternatives(),
             entry.check(),
             subject.guesses().stream().anyMatch(GuessedValue::declared));
-    List<String> doubts = words.doubts(subject.scenario().metadata().doubts());
+    List<String> doubts = new ArrayList<>(words.doubts(subject.scenario().metadata().doubts()));
+    if (known.isOfPlatform(part)) {
+      doubts.add("No file describes this part, so import assumed its pods and probes.");
+    }
     doubts.forEach(doubt -> text.add(Line.Label.NOTE, Line.Rank.CAVEAT, doubt));
     return new Finding(
         id,
@@ -407,7 +411,7 @@ final class Findings {
         outage.mechanism(),
         text.lines(),
         part == null ? null : known.service(part.name()),
-        LintRules.of(outage, subject.outline),
+        known.isOfPlatform(part) ? null : LintRules.of(outage, subject.outline),
         !doubts.isEmpty()
             || !entry.untested().isEmpty()
             || (assumptions.isEmpty()

@@ -51,11 +51,12 @@ class ImportedAuditTest {
       "services: {web: {threads: 4, paths: {/: {rate: 3/s}, /cart: {rate: 1/s, calls: {postgres: {}}}}}}";
 
   @TempDir Path folder;
+  private String files = WEB;
 
   private Emulation imported(String facts) throws IOException {
     Path out = Files.createTempDirectory(folder, "out");
     Files.writeString(out.resolve("system.yaml"), facts);
-    Path manifest = Files.writeString(folder.resolve("web.yaml"), WEB);
+    Path manifest = Files.writeString(folder.resolve("web.yaml"), files);
     Imported imported =
         new Importer(out, READER, stage -> {})
             .run(List.of(manifest), InputStream.nullInputStream());
@@ -155,5 +156,42 @@ class ImportedAuditTest {
         .allMatch(fault -> fault.target().equals("cluster/web"));
     assertThat(report.findings()).map(Finding::lint).contains(Lint.PRE_STOP);
     assertThat(report.questions()).noneMatch(one -> one.values().contains("web-lb"));
+  }
+
+  @Test
+  void estimatedShareIsAskedAsAShareOfItsPath() throws IOException {
+    AuditedSystem subject = AuditedSystem.of(imported(PATHS.replace("{}", "{share: about 10%}")));
+
+    assertThat(Guess.of(subject))
+        .filteredOn(guess -> guess.topic() == GuessTopic.SHARE)
+        .map(guess -> FactLine.of(guess.choices().get(0), new Knowledge(subject)))
+        .containsExactly("services: {web: {paths: {/cart: {calls: {postgres: {share: 5%}}}}}}");
+  }
+
+  @Test
+  void probedPodsGetNoRequestsBeforeTheirStart() throws IOException {
+    files =
+        WEB.replace("liveness", "readiness").replace("replicas: 2", "strategy: {type: Recreate}");
+
+    assertThat(audit("services: {web: {rate: 2/s}}", "web", 60).findings())
+        .map(Finding::title)
+        .contains("A rollout leaves web too few ready pods if it starts slowly");
+  }
+
+  @Test
+  void madeUpControllerIsNoPartOfTheOwner() throws IOException {
+    files =
+        WEB.replace("  template:\n", "  template:\n    metadata: {labels: {app: web}}\n")
+            + """
+        ---
+        {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, ports: [{port: 80}]}}
+        ---
+        {apiVersion: networking.k8s.io/v1, kind: Ingress, metadata: {name: web}, spec: {ingressClassName: nginx, rules: [{http: {paths: [{path: /, backend: {service: {name: web}}}]}}]}}
+        """;
+
+    assertThat(audit("services: {web: {rate: 2/s}}", "ingress", 30).findings())
+        .filteredOn(one -> "cluster/ingress".equals(one.part()))
+        .isNotEmpty()
+        .allMatch(one -> one.isUncertain() && one.lint() == null);
   }
 }

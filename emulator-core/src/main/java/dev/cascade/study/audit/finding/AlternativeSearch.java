@@ -28,7 +28,8 @@ public final class AlternativeSearch {
           GuessTopic.POOL,
           GuessTopic.SLOTS,
           GuessTopic.NEED,
-          GuessTopic.CALL);
+          GuessTopic.CALL,
+          GuessTopic.SHARE);
 
   /** Experiments that are repeated for one topic. */
   private static final int MAX_EXPERIMENTS = 8;

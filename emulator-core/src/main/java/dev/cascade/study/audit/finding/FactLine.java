@@ -41,7 +41,7 @@ final class FactLine {
   private static @Nullable String ofCall(Guess.Choice choice, String callee) {
     String key =
         switch (choice.guess().topic()) {
-          case CALL, PROBE -> "share";
+          case CALL, SHARE, PROBE -> "share";
           case NEED -> "optional";
           case POOL -> "pool";
           case TIMEOUT -> choice.guess().has(Key.TIMEOUT) ? "timeout" : null;
@@ -95,7 +95,7 @@ final class FactLine {
     Part callee = guess.callee();
     List<String> own =
         paths(
-            callee == null || guess.topic() == GuessTopic.PROBE
+            callee == null || guess.topic() == GuessTopic.PROBE || guess.topic() == GuessTopic.SHARE
                 ? guess.endpoint().stream()
                 : outline.calls.stream()
                     .filter(

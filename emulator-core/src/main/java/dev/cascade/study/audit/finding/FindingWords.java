@@ -101,9 +101,12 @@ public final class FindingWords {
                         : " never ends");
             case RELEASE -> "A costlier release of " + name + " fails requests";
             case SLOW_START ->
-                outage.smallest().podEffects().stuck().isEmpty()
-                    ? name + " gets requests before it has started"
-                    : "A probe kills " + name + " if it starts slowly";
+                (!outage.smallest().podEffects().stuck().isEmpty()
+                        ? "A probe kills %s if it starts slowly"
+                        : part != null && isStartProbed(part)
+                            ? "A rollout leaves %s too few ready pods if it starts slowly"
+                            : "%s gets requests before it has started")
+                    .formatted(name);
             case LATE_PROBE ->
                 outage.killsCaller()
                     ? "Faults of %s make the liveness probe kill %s"
@@ -128,6 +131,13 @@ public final class FindingWords {
             case PAIR -> "Two faults that are harmless alone affect users together";
           };
     };
+  }
+
+  /** Whether a probe keeps requests from a pod that does not listen yet. */
+  private static boolean isStartProbed(Part part) {
+    return Stream.of(Key.READINESS, Key.STARTUP_PROBE)
+        .map(part.outer()::get)
+        .anyMatch(probe -> probe.isGiven() && !probe.get(Key.TYPE).text().equals("exec"));
   }
 
   private String need(@Nullable Part part, String name) {
@@ -195,6 +205,7 @@ public final class FindingWords {
                             first ->
                                 first.question().equals(one.assumption(false, known).question())))
             .map(Guess.Choice::words)
+            .map(known::renamed)
             .distinct()
             .toList();
     if (!further.isEmpty()) {
@@ -379,7 +390,11 @@ public final class FindingWords {
           "It also holds with %s."
               .formatted(
                   Phrases.list(
-                      check.withstood.stream().map(Guess.Choice::words).distinct().toList())));
+                      check.withstood.stream()
+                          .map(Guess.Choice::words)
+                          .map(known::renamed)
+                          .distinct()
+                          .toList())));
     }
     longerWork().ifPresent(one -> text.add(Label.NOTE, Rank.MINOR, one));
   }

@@ -139,8 +139,17 @@ public record Guess(
                 .filter(group -> group.meaning() == Meaning.HANDLERS)
                 .limit(1)
                 .anyMatch(endpoint -> !outline.isAsked(part, endpoint));
+    boolean isMade =
+        topic == GuessTopic.CALL
+            && amount(value.value()) > 0
+            && value.alternatives().values().stream().allMatch(one -> amount(one) > 0);
     return Optional.of(
-        new Guess(value, setting, isProbe ? GuessTopic.PROBE : topic, owner, callee));
+        new Guess(
+            value,
+            setting,
+            isProbe ? GuessTopic.PROBE : isMade ? GuessTopic.SHARE : topic,
+            owner,
+            callee));
   }
 
   String key() {
@@ -176,7 +185,7 @@ public record Guess(
     double amount = text.equals("true") ? 1 : text.equals("none") ? Double.MAX_VALUE : amount(text);
     return switch (topic) {
       case NEED, POOL, SLOTS, REPLICAS, RETRY, CORES -> amount;
-      case CALL, PROBE, TIMEOUT, CRASH, START, QUEUE, RATE, WORK -> -amount;
+      case CALL, SHARE, PROBE, TIMEOUT, CRASH, START, QUEUE, RATE, WORK -> -amount;
     };
   }
 

@@ -79,7 +79,7 @@ public final class GuessCheck {
     // Amounts can decide only where something ran out.
     Set<String> crowded = outage.isPlain() ? new TreeSet<>() : outage.crowded(outline);
     return switch (guess.topic()) {
-      case CALL, NEED, TIMEOUT, CRASH -> leadsThere;
+      case CALL, SHARE, NEED, TIMEOUT, CRASH -> leadsThere;
       // A deeper probe ends no outage; the search of alternatives tries it.
       case PROBE -> leadsThere && guess.furthest(true).isPresent();
       case REPLICAS -> isOwn || crowded.contains(guess.owner());
@@ -168,7 +168,11 @@ public final class GuessCheck {
       return !effect.observation().endedEarly()
           && choices.stream()
               .map(choice -> choice.guess().topic())
-              .allMatch(topic -> topic == GuessTopic.CALL || topic == GuessTopic.PROBE);
+              .allMatch(
+                  topic ->
+                      topic == GuessTopic.CALL
+                          || topic == GuessTopic.SHARE
+                          || topic == GuessTopic.PROBE);
     }
     boolean isGone = isGone(effect, telling);
     if (!isGone) {
@@ -197,7 +201,11 @@ public final class GuessCheck {
     return decisive.stream()
             .map(choice -> choice.guess().topic())
             .allMatch(
-                topic -> topic.isAmount() || topic == GuessTopic.NEED || topic == GuessTopic.CALL)
+                topic ->
+                    topic.isAmount()
+                        || topic == GuessTopic.NEED
+                        || topic == GuessTopic.CALL
+                        || topic == GuessTopic.SHARE)
         && guesses.stream().anyMatch(guess -> guess.topic().isDemand())
         && guesses.stream().map(Guess::topic).filter(GuessTopic::isAmount).distinct().count() > 1;
   }

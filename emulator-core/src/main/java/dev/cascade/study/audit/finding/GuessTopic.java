@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /** The kinds of assumption that an audit varies, the likeliest to decide first. */
 public enum GuessTopic {
   CALL(Meaning.SHARE, "Does %1$s call %2$s for its requests?"),
+  /** A {@link #CALL} that is known to be made. */
+  SHARE(Meaning.SHARE, "What share of the requests to %1$s calls %2$s?"),
   NEED(Meaning.FALLBACK, "Can %1$s respond without %2$s?"),
   /** A {@link #CALL} of an endpoint that no request reaches. */
   PROBE(Meaning.SHARE, "Does the health check of %1$s ask %2$s?"),

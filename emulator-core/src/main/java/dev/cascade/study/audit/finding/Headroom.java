@@ -1,7 +1,5 @@
 package dev.cascade.study.audit.finding;
 
-import dev.cascade.scenario.GuessedValue;
-import dev.cascade.scenario.Section;
 import dev.cascade.scenario.graph.Key;
 import dev.cascade.study.audit.execution.ExperimentRunner;
 import dev.cascade.study.audit.execution.Harm;
@@ -91,9 +89,7 @@ public final class Headroom {
   private boolean restsOnGuesses() {
     return subject.guesses().stream()
         .anyMatch(
-            guess ->
-                guess.note().startsWith(Section.CONFIGURATION.key + "." + GuessedValue.PREFIX)
-                    && guess.path().matches(".*\\.(preset|threads|cpu|rate)"));
+            guess -> guess.declared() && guess.path().matches(".*\\.(preset|threads|cpu|rate)"));
   }
 
   private boolean scales() {

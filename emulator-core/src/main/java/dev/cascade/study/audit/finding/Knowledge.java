@@ -48,6 +48,11 @@ public final class Knowledge {
     return part != null && provenance.standIns().containsKey(part.label());
   }
 
+  /** Whether a part stands for one of the platform, such as its ingress controller. */
+  public boolean isOfPlatform(@Nullable Part part) {
+    return part != null && part.label().equals(provenance.standIns().get(part.label()));
+  }
+
   public boolean lacksPaths(String name) {
     return provenance.assumedCalls().contains(service(name));
   }
@@ -142,7 +147,7 @@ public final class Knowledge {
     Part part = outline.parts.get(name);
     String label = part == null ? name : part.label();
     String service = provenance.standIns().get(label);
-    if (service == null) {
+    if (service == null || service.equals(label)) {
       return outline.clusters.stream()
               .anyMatch(one -> name.matches(Pattern.quote(one.name()) + "-[0-9]+"))
           ? "a node"
