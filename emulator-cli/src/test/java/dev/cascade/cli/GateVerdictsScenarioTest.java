@@ -158,9 +158,8 @@ class GateVerdictsScenarioTest {
         limit.gives("less-memory/web", "memory: 1Gi", "memory: 512Mi"),
         limit.gives(TOLD, "memory: 1200Mi", "memory: 1000Mi"),
         limit.gives(TOLD, "", "memory: 512Mi"),
-        limit.gives("512Mi → 1Gi", "memory: 512Mi", "memory: 1Gi"),
-        pod("resources: {requests: {memory: 256Mi}, limits: {@}}")
-            .gives("", "memory: 512Mi", "memory: 1Gi"),
+        limit.gives("", "memory: 512Mi", "memory: 1Gi"),
+        pod("resources: {limits: {@}}").gives("512Mi → 1Gi", "memory: 512Mi", "memory: 1Gi"),
         limit.gives("could not be judged", "memory: 512Mi", ""),
         pod("resources: {@}")
             .gives("less-memory/web", "requests: {memory: 1Gi}", "limits: {memory: 900Mi}"),
