@@ -2,6 +2,7 @@ package dev.cascade.importer;
 
 import dev.cascade.importer.draft.Clues.Clue;
 import dev.cascade.importer.draft.Draft;
+import dev.cascade.importer.draft.Role;
 import dev.cascade.importer.draft.Service;
 import dev.cascade.importer.draft.Words;
 import dev.cascade.importer.facts.FactTrees;
@@ -138,13 +139,14 @@ public final class Planned {
     String owner = service.name;
     if (limit.isOfCall()) {
       Draft draft = plan.merge().draft();
-      boolean isOfStore = name.matches(".*(db|database|sql|query|statement|pool).*");
+      boolean isOfDatabase = (prefix + name).matches(".*(db|database|sql|query|statement|pool).*");
       Optional<String> target =
           Calls.callees(draft, service).stream()
               .min(
                   Comparator.comparing(
                           (String one) -> Products.words(one).stream().noneMatch(name::contains))
-                      .thenComparing(one -> draft.service(one).role().isStore() != isOfStore));
+                      .thenComparing(one -> draft.service(one).role().isStore() != isOfDatabase)
+                      .thenComparing(one -> draft.service(one).role() != Role.DATABASE));
       if (target.isEmpty()) {
         return Optional.empty();
       }

@@ -177,7 +177,13 @@ final class Charts {
           chart.beside().add(file);
         }
       } else if (fits(
-          Yaml.read(folder.view(), file), chart, isInside && words.contains("values"))) {
+          Yaml.read(folder.view(), file),
+          chart,
+          // A chart without values of its own has no keys to compare.
+          words.contains("values")
+              && (isInside
+                  || (owners.size() == 1
+                      && !folder.view().isFile(chart.path().resolve("values.yaml")))))) {
         String environment =
             Stream.concat(
                     Stream.of(Stage.environment(rest)),

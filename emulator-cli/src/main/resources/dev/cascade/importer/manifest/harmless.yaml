@@ -118,6 +118,7 @@ changes:
     - (*.|)(command|args|env|envFrom|entrypoint|environment|env_file)(.*|)
     - healthcheck(.(interval|timeout|retries|start_period)|) shm_size ulimits.* restart
     - annotations.*(body|buffer)-size affinity.* spec.progressDeadlineSeconds
+    - (*.|)(volumes|volumeMounts|tmpfs|tolerations|securityContext|httpGet.httpHeaders)(.*|) annotations.*modsecurity*
 
   # The next five lists have words of names, in lower case; a-b are two in a row.
   # Variables, keys and flags that look like a limit

@@ -413,6 +413,10 @@ final class Findings {
         part == null ? null : known.service(part.name()),
         known.isOfPlatform(part) ? null : LintRules.of(outage, subject.outline),
         !doubts.isEmpty()
+            || (outage.isPlain()
+                && part != null
+                && known.isUseAssumed(part.name())
+                && known.isImported)
             || !entry.untested().isEmpty()
             || (assumptions.isEmpty()
                 && !(entry.alternatives().isEmpty() && entry.check().decisive.isEmpty())));

@@ -247,7 +247,7 @@ final class UnreadChanges {
         (names, all) ->
             sentences.add(
                 "%s of %s: not emulated.%s"
-                    .formatted(names, Phrases.list(all), bindings.get(names))));
+                    .formatted(names, Phrases.list(all), bindings.getOrDefault(names, ""))));
     compareFiles();
   }
 
@@ -283,6 +283,16 @@ final class UnreadChanges {
     Map<String, Field> after = now.fields.getOrDefault(owner, Map.of());
     String name = (owner.kind() + " " + owner.name()).strip();
 
+    if (!old.fields.containsKey(owner)
+        && old.fields.keySet().stream()
+            .anyMatch(
+                one ->
+                    !now.fields.containsKey(one)
+                        && one.equals(
+                            new Owner(
+                                owner.kind(), one.namespace(), owner.name(), owner.replaced())))) {
+      owners.computeIfAbsent("another namespace", any -> new ArrayList<>()).add(name);
+    }
     Listed listed =
         owner.kind().matches("Job|Secret") ? Listed.LIMITS : Harmless.BUNDLED.listedIn(name, true);
     List<Field> unread = unread(before, after, listed, owner);
@@ -407,7 +417,7 @@ final class UnreadChanges {
               || (opened.contains(name) && !name.endsWith(".sh"));
       if ((isSettings || opened.contains(name) || OTHER.matcher(name).matches())
           && !has(name, side -> side.parsed)) {
-        boolean isDeployed = opened.contains(name) || has(name, side -> side.rendered);
+        boolean isDeployed = opened.contains(name) || isRendered(name);
         Listed listed = Harmless.BUNDLED.listedIn(name, isDeployed);
         boolean isAside = !isSettings || listed == Listed.LIMITS;
         // A new file beside the deployment changes none of its limits.
@@ -425,9 +435,17 @@ final class UnreadChanges {
         .anyMatch(side -> files.apply(side).contains(Overlay.real(side.file(name))));
   }
 
+  /** Helm's partials count with the templates beside them. */
+  private boolean isRendered(String name) {
+    Path folder = Overlay.real(now.file(name)).resolveSibling("");
+    return has(name, side -> side.rendered)
+        || (name.matches("(.*/)?templates/_[^/]*")
+            && now.rendered.stream().anyMatch(file -> file.startsWith(folder)));
+  }
+
   private void compareFile(String name, Listed listed, boolean isOutside) {
     List<Field> unread = new ArrayList<>(unread(old.values(name), now.values(name), listed, null));
-    if (has(name, side -> side.rendered) && !old.texts().equals(now.texts())) {
+    if (isRendered(name) && !old.texts().equals(now.texts())) {
       // Its changes count through the manifests, except for a limit that shows in none of them.
       Map<String, Integer> lines = new TreeMap<>();
       old.texts().forEach(line -> lines.merge(line, -1, Integer::sum));
@@ -446,7 +464,7 @@ final class UnreadChanges {
       Clue file = new Clue(name, now.text(now.file(name)), now.file(name).toString(), 0);
       sentences.add(
           name
-              + (isOutside && !has(name, side -> side.rendered)
+              + (isOutside && !isRendered(name)
                   ? ": not part of the imported deployment. Maybe choose another with --deployment?"
                   : ": import takes nothing from %s.%s"
                       .formatted(names(unread), binding(unread, file))));

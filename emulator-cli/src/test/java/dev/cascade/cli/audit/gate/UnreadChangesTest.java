@@ -112,6 +112,19 @@ class UnreadChangesTest {
         .isEqualTo(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          metadata: {name: web} | metadata: {name: web, namespace: dev}         | another namespace of Deployment web
+          volumes: [            | volumes: [{name: scratch, emptyDir: {}},      | volumes.name of Deployment web
+          annotations: {        | annotations: {a.io/modsecurity-snippet: deny, | of Ingress web
+          """)
+  void listsWhatOnlyTheModelMayIgnore(String old, String now, String expected) throws IOException {
+    assertThat(unread(CLUSTER, CLUSTER.replace(old, now))).contains(expected);
+  }
+
   private static String compose(String keys) {
     return "services:\n  web: {image: acme/web, ports: [80], %s}\n".formatted(keys);
   }

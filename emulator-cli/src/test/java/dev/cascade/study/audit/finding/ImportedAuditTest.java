@@ -175,7 +175,9 @@ class ImportedAuditTest {
 
     assertThat(audit("services: {web: {rate: 2/s}}", "web", 60).findings())
         .map(Finding::title)
-        .contains("A rollout leaves web too few ready pods if it starts slowly");
+        .contains(
+            "A rollout leaves web too few ready pods if it starts slowly",
+            "A rollout of web stops all its pods at once");
   }
 
   @Test

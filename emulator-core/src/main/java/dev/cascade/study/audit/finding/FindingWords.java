@@ -97,7 +97,9 @@ public final class FindingWords {
                 "A rollout of "
                     + name
                     + (outage.smallest().podEffects().stuck().isEmpty()
-                        ? " loses requests"
+                        ? (LintRules.stopsAllFirst(part)
+                            ? " stops all its pods at once"
+                            : " loses requests")
                         : " never ends");
             case RELEASE -> "A costlier release of " + name + " fails requests";
             case SLOW_START ->

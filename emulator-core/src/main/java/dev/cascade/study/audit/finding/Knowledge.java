@@ -58,7 +58,7 @@ public final class Knowledge {
   }
 
   /** Whether it is an assumption which requests use a part. */
-  boolean isUseAssumed(String part) {
+  public boolean isUseAssumed(String part) {
     return outline.areCallsGuessed()
         || outline.parts.keySet().stream()
             .anyMatch(

@@ -19,7 +19,8 @@ public final class LintRules {
     }
     List<Lint> causes =
         switch (outage.family()) {
-          case ROLLOUT -> List.of(Lint.PRE_STOP, Lint.READINESS);
+          case ROLLOUT ->
+              stopsAllFirst(outage.part()) ? List.of() : List.of(Lint.PRE_STOP, Lint.READINESS);
           case SLOW_START -> List.of(Lint.READINESS);
           case DRAIN -> List.of(Lint.SINGLE_REPLICA, Lint.PRE_STOP, Lint.READINESS);
 
@@ -51,5 +52,11 @@ public final class LintRules {
       case READINESS -> !pod.outer().get(Key.READINESS).isGiven();
       case SINGLE_REPLICA -> pod.replicas() == 1 && !pod.outer().get(Key.REPLICAS).isGuess();
     };
+  }
+
+  /** Whether its rollout stops all pods before it starts one, as the strategy Recreate does. */
+  static boolean stopsAllFirst(@Nullable Part part) {
+    return part != null
+        && part.outer().get(Key.ROLLING_UPDATE).get(Key.MAX_UNAVAILABLE).text().equals("100%");
   }
 }

@@ -3,6 +3,7 @@ package dev.cascade.study.audit.gate;
 import dev.cascade.node.Meaning;
 import dev.cascade.node.Profile;
 import dev.cascade.scenario.GuessedValue;
+import dev.cascade.scenario.Provenance;
 import dev.cascade.scenario.graph.Key;
 import dev.cascade.scenario.graph.Setting;
 import dev.cascade.study.audit.experiment.AuditedSystem;
@@ -42,8 +43,8 @@ public final class Differences {
     guessedNow = declared(now).keySet();
     Map<String, Part> before = parts(old);
     Map<String, Part> after = parts(now);
-    note(only(after, before), "New, and so without a baseline: %s.");
-    note(only(before, after), "Removed: %s.");
+    note(only(after, before, now), "New, and so without a baseline: %s.");
+    note(only(before, after, old), "Removed: %s.");
     after.forEach(
         (name, part) -> {
           Part earlier = before.get(name);
@@ -68,10 +69,16 @@ public final class Differences {
     return all;
   }
 
-  private static List<String> only(Map<String, Part> these, Map<String, Part> others) {
+  private static List<String> only(
+      Map<String, Part> these, Map<String, Part> others, AuditedSystem system) {
+    Provenance imported = system.scenario().metadata().imported();
     return these.values().stream()
         .filter(part -> !others.containsKey(part.name()))
-        .map(Part::label)
+        .map(
+            part ->
+                imported != null && imported.standIns().containsKey(part.label())
+                    ? "import's stand-in " + part.label()
+                    : part.label())
         .toList();
   }
 

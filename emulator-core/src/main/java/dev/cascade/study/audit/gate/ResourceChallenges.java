@@ -86,6 +86,8 @@ public record ResourceChallenges(ChangedPart part) {
       Setting used = part.now.part().config().get(Key.MEMORY).get(Key.BASE);
       boolean objects = Differences.isStated(used) ? now < amount(used.text(), 0) : now == 0;
       new NodeChallenges(part).addMemory(causes, old / MEBI, now / MEBI, limit / MEBI, objects);
+    } else if (now < old) {
+      part.leaveOpen(causes, "its limit is no higher, and is judged instead");
     }
   }
 
