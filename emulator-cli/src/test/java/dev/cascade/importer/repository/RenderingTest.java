@@ -36,7 +36,7 @@ class RenderingTest {
           """
    helm template shop @/c -f @/c/values-prod.yaml | c=*a; c/values-prod.yaml=a: 1
    helm template shop @/c -f @/values-prod.yaml | c/Chart.yaml=name: shop; c/templates/a.yaml=+a; values-prod.yaml=a: 1
-          helm template shop @/c -f @/values.yaml | c=*a; values.yaml=global: {}
+   helm template shop @/c -f @/values.yaml | c=*a; values.yaml=global: {}
    helm template shop @/c -f @/c-values.yaml -f @/prod.yaml | c=*a; c-values.yaml=global: {}; prod.yaml=global: {}
    kubectl kustomize @ | a.yaml=+a; kustomization.yaml={resources: [a.yaml], namePrefix: x}
    helmfile -f @/helmfile.yaml -e prod template | c=*a; helmfile.yaml=environments:~  prod: {}
