@@ -141,7 +141,8 @@ final class FieldEdits {
         Stream.of(owner)
             .flatMap(any -> declarations().stream())
             .flatMap(one -> one.slots(List.of(), texts).stream());
-    return own.findFirst().or(() -> whole.reduce((overlay, base) -> base));
+    // Overlays come before their base, but a template's likeliest object comes first.
+    return own.findFirst().or(() -> whole.reduce((one, next) -> one.isTemplate() ? one : next));
   }
 
   /** Whether a compose service has a fixed name or port of the host, so that only one can run. */

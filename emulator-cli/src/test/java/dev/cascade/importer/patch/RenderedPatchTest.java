@@ -169,4 +169,25 @@ class RenderedPatchTest {
     assertThat(project.at(files.place(WEB + "replicas")))
         .isEqualTo("overlays/production/kustomization.yaml: - {name: web, count: 2}");
   }
+
+  @Test
+  void placesAWorkloadAtItsOwnObjectOfATemplate() throws IOException {
+    assumeTrue(Project.hasTool("helm"), "helm is not on the PATH");
+    String object =
+        """
+        ---
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata:
+          name: {{ .Release.Name }}%s
+        spec: {template: {spec: {containers: [{name: a, image: shop/a, ports: [{containerPort: 80}]}]}}}
+        """;
+    UserFiles files =
+        new Project(top)
+            .file("chart/Chart.yaml", "{apiVersion: v2, name: web, version: 1.0.0}")
+            .file("chart/templates/all.yaml", object.formatted("") + object.formatted("-login"))
+            .imported();
+
+    assertThat(files.place("topology.cluster.deployments.web-login").line()).isBetween(7, 12);
+  }
 }
