@@ -92,7 +92,7 @@ class AuditDigestTest {
             .mapToObj(
                 i ->
                     FindingCopy.of(SampleAudits.finding("part-" + i, null))
-                        .lint(i == 0 ? null : Lint.values()[i % 3])
+                        .lint(i == 0 ? null : List.of(Lint.values()).get(i % 3))
                         .build())
             .toList();
 
