@@ -12,6 +12,7 @@ import dev.cascade.study.audit.system.CallSite;
 import dev.cascade.study.audit.system.Part;
 import dev.cascade.study.audit.system.Phrases;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,13 +73,13 @@ public final class Differences {
   private static List<String> only(
       Map<String, Part> these, Map<String, Part> others, AuditedSystem system) {
     Provenance imported = system.scenario().metadata().imported();
+    List<String> standIns =
+        imported == null ? List.of() : List.copyOf(imported.standIns().keySet());
     return these.values().stream()
         .filter(part -> !others.containsKey(part.name()))
-        .map(
-            part ->
-                imported != null && imported.standIns().containsKey(part.label())
-                    ? "import's stand-in " + part.label()
-                    : part.label())
+        .map(Part::label)
+        .sorted(Comparator.comparing(standIns::contains))
+        .map(label -> standIns.contains(label) ? "import's stand-in " + label : label)
         .toList();
   }
 
