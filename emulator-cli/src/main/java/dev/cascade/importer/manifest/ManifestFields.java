@@ -144,7 +144,9 @@ public final class ManifestFields {
               : new Step(label, NAMED.matcher(key).matches() ? ifName(label) : "");
       boolean isOneOfSeveral =
           key.equals("initContainers") || (key.equals("containers") && items.size() > 1);
-      (isOneOfSeveral ? new ManifestFields(owner, fields, ifName(label) + "'s ") : this)
+      (isOneOfSeveral
+              ? new ManifestFields(owner, fields, Unread.shown(label, false) + "'s ")
+              : this)
           .collect(name, and(path, item), items.get(i), key.equals("env") ? items.get(i) : whole);
     }
     // A reference stands for its variable.
