@@ -3,7 +3,7 @@ package dev.cascade.node;
 import java.util.Arrays;
 import java.util.regex.Pattern;
 
-/** What a setting {@link Means}. A group and its main key may mean the same. */
+/** The values of {@link Means}. A group and its main key may mean the same. */
 public enum Meaning {
   /** The items that answer requests, each for its {@code path}. */
   HANDLERS("endpoints|queries"),
@@ -16,7 +16,7 @@ public enum Meaning {
   PROGRAM("config|deployments"),
   /** A name or port, which limits nothing. */
   LABEL("name"),
-  /** What a part is, or whom it asks. */
+  /** A part's model or stack, or the target of a call. */
   SHAPE("model|preset|target"),
   /** The share of the requests that make a call. */
   SHARE("share"),

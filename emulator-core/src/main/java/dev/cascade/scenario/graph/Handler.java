@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 
 /** A piece of a program that does work and makes calls. */
 public record Handler(Role role, Setting setting) {
-  /** What starts its work. */
+  /** The cause of its work. */
   public enum Role {
     /** Any request or message, as in a worker, or a miss in a cache. */
     PROGRAM,

@@ -249,7 +249,7 @@ public final class Setting {
     return items;
   }
 
-  /** What it means; an item of a list means what the list does. */
+  /** Its declared meaning; an item of a list has the list's. */
   public Meaning meaning() {
     return key != null
         ? key.meaning()

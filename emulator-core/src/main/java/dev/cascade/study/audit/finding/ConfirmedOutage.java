@@ -56,7 +56,7 @@ public record ConfirmedOutage(
     return fits && isFullSize() ? seen.mechanism() : List.of();
   }
 
-  /** Where a cascade reaches its victims; its own part may only get the backlog from there. */
+  /** The part at which a cascade reaches its victims; its own may only get the backlog. */
   String passage(Part own) {
     return chain.stream()
         .filter(link -> link.limit() != null && link.target() != null)

@@ -38,7 +38,7 @@ public final class ChallengeRun {
   /** Why the runs do not decide it; null if they do. */
   public @Nullable String undecided;
 
-  /** What the runs showed, as a sentence. */
+  /** The result of the runs, as a sentence. */
   public String shown;
 
   /** Whether that is for lack of runs. */

@@ -20,7 +20,7 @@ public record Comparison(
   public enum Verdict {
     /** A finding is new or worse because of it. */
     WORSE,
-    /** There is no objection to it. */
+    /** The change gets no objection. */
     PASSED,
     /** It is among those that were not judged. */
     OPEN;
@@ -31,7 +31,7 @@ public record Comparison(
     }
   }
 
-  /** What a change that has passed does to the room of its part. */
+  /** The effect of a passed change on its part's spare capacity. */
   public enum Margin {
     /** It only gives more CPU or memory. */
     @JsonProperty("more")
