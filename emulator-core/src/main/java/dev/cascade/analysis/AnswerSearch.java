@@ -158,8 +158,8 @@ public final class AnswerSearch {
 
   /** The chain of one of this run's episodes. */
   public List<ChainLink> chain(Episode episode) {
-    return new ChainSearch(run, occupancies(), reach.steps(), episode, calm(episode))
-        .from(origins(episode));
+    ChainSearch search = new ChainSearch(run, occupancies(), reach.steps(), episode, calm(episode));
+    return search.from(origins(episode)).stream().map(search::withSkippedHolders).toList();
   }
 
   /** The causal graph of one of this run's episodes. */

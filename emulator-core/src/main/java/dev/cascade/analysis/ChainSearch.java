@@ -62,6 +62,9 @@ final class ChainSearch {
           Kind.POOL,
           Kind.LOCK);
 
+  /** The things whose holders wait for nothing, so that none is followed. */
+  private static final List<Kind> ENDS = List.of(Kind.CPU, Kind.CPU_LIMIT, Kind.TOKENS, Kind.QUEUE);
+
   private final RunSeries run;
   private final Occupancies occupancies;
   private final List<DoneStep> steps;
@@ -187,6 +190,30 @@ final class ChainSearch {
     return links;
   }
 
+  /** A link of the finished chain, with the substantial holders that lead elsewhere. */
+  ChainLink withSkippedHolders(ChainLink link) {
+    LimitWords limit = words.get(link.untold());
+    if (limit == null || ENDS.contains(link.limit())) {
+      return link;
+    }
+    List<Holder> skipped = limit.rivals().stream().filter(one -> !covers(limit.use, one)).toList();
+    return skipped.isEmpty() ? link : limit.link(skipped);
+  }
+
+  /** Whether a further holder waited for something that the chain has examined. */
+  private boolean covers(LimitUse use, Holder holder) {
+    Awaited awaited = occupancies.awaitedBy(holder, use);
+    if (Objects.equals(awaited, occupancies.awaitedBy(use.holders().get(0), use))) {
+      return true;
+    }
+    if (awaited instanceof Awaited.Call call) {
+      String callee = occupancies.callee(use.node(), call.target());
+      return visited.contains(List.of(callee, call.path()))
+          || told.values().stream().anyMatch(one -> one.node().equals(callee));
+    }
+    return told.containsKey(awaited);
+  }
+
   /** The words of a limit in a chain of this search. */
   LimitWords wordsOf(ChainLink limit) {
     return Objects.requireNonNull(words.get(limit.untold()));
@@ -199,7 +226,7 @@ final class ChainSearch {
 
   private ChainLink limit(LimitUse use, boolean isOfEpisode, @Nullable Awaited awaited) {
     LimitWords limit = new LimitWords(occupancies, use, isOfEpisode, awaited);
-    ChainLink link = limit.link();
+    ChainLink link = limit.link(List.of());
     words.put(link.untold(), limit);
     return link;
   }
@@ -379,8 +406,7 @@ final class ChainSearch {
     if (use.kind() == Kind.QUEUE) {
       backlog(node);
     }
-    if (holder == null
-        || List.of(Kind.CPU, Kind.CPU_LIMIT, Kind.TOKENS, Kind.QUEUE).contains(use.kind())) {
+    if (holder == null || ENDS.contains(use.kind())) {
       return;
     }
     if (awaited != null) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ final class LimitWords {
   /** Share from which a line also names the second holder; a guess. */
   private static final double SECOND = 0.25;
 
+  /** Part of the largest holder's share from which another one is substantial; a guess. */
+  private static final double RIVAL = 1.0 / 3;
+
   /** As {@link #NAMED} on a disk, where what grew may be small beside the old files. */
   private static final double NAMED_ON_DISK = 0.01;
 
@@ -30,7 +34,7 @@ final class LimitWords {
   private static final double THROUGHOUT = 0.9;
 
   private final Occupancies occupancies;
-  private final LimitUse use;
+  final LimitUse use;
   private final boolean isOfEpisode; // else its span began earlier
   private final @Nullable Awaited awaited; // by the largest holder, for most of its time
 
@@ -136,7 +140,8 @@ final class LimitWords {
                         .formatted(
                             Words.percent(use.shareOf(one)),
                             shortHolder(one),
-                            awaited instanceof Awaited.Call ? waiting(one, awaited) : second()))
+                            (awaited instanceof Awaited.Call ? waiting(one, awaited) : "")
+                                + second()))
             .orElse("")
         + starved();
   }
@@ -152,6 +157,16 @@ final class LimitWords {
 
   /** The largest holder may be the victim that queued up behind the second. */
   private String second() {
+    if (awaited instanceof Awaited.Call first) {
+      for (Holder one : rivals()) {
+        if (occupancies.awaitedBy(one, use) instanceof Awaited.Call call
+            && !call.target().equals(first.target())) {
+          String share = Words.percent(use.shareOf(one));
+          return "; %s to %s%s".formatted(share, shortHolder(one), waiting(one, call));
+        }
+      }
+      return "";
+    }
     return use.holders().stream()
         .skip(1)
         .findFirst()
@@ -225,7 +240,18 @@ final class LimitWords {
             .contains(use.kind());
   }
 
-  ChainLink link() {
+  /** The further holders that have a substantial share beside the largest. */
+  List<Holder> rivals() {
+    List<Holder> all = use.holders();
+    return all.stream()
+        .skip(1)
+        .filter(one -> use.shareOf(one) >= Math.max(NAMED, RIVAL * use.shareOf(all.get(0))))
+        .filter(one -> !isOfHost())
+        .toList();
+  }
+
+  /** The link, which names the holders that the chain does not follow, and what they waited for. */
+  ChainLink link(List<Holder> skipped) {
     double least = use.kind() == Occupancy.Kind.DISK_SPACE ? NAMED_ON_DISK : NAMED;
     List<Holder> holders =
         use.holders().stream().filter(one -> use.shareOf(one) >= least).limit(3).toList();
@@ -256,7 +282,14 @@ final class LimitWords {
             + (parts.isEmpty() || isOfHost()
                 ? ""
                 : ": " + String.join(awaited == null ? ", " : "; ", parts))
-            + ".");
+            + "."
+            + skipped.stream().map(this::notFollowed).collect(Collectors.joining()));
+  }
+
+  private String notFollowed(Holder holder) {
+    String share = Words.percent(use.shareOf(holder));
+    String waiting = waiting(holder, occupancies.awaitedBy(holder, use));
+    return " Not followed: %s (%s)%s.".formatted(holder(holder), share, waiting);
   }
 
   private String state() {

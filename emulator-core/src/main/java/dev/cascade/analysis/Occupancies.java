@@ -165,6 +165,16 @@ final class Occupancies {
         .orElse(null);
   }
 
+  /** The call or limit that a holder of a full thing mostly waited for; null if there is none. */
+  @Nullable Awaited awaitedBy(Holder holder, LimitUse use) {
+    Awaited awaited =
+        use.limit().isShared()
+            ? callOf(holder, use.span())
+            : use.awaitedBy(key -> key.isFull() && key.holder().equals(holder));
+    boolean isCall = holder.kind() == Holder.Kind.CALL || holder.kind() == Holder.Kind.RETRY;
+    return awaited == null && isCall ? new Awaited.Call(holder.name(), "", true) : awaited;
+  }
+
   private Stream<SampleKey> keys(String node) {
     return all.stream()
         .filter(one -> one.node().equals(node))
