@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.CorrectedDefaults;
 import dev.cascade.cli.text.CorrectedDefaults.Correction;
+import dev.cascade.cli.text.CorrectionTable;
 import dev.cascade.run.Version;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
@@ -147,8 +148,11 @@ class CorrectedDefaultsTest {
     assertThat(text.code()).as(text.toString()).isEqualTo(1);
     assertThat(text.out())
         .contains("CORRECTED DEFAULTS", "--set '" + setting + "'", "The selector")
+        .contains("Ignore these if the file was written for this version.")
         .doesNotContain("misspelt");
     assertThat(json.at("/correctedDefaults/0/restoredBy/0").asText()).isEqualTo(setting);
+    assertThat(json.at("/correctedDefaults/0/appliesTo").asText())
+        .isEqualTo("only files written for release 0.1 or earlier");
     assertThat(restored.code()).as(restored.toString()).isZero();
     assertThat(restored.out()).contains("misspelt").doesNotContain("CORRECTED DEFAULTS");
   }
@@ -171,6 +175,33 @@ class CorrectedDefaultsTest {
     assertThat(run(cli, cli.file("new.yaml", text.replace("X", Version.of()))).out())
         .doesNotContainIgnoringCase("corrected default");
     assertThat(run(cli, cli.file("old.yaml", text)).out()).contains("CORRECTED DEFAULTS");
+  }
+
+  @Test
+  void starterAndItsSavedCopyNameTheirVersion() {
+    Cli cli = new Cli(folder);
+    assertThat(cli.call("init", "shop", "--dir", folder.toString()).code()).isZero();
+
+    String copy = cli.file("copy.yaml", read(folder.resolve("shop.yaml")).merged());
+
+    assertThat(read(Path.of(copy)).metadata().labels()).containsEntry(Version.LABEL, Version.of());
+  }
+
+  @Test
+  void importedFileGetsNoCorrections() {
+    Cli cli = new Cli(folder);
+    String text =
+        RETRIES.replace(
+            "{name: retries}",
+            "{name: retries, imported: {standIns: {}, assumedCalls: [], incomplete: []}}");
+
+    Cli.Said said = run(cli, cli.file("imported.yaml", text));
+
+    assertThat(said.code()).isEqualTo(1);
+    assertThat(said.out()).doesNotContainIgnoringCase("corrected default");
+    assertThat(CorrectionTable.ROWS.get(CorrectionTable.ROWS.size() - 1).changedAfter())
+        .as("later releases write metadata.imported, so their corrections must reach such files")
+        .isEqualTo("ff933897");
   }
 
   @Test

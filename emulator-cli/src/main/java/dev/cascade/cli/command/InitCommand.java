@@ -6,6 +6,7 @@ import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.process.Home;
 import dev.cascade.cli.process.UsageException;
 import dev.cascade.run.Shell;
+import dev.cascade.run.Version;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.result.RunJson;
 import java.io.IOException;
@@ -122,6 +123,7 @@ public final class InitCommand implements Callable<Integer> {
     text =
         text.replace("@SCHEMA@", schemaLine())
             .replace("@REPOSITORY@", repository())
+            .replace("@BUILD@", Version.of())
             .replace("@NAME@", name)
             .replace("@CLASS@", className());
     for (String key : versions.stringPropertyNames()) {

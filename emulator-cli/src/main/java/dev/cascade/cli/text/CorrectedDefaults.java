@@ -32,6 +32,7 @@ public final class CorrectedDefaults {
   /** The corrections that may explain why a run did not pass, oldest first. */
   public static List<Correction> of(RunResult result) {
     if (result.scenario().faults() != null
+        || result.scenario().metadata().imported() != null
         || Version.of().equals(result.scenario().metadata().labels().get(Version.LABEL))
         || result.scenario().topology().stream()
             .anyMatch(entry -> entry.model().name().equals("pekko"))) {
@@ -70,6 +71,8 @@ public final class CorrectedDefaults {
         ObjectNode item = list.addObject().put("change", one.change());
         one.restoredBy().forEach(item.putArray("restoredBy")::add);
         item.put("changedAfter", one.changedAfter());
+        item.put(
+            "appliesTo", "only files written for release " + one.changedAfter() + " or earlier");
       }
     }
     return json;

@@ -340,7 +340,8 @@ public final class Summary {
       return;
     }
     heading("CORRECTED DEFAULTS");
-    out.println("    These changes may explain the verdict. CHANGELOG.md has the upgrade steps.");
+    out.println("    Ignore these if the file was written for this version. For an older file");
+    out.println("    they may explain the verdict; CHANGELOG.md has the upgrade steps.");
     String release = "";
     for (CorrectedDefaults.Correction correction : corrections) {
       if (!correction.changedAfter().equals(release)) {
