@@ -317,9 +317,17 @@ public record Effect(
 
   /** Whether its last 10 s are without harm, and nothing was restarted or is still under way. */
   boolean hasRecovered() {
-    return !podEffects.isUnderWay()
-        && harms.stream()
-            .allMatch(harm -> harm.untilSeconds() <= length - Harm.WINDOW * Timetable.BUCKET);
+    return !podEffects.isUnderWay() && endOfHarm() <= length - Harm.WINDOW * Timetable.BUCKET;
+  }
+
+  /** The same for its last 45 s. */
+  boolean isOver() {
+    return isValid() && !podEffects.isUnderWay() && endOfHarm() <= length - Timetable.RECOVERY;
+  }
+
+  /** The time from the triggers' start to the end of all harm; 0 if there is none. */
+  int endOfHarm() {
+    return harms.stream().mapToInt(Harm::untilSeconds).max().orElse(0);
   }
 
   /**

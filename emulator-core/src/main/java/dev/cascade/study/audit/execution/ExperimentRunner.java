@@ -59,6 +59,9 @@ public final class ExperimentRunner {
   private @Nullable Reductions reductions;
   private int limit;
 
+  /** For trials at full size: the time after which a smaller system's longest run had no harm. */
+  private final Map<Trial, Integer> endsOfHarm = new LinkedHashMap<>();
+
   /** The time that is kept for later stages, if the runner has a limit. */
   private Duration keptTime = Duration.ZERO;
 
@@ -219,13 +222,7 @@ public final class ExperimentRunner {
     // In portions, so that a budget also reaches the long runs, and results come early.
     for (int from = 0; from < trials.size(); from += PORTION) {
       List<Trial> some = trials.subList(from, Math.min(trials.size(), from + PORTION));
-      lengths(
-              some,
-              trial ->
-                  IntStream.of(
-                      firstLength(trial),
-                      usualLength(trial),
-                      times.length(trial.experiment(), Timetable.LONG_RECOVERY)))
+      lengths(some, this::allLengths)
           .forEach(
               (trial, length) ->
                   judged(trial, length)
@@ -233,6 +230,7 @@ public final class ExperimentRunner {
                       .flatMap(effect -> withoutRestart(trial, effect))
                       .ifPresent(
                           effect -> {
+                            noteEndOfHarm(trial, effect);
                             effects.put(trial, effect);
                             listener.accept(effect);
                           }));
@@ -297,22 +295,56 @@ public final class ExperimentRunner {
     if (reductions != null) {
       return times.briefLength(experiment);
     }
-    Observation usual = store.get(undisturbed(trial.subject(), seed));
-    Scenario scenario = trial.subject().scenario();
     boolean passes =
         !experiment.isPermanent()
             && (experiment.seconds() > 0 || experiment.family() == Experiment.Family.ROLLOUT);
-    return passes
-            && usual != null
-            && usual.queues().isEmpty()
-            && scenario.thresholds().isEmpty()
-            && scenario.properties().stream().allMatch(one -> one.forDuration() == null)
+    return passes && !mayHarmLate(trial.subject())
         ? times.length(experiment, Timetable.BRIEF_RECOVERY)
         : usualLength(trial);
   }
 
+  private boolean mayHarmLate(AuditedSystem subject) {
+    Observation usual = store.get(undisturbed(subject, seed));
+    Scenario scenario = subject.scenario();
+    return usual == null
+        || !usual.queues().isEmpty()
+        || !scenario.thresholds().isEmpty()
+        || scenario.properties().stream().anyMatch(one -> one.forDuration() != null);
+  }
+
   private int usualLength(Trial trial) {
     return times.length(trial.experiment(), Timetable.RECOVERY);
+  }
+
+  private int longestLength(Trial trial) {
+    return times.length(trial.experiment(), Timetable.LONG_RECOVERY);
+  }
+
+  /** A run at full size may also end about when a smaller system had recovered for good. */
+  private IntStream allLengths(Trial trial) {
+    Integer end = endsOfHarm.get(trial);
+    IntStream between =
+        end == null
+            ? IntStream.empty()
+            : IntStream.iterate(
+                    end + Timetable.RECOVERY,
+                    length -> length <= end + 2 * Timetable.RECOVERY,
+                    length -> length + Timetable.BRIEF_RECOVERY)
+                .filter(length -> length > usualLength(trial) && length < longestLength(trial));
+    return IntStream.concat(
+        IntStream.of(firstLength(trial), usualLength(trial)),
+        IntStream.concat(between, IntStream.of(longestLength(trial))));
+  }
+
+  private void noteEndOfHarm(Trial trial, Effect effect) {
+    boolean isLongestWithoutDrift =
+        effect.observation().equals(store.get(run(trial, longestLength(trial))));
+    if (effect.isReduced()
+        && isLongestWithoutDrift
+        && effect.isOver()
+        && !mayHarmLate(trial.subject())) {
+      endsOfHarm.put(trial.atFullSize(), effect.endOfHarm());
+    }
   }
 
   /** Runs each experiment to the first of its lengths that shows enough, and returns that. */
@@ -340,6 +372,9 @@ public final class ExperimentRunner {
     if (effect.length() < usualLength(trial)) {
       return !effect.hasRecovered() || effect.isUnsettled();
     }
+    if (effect.length() > usualLength(trial)) {
+      return !effect.isOver();
+    }
     boolean neverStarts =
         largeEvents < Long.MAX_VALUE
             && trial.experiment().family() == Experiment.Family.SLOW_START
@@ -352,9 +387,12 @@ public final class ExperimentRunner {
     return new Run(standIn(trial), trial.experiment(), trial.seed(), length);
   }
 
-  /** Compares a lengthened run with an undisturbed one as long; empty if the budget is spent. */
+  /**
+   * Compares a run of the longest length with an undisturbed one as long; empty if the budget is
+   * spent. One that ended as on a smaller system relies on the comparison there.
+   */
   private Optional<Effect> withoutDrift(Trial trial, Effect effect) {
-    if (effect.length() <= usualLength(trial)) {
+    if (effect.length() < longestLength(trial)) {
       return Optional.of(effect);
     }
     Observation usual = store.get(undisturbed(standIn(trial), trial.seed()));

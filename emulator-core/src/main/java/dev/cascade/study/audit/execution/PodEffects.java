@@ -23,7 +23,8 @@ import java.util.TreeSet;
  * @param stuck those whose budget still blocks a drain, or whose rollout such kills keep from its
  *     end
  * @param refusing the parts that turned requests away for lack of room
- * @param isUnderWay whether a rollout has not ended, or a container was restarted and may be again
+ * @param isUnderWay whether a rollout or a drain has not ended, or a container was restarted and
+ *     may be again
  * @param isLooping whether probes have killed a pod twice in a rollout that has made none ready
  */
 public record PodEffects(
@@ -44,6 +45,7 @@ public record PodEffects(
     Map<String, Integer> kills = new TreeMap<>();
     Set<String> gotReady = new TreeSet<>();
     boolean hasRestarts = false;
+    boolean isDraining = false;
     Set<String> rollingOut = new TreeSet<>();
     Map<String, Long> refusedSince = new TreeMap<>();
     for (JournalEntry entry : result.recording().journal()) {
@@ -64,6 +66,8 @@ public record PodEffects(
         case "pod-ready" -> gotReady.add(deploymentOf(pod));
         case "rollout-started" -> rollingOut.add(deployment);
         case "rollout-completed" -> rollingOut.remove(deployment);
+        case "drain-started" -> isDraining = true;
+        case "drain-completed" -> isDraining = false;
         case "eviction-refused" -> refusedSince.putIfAbsent(pod, entry.timeNanos());
         case "pod-stopped" -> refusedSince.remove(pod);
         default -> {}
@@ -95,7 +99,7 @@ public record PodEffects(
         List.copyOf(killed),
         List.copyOf(stuck),
         List.copyOf(refusing),
-        hasRestarts || !rollingOut.isEmpty(),
+        hasRestarts || isDraining || !rollingOut.isEmpty(),
         kills.keySet().stream()
             .map(PodEffects::deploymentOf)
             .anyMatch(one -> rollingOut.contains(one) && !gotReady.contains(one)));
