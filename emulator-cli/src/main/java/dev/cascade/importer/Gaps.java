@@ -1,7 +1,9 @@
 package dev.cascade.importer;
 
 import dev.cascade.importer.draft.Call;
+import dev.cascade.importer.draft.Claim;
 import dev.cascade.importer.draft.Draft;
+import dev.cascade.importer.draft.Evidence;
 import dev.cascade.importer.draft.Keys;
 import dev.cascade.importer.draft.Operation;
 import dev.cascade.importer.draft.Origin;
@@ -72,6 +74,42 @@ final class Gaps {
     stated.apply();
     draft.groups.keySet().forEach(group -> gaps.equalize(Calls.behind(draft, group)));
     Messaging.settle(draft, table);
+    noteAssumedServers(draft);
+  }
+
+  /** Others may only wait for the start of a worker, as with depends_on. */
+  private static void noteAssumedServers(Draft draft) {
+    Map<String, Boolean> onlyHinted = new TreeMap<>();
+    for (Service caller : draft.services.values()) {
+      caller
+          .decisions()
+          .calls()
+          .forEach(
+              (target, call) ->
+                  onlyHinted.merge(target, call.strength().isWeak(), Boolean::logicalAnd));
+    }
+    List<String> names =
+        draft.services.values().stream()
+            .filter(one -> onlyHinted.getOrDefault(one.name, false))
+            .filter(
+                one ->
+                    one.role() == Role.SERVER
+                        && !one.isExternal
+                        && !one.hasSpans
+                        && one.proxy == null)
+            .filter(one -> one.decisions().roleEvidence().strength().isWeak())
+            .filter(
+                one ->
+                    one.evidence().stream().map(Evidence::claim).noneMatch(Claim.serves()::equals))
+            .map(one -> one.name)
+            .toList();
+    if (!names.isEmpty()) {
+      draft.note(
+          Draft.Note.Kind.GAP,
+          "",
+          "Assumed to be servers, though they may be workers, until you state their `kind` in .cascade/system.yaml: %s.",
+          Shown.names(names));
+    }
   }
 
   static boolean isCalled(Draft draft, Service service) {

@@ -200,6 +200,17 @@ final class ServerLimits {
         && !reader.hasStartCommand(reader.program().orElse(program).stack());
   }
 
+  /** Whether it is taken for one thread in one process, which only its code could multiply. */
+  boolean assumesOneProcess(ValuesFile values) {
+    return program != null
+        && config.get("preset") != null
+        && program.isAsync()
+        && "1".equals(program.usual("threads"))
+        && program.stack().overrides().stream().noneMatch(place -> place.key().equals("workers"))
+        && service.statedSlots.get("workers") == null
+        && values.of(service, "workers") == null;
+  }
+
   /**
    * Pods that are in use do start, so a usual start time that their probes forbid is not theirs.
    */

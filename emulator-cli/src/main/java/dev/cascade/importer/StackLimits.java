@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Gives all servers and calls of a draft their presets and limits. */
@@ -89,17 +90,19 @@ final class StackLimits {
 
   /** The names come last, as the screen cuts a long note. */
   private void noteDefaultSlots() {
+    note(
+        "No start command was found, so defaults are assumed: in .cascade/system.yaml, state `threads` and a server's `processes` for %s.",
+        server -> server.assumesDefaultSlots(values));
+    note(
+        "One process is assumed; if the code forks more, state `processes` in .cascade/system.yaml for %s.",
+        server -> server.assumesOneProcess(values));
+  }
+
+  private void note(String format, Predicate<ServerLimits> isMeant) {
     List<String> names =
-        servers.values().stream()
-            .filter(server -> server.assumesDefaultSlots(values))
-            .map(server -> server.service.name)
-            .toList();
+        servers.values().stream().filter(isMeant).map(server -> server.service.name).toList();
     if (!names.isEmpty()) {
-      draft.note(
-          Draft.Note.Kind.GAP,
-          "",
-          "No start command was found, so defaults are assumed: in .cascade/system.yaml, state `threads` and a server's `processes` for %s.",
-          Shown.names(names));
+      draft.note(Draft.Note.Kind.GAP, "", format, Shown.names(names));
     }
   }
 

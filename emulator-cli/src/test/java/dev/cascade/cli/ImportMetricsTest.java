@@ -581,6 +581,19 @@ class ImportMetricsTest {
     assertThat(printed.get("notes").toString()).containsPattern("of web [^.]*under several jobs");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b"})
+  void warnsOfCpuUnderTwoAddresses(String job) throws IOException {
+    server.timer(SERVER, "service_name=web job=a instance=web:80", any -> 1, any -> 0.05);
+    for (String labels : List.of("job=a instance=web:80", "job=" + job + " instance=web:81")) {
+      server.add("process_cpu_seconds_total", "service_name=web " + labels, any -> 0.01);
+    }
+
+    imported();
+
+    assertThat(printed.get("notes").toString()).containsPattern("of web [^.]*under several jobs");
+  }
+
   @Test
   void warnsThatASteadyLoadProvesNoCapacity() throws IOException {
     server.timer(SERVER, "job=web http_route=/cart", any -> 10, any -> 0.05);
@@ -668,9 +681,10 @@ class ImportMetricsTest {
     assertThat(said.out()).contains("Prometheus warns");
     assertThat(said.out() + said.err() + again.out() + first + Files.readString(saved))
         .doesNotContain("s3cr3t");
-    // One for the names, four for each of three timers, and one for the CPU.
+    // One for the names, four for each of three timers, and one for the CPU. Without
+    // start times, each of these four metrics is also asked for its addresses.
     assertThat(server.requests)
-        .hasSize(14)
+        .hasSize(1 + 4 * 3 + 1 + 4)
         .allSatisfy(
             one ->
                 assertThat(one)

@@ -34,7 +34,9 @@ class AssumptionNotesTest {
       ./start.sh      | GUNICORN_WORKERS: 4       | replicas: 1  | false
       ./start.sh      | RAILS_MAX_THREADS: 4      | replicas: 1  | true
       ./start.sh      | SPRING_PROFILES_ACTIVE: a | replicas: 1  | true
-      java -jar a.jar | SPRING_PROFILES_ACTIVE: a | replicas: 1  | false
+      sh -c "rails db:migrate && ./start.sh" | RAILS_MAX_THREADS: 4 | replicas: 1 | true
+          sh -c "rails db:migrate && rails s"    | RAILS_MAX_THREADS: 4 | replicas: 1 | false
+          java -jar a.jar | SPRING_PROFILES_ACTIVE: a | replicas: 1  | false
       ./server        | GOMAXPROCS: 2             | replicas: 1  | false
       """)
   void notesDefaultsWithoutAStartCommand(
@@ -72,6 +74,44 @@ class AssumptionNotesTest {
 
     assertThat(notes(compose, facts, "Taken for producers"))
         .matches(names == null ? "" : ".* of bus, .*`consumes`.*system.yaml: " + names + "\\.");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "node app.js, replicas: 1, true",
+    "node app.js, processes: 4, false",
+    "go run ., replicas: 1, false",
+    "uvicorn a:app, replicas: 1, false"
+  })
+  void notesThatCodeMayForkProcesses(String command, String fact, boolean isNoted)
+      throws IOException {
+    String compose =
+        "services: {web: {image: shop/web, ports: ['80:80'], command: %s}}".formatted(command);
+
+    assertThat(notes(compose, "web: {" + fact + "}", "One process"))
+        .matches(isNoted ? ".* for web\\." : "");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MODE: a, replicas: 1, true",
+    "MODE: a, kind: server, false",
+    "MODE: a, kind: worker, false",
+    "BILLING_URL: http://billing, replicas: 1, false"
+  })
+  void notesAServerThatOthersOnlyWaitFor(String variable, String fact, boolean isNoted)
+      throws IOException {
+    String compose =
+        """
+        services:
+          bus: {image: rabbitmq}
+          web: {image: shop/web, ports: ['80:80'], depends_on: [billing, bus], environment: {%s}}
+          billing: {image: shop/billing, depends_on: [bus]}
+        """
+            .formatted(variable);
+
+    assertThat(notes(compose, "billing: {" + fact + "}", "Assumed to be servers"))
+        .matches(isNoted ? ".*`kind`.*: billing\\." : "");
   }
 
   private String notes(String compose, String facts, String start) throws IOException {

@@ -379,7 +379,8 @@ class MetricAccountingTest {
     "job=x, job=y instance=b, 10, true",
     "job=x pod=p, job=y instance=b, 10, true",
     "job=x pod=p, job=y pod=q instance=b, 10, false",
-    "job=x, job=x instance=b, 10, false",
+    "job=x, job=x instance=b, 10, true",
+    "job=x pod=p, job=x pod=q instance=b, 10, false",
     "job=x, job=y instance=a, 5, false",
     "job=x namespace=shop, job=y namespace=test instance=b, 5, false"
   })
@@ -478,8 +479,9 @@ class MetricAccountingTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.3, true", "0.005, false"})
-  void notesIdleCpuOfAWorker(String least, boolean isNoted) throws IOException {
+  @CsvSource({"mailer, 0.3, true", "mailer, 0.005, false", "mq, 0.3, true", "gateway, 0.3, true"})
+  void notesIdleCpuWithoutTimedRequests(String name, String least, boolean isNoted)
+      throws IOException {
     gatewayAndWorker();
     String saved =
         """
@@ -491,12 +493,15 @@ class MetricAccountingTest {
         """
         "namespace":"","target":"","store":"","path":"","method":"","scope":""},"failed":[]
         """;
-    Path file = file("saved.json", saved.replace("REST", rest).replace("LEAST", least));
+    Path file =
+        file(
+            "saved.json",
+            saved.replace("REST", rest).replace("LEAST", least).replace("mailer", name));
 
     for (Importer.Plan plan : List.of(plan(file), plan(traces("orders"), file))) {
       assertThat(gaps(plan).lines().filter(line -> line.contains("idle CPU")))
           .hasSize(isNoted ? 1 : 0)
-          .allMatch(line -> line.contains("mailer, up to 0.30 cores"));
+          .allMatch(line -> line.contains(name + ", up to 0.30 cores"));
     }
   }
 

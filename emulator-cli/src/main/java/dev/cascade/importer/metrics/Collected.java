@@ -40,8 +40,7 @@ final class Collected {
 
   /** One subject's numbers. */
   final class Sums {
-    private final double[] values =
-        new double[row.means().isTimer() || row.means() == Meaning.CPU ? steps : 0];
+    private final double[] values = new double[hasRates() ? steps : 0];
     private final double[] failed = new double[row.means().isTimer() ? steps : 0];
     private final double[] seconds = new double[failed.length];
     private final List<Double> single = new ArrayList<>();
@@ -116,6 +115,11 @@ final class Collected {
           && Collections.disjoint(ids, other.ids)
           && IntStream.range(0, sums.values.length)
               .anyMatch(step -> sums.values[step] > 0 && other.sums.values[step] > 0);
+    }
+
+    /** Whether it has several addresses, and nothing shows that they are different processes. */
+    boolean mayDoubleWithin() {
+      return ids.isEmpty() && processes.size() > 1 && isAny(sums.values);
     }
 
     private boolean sharesNamespace(Scrape other) {
@@ -202,9 +206,9 @@ final class Collected {
         Labels.SCRAPE.stream().map(label -> labels.getOrDefault(label, "")).toList());
   }
 
-  /** Takes the start time of a process, if it reports this timer. */
+  /** Takes the start time of a process, if it reports this rate. */
   void addStart(Map<String, String> labels, String file, double seconds) {
-    if (seconds > 0 && row.means().isTimer() && read.containsKey(reporter(labels, file))) {
+    if (seconds > 0 && hasRates() && read.containsKey(reporter(labels, file))) {
       reporters.addStart(reporter(labels, file), labels, seconds);
       ids(reporter(labels, file)).add(Pages.START);
     }
@@ -217,7 +221,7 @@ final class Collected {
         .filter(labels::containsKey)
         .map(labels::get)
         .forEach(processes(reporter)::add);
-    if (!labels.getOrDefault("pod", "").isEmpty()) {
+    if (!Labels.first(List.of("pod", Labels.WORKLOAD), labels).isEmpty()) {
       ids(reporter).add("pod");
     }
     return reporter;
@@ -290,12 +294,23 @@ final class Collected {
                     .anyMatch(one -> own.values().stream().filter(one::repeats).count() > 1));
   }
 
-  /** Reports the services whose requests may count twice; the start times must be added first. */
+  /** Whether its series are added up over time, so that a second scrape would double them. */
+  boolean hasRates() {
+    return row.means().isTimer() || row.means() == Meaning.CPU;
+  }
+
+  /** Whether nothing is known yet of the processes of some reporter. */
+  boolean hasUnknownProcesses() {
+    return read.keySet().stream().anyMatch(one -> ids(one).isEmpty() && processes(one).isEmpty());
+  }
+
+  /** Reports the services whose rates may count twice; the start times must be added first. */
   void findTwins() {
     for (var subject : scrapes().entrySet()) {
       var own = subject.getValue().values();
       if (!subject.getKey().service().isEmpty()
-          && own.stream().anyMatch(one -> own.stream().anyMatch(one::mayDouble))) {
+          && own.stream()
+              .anyMatch(one -> one.mayDoubleWithin() || own.stream().anyMatch(one::mayDouble))) {
         reporters.twins.add(subject.getKey().service());
       }
     }

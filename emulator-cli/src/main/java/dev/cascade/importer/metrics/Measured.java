@@ -83,7 +83,7 @@ public final class Measured {
       traffic.endpoints.keySet().forEach(this::observe);
     }
     addNotes(steps);
-    traffic.subjects.known.services.values().forEach(this::noteWorkerCpu);
+    traffic.subjects.known.services.values().forEach(this::noteUnfittedCpu);
   }
 
   private void addEntry(Endpoint endpoint, double perSecond) {
@@ -258,13 +258,15 @@ public final class Measured {
     }
   }
 
-  /** No rate of jobs separates a worker's idle CPU from its work, so its least use is a bound. */
-  private void noteWorkerCpu(Service service) {
+  /** Without timed requests nothing separates idle CPU from work, so the least use is a bound. */
+  private void noteUnfittedCpu(Service service) {
     double cores =
         Arrays.stream(Cpu.cores(traffic, service.name)).filter(one -> one > 0).min().orElse(0);
     if (cores >= MIN_IDLE_CORES * Math.max(1, service.replicas())
-        && work.cpu(service.name) == null
-        && (service.role().isBackground() || getsMessages(traffic.subjects.known, service))) {
+        && traffic.endpoints.keySet().stream()
+            .noneMatch(
+                name ->
+                    work.cpu(name) != null && traffic.subjects.behind(name).contains(service))) {
       traffic.subjects.others.note(
           Draft.Note.Kind.GAP,
           "",
@@ -372,7 +374,7 @@ public final class Measured {
         List.copyOf(traffic.sampled));
     note(
         traffic.subjects.others,
-        "Two targets or pages of %s have the same start time, or the same series under several jobs. If they are one process, its load counts twice. Maybe leave out a page, or a job or target with --selector?",
+        "Two targets or pages of %s have the same start time, or the same series under several jobs or addresses. If they are one process, its load or CPU counts twice. Maybe leave out a page, or a job or target with --selector?",
         traffic.subjects.twins());
     note(
         draft,

@@ -109,7 +109,7 @@ public final class Queries {
     List<Collected> timers = collected.stream().filter(one -> one.row.means().isTimer()).toList();
     planned = collected.size() + timers.stream().mapToInt(timer -> hasBuckets(timer) ? 3 : 1).sum();
     timers.forEach(this::rates);
-    timers.forEach(this::findProcesses);
+    timers.stream().filter(Collected::mayRepeat).forEach(this::findProcesses);
     Period all = new Period(0, steps);
     if (recording(all, all).series().isEmpty()) {
       throw noRequests(!timers.isEmpty());
@@ -120,7 +120,9 @@ public final class Queries {
     for (Collected one : collected) {
       if (one.row.means() == Meaning.CPU) {
         range(one, sum(by(one), "rate", selector(one, "", step)), Collected.Sums::rate);
-        findProcesses(one);
+        if (one.mayRepeat()) {
+          findProcesses(one);
+        }
       } else if (!one.row.means().isTimer()) {
         value(one, busiest);
       } else if (hasBuckets(one)) {
@@ -128,16 +130,18 @@ public final class Queries {
         buckets(one, busiest, false);
       }
     }
+    List<Collected> rates = collected.stream().filter(Collected::hasRates).toList();
     if (names.contains(Pages.START)) {
-      findStarts(timers, busiest);
+      findStarts(rates, busiest);
     }
-    timers.forEach(Collected::findTwins);
+    rates.stream().filter(Collected::hasUnknownProcesses).forEach(this::findProcesses);
+    rates.forEach(Collected::findTwins);
     return recording(quiet, busiest);
   }
 
-  private void findStarts(List<Collected> timers, Period period) {
+  private void findStarts(List<Collected> rates, Period period) {
     Set<String> by = new TreeSet<>(Labels.PROCESS);
-    timers.forEach(timer -> by.addAll(timer.reporterLabels()));
+    rates.forEach(rate -> by.addAll(rate.reporterLabels()));
     String query =
         "max by (%s) (max_over_time(%s{%s}[%ss]))"
             .formatted(
@@ -145,8 +149,7 @@ public final class Queries {
     api.get(
         "query",
         List.of("query", query, "time", time(period.to())),
-        one ->
-            timers.forEach(timer -> timer.addStart(labels(one), "", number(one.at("/value/1")))));
+        one -> rates.forEach(rate -> rate.addStart(labels(one), "", number(one.at("/value/1")))));
   }
 
   private Recording recording(Period quiet, Period busiest) {
@@ -226,16 +229,14 @@ public final class Queries {
 
   /** Asks for the processes of each scrape, if some may be scraped twice. */
   private void findProcesses(Collected one) {
-    if (one.mayRepeat()) {
-      planned++;
-      NavigableSet<String> labels = one.reporterLabels();
-      labels.addAll(Labels.PROCESS);
-      instant(
-          one,
-          sum(labels, "increase", selector(one, isNative(one) ? "" : "_count", steps * step)),
-          new Period(0, steps),
-          series -> one.register(labels(series), ""));
-    }
+    planned++;
+    NavigableSet<String> labels = one.reporterLabels();
+    labels.addAll(Labels.PROCESS);
+    instant(
+        one,
+        sum(labels, "increase", selector(one, isNative(one) ? "" : "_count", steps * step)),
+        new Period(0, steps),
+        series -> one.register(labels(series), ""));
   }
 
   private static NavigableSet<String> by(Collected one) {

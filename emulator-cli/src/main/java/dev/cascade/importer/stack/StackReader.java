@@ -86,11 +86,22 @@ public final class StackReader {
   /** Whether a command starts the stack; for one without commands, its runtime, such as java. */
   public boolean hasStartCommand(Stack stack) {
     Stack.Evidence signs = stack.recognise();
+    // A variant such as gunicorn's gthread may come from a file, so wildcards need no match.
     return (signs.commands().isEmpty() ? signs.runtimes() : signs.commands())
         .stream()
-            .map(pattern -> pattern.strip().split("\\s", 2)[0])
+            .map(pattern -> List.of(pattern.strip().split("\\s++", -1)))
             .anyMatch(
-                name -> sources.commands.stream().anyMatch(one -> one.from(name).isPresent()));
+                words ->
+                    sources.commands.stream()
+                        .flatMap(one -> one.from(words.get(0)).stream())
+                        .anyMatch(
+                            one ->
+                                one.hasAll(
+                                    words.stream()
+                                        .skip(1)
+                                        .limit(1)
+                                        .filter(word -> !word.contains("*"))
+                                        .toList())));
   }
 
   /**
