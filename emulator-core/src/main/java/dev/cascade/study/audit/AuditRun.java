@@ -194,11 +194,16 @@ final class AuditRun {
     }
     listener.onCost(cost(singles));
     runner.within(screeningRuns(), (double) screeningRuns() / budget, () -> experiment(singles));
-    confirm(check);
+    if (effects.stream().anyMatch(Effect::isReduced)) {
+      caveats.add(
+          0,
+          "Smaller systems can hide small losses, loops near their edge, and a finding behind a graver one; --full-size looks closer.");
+    }
+    List<String> unreported = confirm(check);
     if (!focus.isAll() && options.only().isEmpty()) {
       headroom();
     }
-    return findings(check);
+    return findings(check, unreported);
   }
 
   private int screeningRuns() {
@@ -453,14 +458,15 @@ final class AuditRun {
     }
   }
 
-  private void confirm(@Nullable BaselineCheck check) {
+  /** Confirms the suspects, and returns the ids of those that get no finding. */
+  private List<String> confirm(@Nullable BaselineCheck check) {
     String stage = "smallest triggers, and further seeds";
     stage(stage);
     Confirmation confirmation =
         new Confirmation(
             runner,
             outageSearch,
-            effects,
+            check == null ? new FullSize(runner, null).rechecked(effects, subject) : effects,
             check,
             !focus.isAll() && (reductions == null || check == null),
             focus.isAll());
@@ -487,6 +493,7 @@ final class AuditRun {
     members.putAll(confirmation.members());
     changes.putAll(confirmation.changes);
     Optional.ofNullable(confirmation.gap).ifPresent(this::undecided);
+    return confirmation.unreportedIds();
   }
 
   private void headroom() {
@@ -505,7 +512,7 @@ final class AuditRun {
     }
   }
 
-  private AuditReport findings(@Nullable BaselineCheck check) {
+  private AuditReport findings(@Nullable BaselineCheck check, List<String> unreported) {
     Findings found =
         new Findings(
             runner,
@@ -519,6 +526,7 @@ final class AuditRun {
             new FullSize(runner, check),
             this::stage);
     List<Finding> findings = found.of(members, changes);
+    caveats.addAll(found.ambiguousAcceptances(unreported));
     ranks.putAll(found.ranks);
     questions = found.questions;
     notTried.addAll(found.notes);

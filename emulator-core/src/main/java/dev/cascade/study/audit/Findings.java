@@ -7,6 +7,7 @@ import dev.cascade.study.audit.execution.ExperimentRunner;
 import dev.cascade.study.audit.execution.Observation;
 import dev.cascade.study.audit.experiment.AuditedSystem;
 import dev.cascade.study.audit.experiment.Experiment;
+import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.finding.AlternativeSearch;
 import dev.cascade.study.audit.finding.ConfirmedOutage;
 import dev.cascade.study.audit.finding.FindingFile;
@@ -18,6 +19,7 @@ import dev.cascade.study.audit.finding.GuessCheck;
 import dev.cascade.study.audit.finding.GuessTopic;
 import dev.cascade.study.audit.finding.Knowledge;
 import dev.cascade.study.audit.finding.LintRules;
+import dev.cascade.study.audit.finding.OutageSearch;
 import dev.cascade.study.audit.finding.Questions;
 import dev.cascade.study.audit.finding.Ranking;
 import dev.cascade.study.audit.finding.Variants;
@@ -30,6 +32,7 @@ import dev.cascade.study.audit.system.Flow;
 import dev.cascade.study.audit.system.Part;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -108,6 +111,7 @@ final class Findings {
 
   int runsBeforeRemedies;
 
+  private final Map<String, Entry> byId = new LinkedHashMap<>();
   private final ExperimentRunner runner;
   private final AuditedSystem subject;
   private final List<Effect> effects;
@@ -150,14 +154,13 @@ final class Findings {
     }
     runsBeforeRemedies = runner.runs();
 
-    Map<String, Entry> byId = new LinkedHashMap<>();
     for (Entry entry : entries) {
       String id = entry.outage().id();
       for (int number = 2; byId.putIfAbsent(id, entry) != null; number++) {
         id = entry.outage().id() + "/" + number;
       }
     }
-    Map<String, RemedySearch.Outcome> outcomes = remedies(byId, isWanted);
+    Map<String, RemedySearch.Outcome> outcomes = remedies(isWanted);
     List<Finding> findings = new ArrayList<>();
     byId.forEach(
         (id, entry) ->
@@ -170,6 +173,32 @@ final class Findings {
                     changes.get(entry.found()))));
     questions.addAll(Questions.of(findings, options.hasBaseline()));
     return findings;
+  }
+
+  /** Warns of each accepted id that another finding, a suspect or an untried fault may claim. */
+  List<String> ambiguousAcceptances(List<String> unreported) {
+    List<String> claims = new ArrayList<>(unreported);
+    byId.values().forEach(entry -> claims.add(entry.outage().id()));
+    List<Experiment> untried = new ArrayList<>(subject.experiments().only(List.of()));
+    effects.forEach(effect -> untried.remove(effect.experiment()));
+    List<String> warnings = new ArrayList<>();
+    byId.forEach(
+        (id, entry) -> {
+          ConfirmedOutage outage = entry.outage();
+          boolean isShared = Collections.frequency(claims, outage.id()) > 1;
+          if (options.accepted().containsKey(id)
+              && (isShared || (outage.kind() != Kind.DIRECT && !untried.isEmpty()))) {
+            warnings.add(
+                "Check the acceptance of %s: %s. Here it silences the finding in which %s."
+                    .formatted(
+                        id,
+                        isShared
+                            ? "several weaknesses compete for this id"
+                            : "an untried fault may share this id",
+                        known.renamed(outage.smallest().experiment().clauses())));
+          }
+        });
+    return warnings;
   }
 
   /** Ranks them, and repeats the first ones at full size until the first ones all were. */
@@ -222,8 +251,7 @@ final class Findings {
    * The first finding gets its whole search. The others get single changes before any gets sets, so
    * that one without a remedy cannot use up the runs of the next. Plain ones come last.
    */
-  private Map<String, RemedySearch.Outcome> remedies(
-      Map<String, Entry> byId, Predicate<Entry> isWanted) {
+  private Map<String, RemedySearch.Outcome> remedies(Predicate<Entry> isWanted) {
     Map<String, AuditedSystem> remedied = new TreeMap<>();
     Map<String, RemedySearch.Outcome> outcomes = new TreeMap<>();
     List<Runnable> later = new ArrayList<>();
@@ -368,6 +396,13 @@ final class Findings {
       doubts.add("No file describes this part, so import assumed its pods and probes.");
     }
     doubts.forEach(doubt -> text.add(Line.Label.NOTE, Line.Rank.CAVEAT, doubt));
+    OutageSearch search = new OutageSearch(runner, subject);
+    byId.entrySet().stream()
+        .takeWhile(earlier -> !earlier.getKey().equals(id))
+        .filter(earlier -> search.mayShareCause(earlier.getValue().outage(), outage))
+        .findFirst()
+        .map(earlier -> "It may have the same cause as %s.".formatted(earlier.getKey()))
+        .ifPresent(note -> text.add(Line.Label.NOTE, Line.Rank.CAVEAT, note));
     return new Finding(
         id,
         outage.kind(),

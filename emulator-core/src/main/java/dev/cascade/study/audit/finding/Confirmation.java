@@ -81,6 +81,14 @@ public final class Confirmation {
     }
   }
 
+  /** The ids of the groups without a finding, ranked; the baseline may have them too. */
+  public List<String> unreportedIds() {
+    return outageSearch.likelyOrder(groups).stream()
+        .filter(group -> !outages.containsKey(group.getKey()))
+        .map(group -> outageSearch.suspect(group).id())
+        .toList();
+  }
+
   /** All experiments of each confirmed mechanism, the most harmful mechanism first. */
   public Map<ConfirmedOutage, List<Effect>> members() {
     Map<ConfirmedOutage, List<Effect>> members = new LinkedHashMap<>();

@@ -4,6 +4,8 @@ import dev.cascade.study.audit.execution.BaselineCheck;
 import dev.cascade.study.audit.execution.Effect;
 import dev.cascade.study.audit.execution.ExperimentRunner;
 import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Kind;
+import dev.cascade.study.audit.experiment.Timetable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,35 @@ public final class FullSize {
   /** Whether a suspect may get so many runs of a system whose run has this many events. */
   static boolean affords(int runs, long events) {
     return runs * events <= MAX_EVENTS;
+  }
+
+  /**
+   * Repeats at full size the cascades that may hide a direct finding. A thinned pool fills by
+   * chance more often, so bystanders that suffer for under half of a fault may be spared in the
+   * true system.
+   */
+  public List<Effect> rechecked(List<Effect> effects, AuditedSystem subject) {
+    OutageSearch search = new OutageSearch(runner, subject);
+    List<OutageSearch.Mechanism> direct =
+        effects.stream().filter(one -> one.kind() == Kind.DIRECT).map(search::mechanism).toList();
+    List<ExperimentRunner.Trial> trials =
+        effects.stream()
+            .filter(one -> one.kind() == Kind.SPREADS && isPartial(one))
+            .filter(one -> runner.reduced(subject, one.experiment()).factor() > 1)
+            .filter(one -> !direct.contains(search.mechanism(one, Kind.DIRECT)))
+            .map(one -> trial(subject, one))
+            .toList();
+    if (!affords(trials.size() * (1 + ExperimentRunner.FURTHER_SEEDS), runner.events(subject))) {
+      return effects;
+    }
+    Map<ExperimentRunner.Trial, Effect> real = runner.effects(trials);
+    real.values().removeIf(one -> !one.isValid() || one.kind() != Kind.DIRECT);
+    return effects.stream().map(one -> real.getOrDefault(trial(subject, one), one)).toList();
+  }
+
+  private static boolean isPartial(Effect cascade) {
+    return cascade.harmsAs(Kind.SPREADS).stream()
+        .allMatch(harm -> 2 * harm.lostSeconds() < Timetable.FAULT);
   }
 
   /** Runs the smallest triggers side by side. */

@@ -54,6 +54,8 @@ public final class OutageSearch {
   /** The identity of a mechanism; the detail tells apart those of one kind at one part. */
   public record Mechanism(Kind kind, @Nullable String part, String detail) {}
 
+  private record Limit(String part, String name) {}
+
   public final List<String> unconfirmed = new ArrayList<>();
 
   private final ExperimentRunner runner;
@@ -81,6 +83,7 @@ public final class OutageSearch {
         harmful.stream().filter(effect -> effect.kind() == Kind.METASTABLE).toList();
     groups.putAll(loops(lasting));
     runner.within(SEPARATING, () -> addHidden(groups, lasting));
+    List.copyOf(groups.keySet()).forEach(key -> mergeCascade(key, groups));
     return groups.entrySet().stream()
         .sorted(
             Comparator.comparing(
@@ -125,6 +128,50 @@ public final class OutageSearch {
     if (runner.isSpent() && !lasting.isEmpty()) {
       unconfirmed.add("further weaknesses behind a lasting outage: " + runner.whySpent());
     }
+  }
+
+  /** A cascade whose own part only gets the backlog joins one in which the same limits run out. */
+  private void mergeCascade(Mechanism key, Map<Mechanism, List<Effect>> groups) {
+    List<Limit> own = limits(key.kind(), groups.getOrDefault(key, List.of()));
+    if (key.kind() != Kind.SPREADS
+        || own.isEmpty()
+        || own.stream().anyMatch(one -> one.part().equals(key.part()))) {
+      return;
+    }
+    groups.entrySet().stream()
+        .filter(other -> other.getKey().kind() == key.kind() && !other.getKey().equals(key))
+        .map(Map.Entry::getValue)
+        .filter(members -> limits(key.kind(), members).containsAll(own))
+        .findFirst()
+        .ifPresent(
+            members -> {
+              members.addAll(Objects.requireNonNull(groups.remove(key)));
+              members.sort(Comparator.comparingDouble(effect -> -weight(effect)));
+            });
+  }
+
+  /** The limits that ran out on the victims' paths. */
+  private List<Limit> limits(Kind kind, List<Effect> members) {
+    return members.stream()
+        .flatMap(
+            one ->
+                one.observation().chain().stream()
+                    .filter(
+                        link ->
+                            link.limit() != null && usedByVictims(one, kind).contains(link.node())))
+        .map(link -> new Limit(link.node(), link.limit() + " " + link.name()))
+        .toList();
+  }
+
+  /** Whether two cascades or loops share a limit or a faulty part, and were not split by a run. */
+  public boolean mayShareCause(ConfirmedOutage one, ConfirmedOutage other) {
+    List<Experiment> own = one.members().stream().map(Effect::experiment).toList();
+    return one.kind() != Kind.DIRECT
+        && other.kind() != Kind.DIRECT
+        && other.members().stream().map(Effect::experiment).noneMatch(own::contains)
+        && !(Collections.disjoint(one.faulty(), other.faulty())
+            && Collections.disjoint(
+                limits(one.kind(), one.members()), limits(other.kind(), other.members())));
   }
 
   /** A cascade that starts a loop is told by a run that ends with its trigger. */
@@ -449,22 +496,17 @@ public final class OutageSearch {
         isPlain(kind, smallest));
   }
 
+  /** A group as its finding would be, if it were confirmed. */
+  ConfirmedOutage suspect(Map.Entry<Mechanism, List<Effect>> group) {
+    List<Effect> members = group.getValue();
+    return outage(group.getKey().kind(), part(group.getKey()), members, members.get(0), List.of());
+  }
+
   /** The groups in the order that their findings will have, if all are confirmed. */
   List<Map.Entry<Mechanism, List<Effect>>> likelyOrder(
       List<Map.Entry<Mechanism, List<Effect>>> groups) {
     return Ranking.of(
-        groups,
-        group ->
-            new Ranking.Traits(
-                outage(
-                    group.getKey().kind(),
-                    part(group.getKey()),
-                    group.getValue(),
-                    group.getValue().get(0),
-                    List.of()),
-                false,
-                false),
-        subject.outline);
+        groups, group -> new Ranking.Traits(suspect(group), false, false), subject.outline);
   }
 
   static boolean repeats(Effect first, Effect again, Kind kind) {

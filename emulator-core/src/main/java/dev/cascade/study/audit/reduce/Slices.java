@@ -146,6 +146,9 @@ public final class Slices {
       if (site.isCall() && !Collections.disjoint(outline.usedBy(site), met)) {
         reached.addAll(outline.usedBy(site));
         reached.add(site.caller());
+        outline.calls.stream()
+            .filter(other -> sharePoolOrBreaker(site, other))
+            .forEach(other -> reached.addAll(outline.usedBy(other)));
       }
     }
     for (Part part : background) {
@@ -157,6 +160,16 @@ public final class Slices {
     }
     reached.retainAll(outline.parts.keySet());
     return reached;
+  }
+
+  private static boolean sharePoolOrBreaker(CallSite one, CallSite other) {
+    return one.caller().equals(other.caller())
+        && Stream.of(Key.CONNECTION_POOL, Key.CIRCUIT_BREAKER)
+            .anyMatch(
+                key -> {
+                  Setting name = one.get(key).get(Key.NAME);
+                  return name.isGiven() && name.text().equals(other.get(key).get(Key.NAME).text());
+                });
   }
 
   /** The system for faults of these parts, whose own settings stay as they are. */

@@ -5,10 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.study.audit.Audit;
+import dev.cascade.study.audit.execution.Effect;
+import dev.cascade.study.audit.execution.ExperimentRunner;
+import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Timetable;
+import dev.cascade.study.audit.finding.Confirmation;
+import dev.cascade.study.audit.finding.OutageSearch;
 import dev.cascade.study.audit.result.AuditReport;
 import dev.cascade.study.audit.result.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -20,18 +27,24 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class ShortcutsScenarioTest {
   private static final String SEEDS = "cascade.busy";
 
-  /** CI's sample: only the planted part's faults, and the truth in place of a full search. */
+  /** CI's sample: only the planted part's faults. */
   @Test
-  void shortcutsFindThePlantedWeakness() {
+  void shortcutsGiveTheSameFindingsAtThePlantedPart() {
     BusySystem system = BusySystem.of(8); // shared threads, by a narrow margin
     String file = Audits.file(system.spec());
     List<String> part = List.of(system.planted().trigger().get(0).target());
     try (Runner runner = Runner.onAllCores()) {
       AuditReport quick =
           Audit.of(Audits.read(file)).only(part).remedies(0).largeFrom(0).run(runner);
+      List<String> full = idsAtFullSize(file, part, quick, runner);
 
       assertThat(quick.isReduced()).isTrue();
       assertThat(AuditScore.of(system.planted(), quick).isAmongFirstThree()).isTrue();
+      assertThat(firstThree(quick)).hasSameElementsAs(full.subList(0, 3));
+      assertThat(quick.findings())
+          .extracting(Finding::id)
+          .containsExactlyInAnyOrderElementsOf(full);
+      assertThat(quick.caveats()).anyMatch(one -> one.startsWith("Smaller systems can hide"));
     }
   }
 
@@ -68,6 +81,36 @@ class ShortcutsScenarioTest {
     }
 
     assertThat(missed).as("-D%s= misses", SEEDS).isEmpty();
+  }
+
+  /** The ranked ids. To save runs, only faults without a quick finding get further seeds. */
+  private static List<String> idsAtFullSize(
+      String file, List<String> parts, AuditReport quick, Runner runner) {
+    AuditedSystem system = AuditedSystem.of(Audits.read(file));
+    long seed = system.scenario().timing().seed();
+    ExperimentRunner runs =
+        new ExperimentRunner(
+            runner, Timetable.of(system), seed, Audit.DEFAULT_BUDGET, Long.MAX_VALUE);
+    List<ExperimentRunner.Trial> trials =
+        system.experiments().only(parts).stream()
+            .map(one -> new ExperimentRunner.Trial(system, one, seed))
+            .toList();
+    List<Effect> effects = new ArrayList<>(runs.effects(trials).values());
+    List<String> confirmed =
+        quick.experiments().stream()
+            .filter(row -> row.finding() != null)
+            .map(AuditReport.Row::words)
+            .toList();
+    for (int i = 0; i <= ExperimentRunner.FURTHER_SEEDS; i++) {
+      long next = seed + i;
+      effects.removeIf(
+          one ->
+              !confirmed.contains(one.experiment().words())
+                  && Objects.requireNonNull(runs.effect(system, one.experiment(), next)).kind()
+                      == null);
+    }
+    return new Confirmation(runs, new OutageSearch(runs, system), effects, null, true, false)
+        .unreportedIds();
   }
 
   private static List<String> firstThree(AuditReport report) {
