@@ -91,7 +91,7 @@ final class HiddenWeaknesses {
   }
 
   /** The part that a loop overloads, or what gives way where a cascade passes; empty if unknown. */
-  private static String weakLink(Mechanism mechanism, Effect effect) {
+  static String weakLink(Mechanism mechanism, Effect effect) {
     String found = "";
     for (ChainLink link : effect.observation().chain()) {
       if (mechanism.kind() == Kind.METASTABLE && link.kind() == ChainLink.Kind.LOOP) {

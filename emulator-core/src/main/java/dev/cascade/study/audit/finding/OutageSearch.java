@@ -54,8 +54,6 @@ public final class OutageSearch {
   /** The identity of a mechanism; the detail tells apart those of one kind at one part. */
   public record Mechanism(Kind kind, @Nullable String part, String detail) {}
 
-  private record Limit(String part, String name) {}
-
   public final List<String> unconfirmed = new ArrayList<>();
 
   private final ExperimentRunner runner;
@@ -132,10 +130,11 @@ public final class OutageSearch {
 
   /** A cascade whose own part only gets the backlog joins one in which the same limits run out. */
   private void mergeCascade(Mechanism key, Map<Mechanism, List<Effect>> groups) {
-    List<Limit> own = limits(key.kind(), groups.getOrDefault(key, List.of()));
+    List<Effect> effects = groups.getOrDefault(key, List.of());
+    List<String> own = limits(key.kind(), effects);
     if (key.kind() != Kind.SPREADS
         || own.isEmpty()
-        || own.stream().anyMatch(one -> one.part().equals(key.part()))) {
+        || effects.stream().anyMatch(one -> !HiddenWeaknesses.weakLink(key, one).isEmpty())) {
       return;
     }
     groups.entrySet().stream()
@@ -151,7 +150,7 @@ public final class OutageSearch {
   }
 
   /** The limits that ran out on the victims' paths. */
-  private List<Limit> limits(Kind kind, List<Effect> members) {
+  private List<String> limits(Kind kind, List<Effect> members) {
     return members.stream()
         .flatMap(
             one ->
@@ -159,7 +158,7 @@ public final class OutageSearch {
                     .filter(
                         link ->
                             link.limit() != null && usedByVictims(one, kind).contains(link.node())))
-        .map(link -> new Limit(link.node(), link.limit() + " " + link.name()))
+        .map(link -> link.node() + " " + link.limit() + " " + link.name())
         .toList();
   }
 
