@@ -298,7 +298,7 @@ public final class Calls {
             && caller.isApplication()
             && mention.address().isWeb()
             && (target == null || OutsideParts.isForBrowsers(mention.address().key()));
-    return mayBeLink ? Strength.HINT : Strength.OWN_ADDRESS;
+    return mayBeLink || caller.onlyAtStart.contains(setting) ? Strength.HINT : Strength.OWN_ADDRESS;
   }
 
   /** Whether a shared address seems meant for other programs. */

@@ -45,7 +45,14 @@ final class PodEnvironment {
         environment.read(container);
       }
     }
-    workload.pod().items("spec", "initContainers").forEach(environment::read);
+    List<Setting> settings = workload.program().settings;
+    for (Node init : workload.pod().items("spec", "initContainers")) {
+      int known = settings.size();
+      environment.read(init);
+      if (!workload.running().contains(init)) {
+        workload.program().onlyAtStart.addAll(settings.subList(known, settings.size()));
+      }
+    }
   }
 
   private void read(Node container) {

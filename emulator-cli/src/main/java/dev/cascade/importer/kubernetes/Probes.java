@@ -114,18 +114,28 @@ final class Probes {
       notes.add(
           action, "The commands of probes are left out; they pass while the program runs", name);
     }
+    int probed = workload.portNumber(action);
+    if (isSecondPort(probed)
+        && workload.running().stream()
+            .flatMap(one -> one.items("ports").stream())
+            .noneMatch(one -> workload.portNumber(one) == probed)) {
+      notes.gap(
+          port,
+          "A probe asks a port that its pod does not declare, and is assumed to get an answer",
+          name);
+    }
     // Only servers answer HTTP in a scenario, and workers accept no connections.
     if (workload.service().role() == Role.WORKER) {
       type = "exec";
     } else if (type.equals("tcpSocket") || (workload.program().isStore() && !type.equals("exec"))) {
       type = "tcp";
-    } else if (isSecondPort(workload.portNumber(action))
+    } else if (isSecondPort(probed)
         && workload.program().products.asksDependencies(action.text("path"))) {
       notes.gap(
           port,
           "Probes of a second port that ask dependencies share the server's threads here",
           name);
-    } else if (isSecondPort(workload.portNumber(action))) {
+    } else if (isSecondPort(probed)) {
       type = "tcp";
       notes.gap(
           port,

@@ -7,9 +7,11 @@ import dev.cascade.importer.stack.Products;
 import dev.cascade.scenario.config.Product;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,6 +29,9 @@ public final class Program {
   public final Node place;
   public final Products products;
   public final List<Setting> settings = new ArrayList<>();
+
+  /** The settings that only an init container has: they show an order of starts, not a call. */
+  public final Set<Setting> onlyAtStart = Collections.newSetFromMap(new IdentityHashMap<>());
 
   /** Whether it collects traces, metrics or logs, and so is on no request's path. */
   public boolean isTelemetry;
