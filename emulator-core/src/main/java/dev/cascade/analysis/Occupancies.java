@@ -11,6 +11,8 @@ import dev.cascade.node.PathPattern;
 import dev.cascade.node.Reference;
 import dev.cascade.node.ResourceMetrics;
 import dev.cascade.scenario.GuessedValue;
+import dev.cascade.scenario.graph.Key;
+import dev.cascade.scenario.graph.Setting;
 import dev.cascade.scenario.graph.SystemGraph;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,6 +34,9 @@ final class Occupancies {
 
   /** Null until it is needed: finding them parses the scenario. */
   private @Nullable List<GuessedValue> guesses;
+
+  /** The target of each call by the path of its timeout; found with the guesses. */
+  private final Map<String, String> targets = new LinkedHashMap<>();
 
   Occupancies(RunSeries run) {
     this.run = run;
@@ -91,7 +96,7 @@ final class Occupancies {
         : " that has no timeout" + ifAssumed(caller, callee(caller, call.target()));
   }
 
-  /** A remark if the lack of a timeout may be a guess. An unnamed call has its target's name. */
+  /** A remark if the lack of a timeout may be a guess. */
   String ifAssumed(String caller, @Nullable String callee) {
     String owner = Objects.requireNonNullElse(Reference.service(caller), caller);
     Pattern timeout =
@@ -100,6 +105,10 @@ final class Occupancies {
                 .formatted(Pattern.quote(owner)));
     if (guesses == null) {
       guesses = run.result().scenario().guesses();
+      Setting.specOf(run.result().scenario()).named("topology").items().stream()
+          .flatMap(entry -> entry.config().descendants())
+          .filter(call -> call.get(Key.TARGET).isGiven())
+          .forEach(call -> targets.put(call.get(Key.TIMEOUT).path, call.get(Key.TARGET).text()));
     }
     boolean isGuess =
         guesses.stream()
@@ -107,7 +116,7 @@ final class Occupancies {
             .flatMap(guess -> guess.paths().stream())
             .map(timeout::matcher)
             .filter(Matcher::matches)
-            .map(path -> callee(caller, path.group(1)))
+            .map(path -> callee(caller, targets.getOrDefault(path.group(), path.group(1))))
             .anyMatch(named -> named.equals(callee) || !run.callees(caller).contains(named));
     return isGuess ? " (assumed)" : "";
   }

@@ -451,6 +451,7 @@ final class Findings {
             || (outage.isPlain()
                 && part != null
                 && known.isUseAssumed(part.name())
+                && !Knowledge.isNeedStated(outage, subject.outline)
                 && known.isImported)
             || !entry.untested().isEmpty()
             || (assumptions.isEmpty()

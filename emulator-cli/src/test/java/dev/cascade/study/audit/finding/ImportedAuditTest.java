@@ -196,4 +196,38 @@ class ImportedAuditTest {
         .isNotEmpty()
         .allMatch(one -> one.isUncertain() && one.lint() == null);
   }
+
+  @Test
+  void statedCallIsNoAssumptionBesideGuessedOnes() throws IOException {
+    String facts =
+        """
+        add: {partner: {hold: 10ms}}
+        services:
+          web:
+            threads: 4
+            paths:
+              /: {rate: about 3/s, calls: [partner]}
+              /cart: {rate: about 1/s, calls: [partner, postgres: {timeout: none, optional: false}]}
+        """;
+    List<Finding> findings = audit(facts, "postgres", 100).findings();
+
+    assertThat(String.join(" ", findings.get(0).sentences()))
+        .contains("has no timeout")
+        .doesNotContain("(assumed)");
+    assertThat(findings)
+        .filteredOn(Finding::isPlain)
+        .singleElement()
+        .matches(one -> !one.isUncertain() && one.dependsOn().isEmpty());
+  }
+
+  @Test
+  void onlyTheGuessedOfTwoTimeoutsIsMarked() throws IOException {
+    Emulation shop = imported("services: {web: {calls: {postgres: {timeout: none}}}}");
+
+    assertThat(NestedTimeouts.of(AuditedSystem.of(shop).outline))
+        .singleElement()
+        .asString()
+        .contains("10s (assumed), but")
+        .endsWith("forever.");
+  }
 }

@@ -9,6 +9,7 @@ import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.experiment.Timetable;
 import dev.cascade.study.audit.system.CallSite;
 import dev.cascade.study.audit.system.Flow;
+import dev.cascade.study.audit.system.Outline;
 import dev.cascade.study.audit.system.Part;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -16,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,14 +128,7 @@ public record Effect(
           default -> doesHarm;
         };
     Kind kind = null;
-    double start =
-        experiment.waitsForStarts()
-            ? subject
-                .outline
-                .slowestToStart(harms.stream().map(Harm::flow))
-                .map(Part::secondsUntilReady)
-                .orElse(0.0)
-            : 0;
+    double start = secondsOfStarts(experiment, podEffects, harms, subject.outline);
     if (outlasts >= Math.max(Timetable.OUTLASTS, start + Timetable.RECOVERY) + times.grace()) {
       kind = Kind.METASTABLE;
     } else if (isFinding) {
@@ -157,6 +152,24 @@ public record Effect(
         seen,
         podEffects,
         isReduced);
+  }
+
+  /** The time after the triggers for which replicas were merely starting, not crash-looping. */
+  private static double secondsOfStarts(
+      Experiment experiment, PodEffects pods, List<Harm> harms, Outline outline) {
+    boolean starts =
+        experiment.waitsForStarts()
+            || pods.startedAt() >= 0
+            || experiment.triggers().stream().anyMatch(one -> one.action().matches("kill|restart"));
+    double one =
+        harms.stream()
+            .flatMap(harm -> outline.usedBy(harm.flow()).stream())
+            .flatMap(name -> Stream.ofNullable(outline.parts.get(name)))
+            .filter(part -> starts && !pods.relapsing().contains(part.label()))
+            .mapToDouble(Part::secondsUntilReady)
+            .max()
+            .orElse(0);
+    return Math.max(one, pods.startedAt() + (pods.isUnderWay() ? one : 0));
   }
 
   /** The harm to a flow that counts in an experiment of this family. */

@@ -200,7 +200,7 @@ public record Observation(
         worst == null ? List.of() : worst.sustainedBy(),
         calls,
         events(result, start),
-        PodEffects.of(result, metrics, start),
+        PodEffects.of(result, metrics, start, seconds),
         Occasions.of(result, metrics));
   }
 

@@ -6,8 +6,10 @@ import dev.cascade.metrics.MetricIndex;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.node.ResourceMetrics;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
+import dev.cascade.study.audit.experiment.Timetable;
 import dev.cascade.study.audit.system.CallSite;
 import java.time.Duration;
 import java.util.List;
@@ -26,24 +28,41 @@ import java.util.TreeSet;
  * @param isUnderWay whether a rollout or a drain has not ended, or a container was restarted and
  *     may be again
  * @param isLooping whether probes have killed a pod twice in a rollout that has made none ready
+ * @param startedAt the seconds after the triggers' end at which a rollout last made a new pod
+ *     ready; 0 if replicas started otherwise, and -1 if none did
+ * @param relapsing the deployments that got no pod ready since a restart long after the triggers
  */
 public record PodEffects(
     List<String> killed,
     List<String> stuck,
     List<String> refusing,
     boolean isUnderWay,
-    boolean isLooping) {
-  static final PodEffects NONE = new PodEffects(List.of(), List.of(), List.of(), false, false);
+    boolean isLooping,
+    int startedAt,
+    List<String> relapsing) {
+  static final PodEffects NONE =
+      new PodEffects(List.of(), List.of(), List.of(), false, false, -1, List.of());
 
   /** An eviction that is refused for longer than a replacement needs to start is blocked. */
   private static final Duration BLOCKED = Duration.ofSeconds(75);
 
-  static PodEffects of(RunResult result, MetricIndex metrics, int start) {
+  /** The events after which a replica has to start. */
+  private static final List<String> STARTS =
+      List.of(
+          "rollout-started",
+          "pod-restarted",
+          "pod-evicted-for-memory",
+          ResourceMetrics.OOM_KILLED_EVENT);
+
+  static PodEffects of(RunResult result, MetricIndex metrics, int start, int seconds) {
     SeriesStore store = result.recording().series();
     long endNanos = store.timeNanos(store.ticks() - 1);
     Set<String> killed = new TreeSet<>();
     Map<String, Integer> kills = new TreeMap<>();
     Set<String> gotReady = new TreeSet<>();
+    Set<String> readyPods = new TreeSet<>();
+    Set<String> relapsing = new TreeSet<>();
+    int startedAt = -1;
     boolean hasRestarts = false;
     boolean isDraining = false;
     Set<String> rollingOut = new TreeSet<>();
@@ -55,15 +74,26 @@ public record PodEffects(
       }
       String pod = entry.fields().getOrDefault("pod", "");
       String deployment = entry.fields().getOrDefault("deployment", "");
+      int after = (int) Duration.ofNanos(entry.timeNanos()).toSeconds() - start - seconds;
+      startedAt = Math.max(startedAt, STARTS.contains(entry.name()) ? 0 : -1);
       switch (entry.name()) {
         case "pod-restarted" -> {
+          if (after > Timetable.RECOVERY) {
+            relapsing.add(deploymentOf(pod));
+          }
           hasRestarts |= !entry.fields().getOrDefault("reason", "").equals("crash");
           if (entry.fields().getOrDefault("reason", "").matches("liveness|startup")) {
             killed.add(deploymentOf(pod));
             kills.merge(pod, 1, Integer::sum);
           }
         }
-        case "pod-ready" -> gotReady.add(deploymentOf(pod));
+        case "pod-ready" -> {
+          gotReady.add(deploymentOf(pod));
+          relapsing.remove(deploymentOf(pod));
+          if (readyPods.add(pod) && rollingOut.contains(deploymentOf(pod))) {
+            startedAt = Math.max(startedAt, after);
+          }
+        }
         case "rollout-started" -> rollingOut.add(deployment);
         case "rollout-completed" -> rollingOut.remove(deployment);
         case "drain-started" -> isDraining = true;
@@ -102,7 +132,9 @@ public record PodEffects(
         hasRestarts || isDraining || !rollingOut.isEmpty(),
         kills.keySet().stream()
             .map(PodEffects::deploymentOf)
-            .anyMatch(one -> rollingOut.contains(one) && !gotReady.contains(one)));
+            .anyMatch(one -> rollingOut.contains(one) && !gotReady.contains(one)),
+        startedAt,
+        List.copyOf(relapsing));
   }
 
   static String deploymentOf(String pod) {
@@ -116,7 +148,9 @@ public record PodEffects(
         without(stuck, other.stuck),
         without(refusing, other.refusing),
         isUnderWay,
-        isLooping);
+        isLooping,
+        startedAt,
+        without(relapsing, other.relapsing));
   }
 
   private static List<String> without(List<String> all, List<String> others) {

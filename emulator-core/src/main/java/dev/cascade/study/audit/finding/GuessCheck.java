@@ -79,7 +79,8 @@ public final class GuessCheck {
     // Amounts can decide only where something ran out.
     Set<String> crowded = outage.isPlain() ? new TreeSet<>() : outage.crowded(outline);
     return switch (guess.topic()) {
-      case CALL, SHARE, NEED, TIMEOUT, CRASH -> leadsThere;
+      case CALL, NEED, TIMEOUT, CRASH -> leadsThere;
+      case SHARE -> leadsThere && !Knowledge.isNeedStated(outage, outline);
       // A deeper probe ends no outage; the search of alternatives tries it.
       case PROBE -> leadsThere && guess.furthest(true).isPresent();
       case REPLICAS -> isOwn || crowded.contains(guess.owner());

@@ -59,13 +59,31 @@ public final class Knowledge {
 
   /** Whether it is an assumption which requests use a part. */
   public boolean isUseAssumed(String part) {
-    return outline.areCallsGuessed()
-        || outline.parts.keySet().stream()
-            .anyMatch(
-                caller ->
-                    !caller.equals(part)
-                        && lacksPaths(caller)
-                        && outline.calledBy(caller).contains(part));
+    List<String> vague =
+        outline.flows().stream()
+            .flatMap(flow -> outline.usedBy(flow).stream())
+            .filter(this::lacksPaths)
+            .toList();
+    return (outline.areCallsGuessed() && !(isImported && vague.isEmpty()))
+        || vague.stream()
+            .anyMatch(caller -> !caller.equals(part) && outline.calledBy(caller).contains(part));
+  }
+
+  /** Whether a call on the victims' paths is known to be made, and to fail without the part. */
+  public static boolean isNeedStated(ConfirmedOutage outage, Outline outline) {
+    Part part = outage.part();
+    return outage.isPlain()
+        && part != null
+        && outline.calls.stream()
+            .filter(site -> outline.callees(site).contains(part) && !site.isOfJob())
+            .filter(site -> !site.get(Key.SHARE).isGuess() && site.get(Key.SHARE).number(1) > 0)
+            .filter(
+                site ->
+                    outage.victims().stream()
+                        .map(outline::usedBy)
+                        .anyMatch(used -> used.contains(site.caller())))
+            .map(site -> site.get(Key.FALLBACK))
+            .anyMatch(one -> one.isGiven() && !one.isGuess() && one.text().equals("false"));
   }
 
   /** Whether a fault may be paired: two meet only through amounts of work, which must be known. */

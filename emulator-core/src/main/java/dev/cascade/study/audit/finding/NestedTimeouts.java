@@ -30,15 +30,16 @@ public final class NestedTimeouts {
           .ifPresent(
               inner ->
                   sentences.add(
-                      "Calls %s time out after %s, but calls %s may take %s%s."
+                      "Calls %s time out after %s%s, but calls %s may take %s%s."
                           .formatted(
                               outer.words(),
                               Timetable.text(outer.timeoutSeconds()),
+                              isGuess(outer) ? " (assumed)" : "",
                               inner.words(),
                               Double.isInfinite(inner.longestSeconds())
                                   ? "forever"
                                   : Timetable.text(inner.longestSeconds()),
-                              isGuess(outer) || isGuess(inner) ? " (assumed)" : "")));
+                              isGuess(inner) ? " (assumed)" : "")));
     }
     return List.copyOf(sentences);
   }
