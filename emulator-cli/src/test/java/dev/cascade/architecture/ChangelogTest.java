@@ -70,6 +70,7 @@ class ChangelogTest {
           "`{id}` in an endpoint's response",
           "requests of real clients and of",
           "`audit` no longer calls an outage metastable",
+          "`audit` calls no outage metastable",
           "`import` places each measured request",
           "`import` applies `.cascade/values.yaml`",
           "`import` reads Resilience4j",
