@@ -313,6 +313,12 @@ public final class FindingWords {
                               Timetable.text(effect.outlasts()),
                               slow.label(),
                               Timetable.text(slow.secondsUntilReady()))));
+      if (effect.lastsToEnd()) {
+        text.add(
+            Label.NOTE,
+            Rank.CAVEAT,
+            "The run ended before it recovered, so it may last longer, or be a loop.");
+      }
     }
     Effect strongest = outage.strongest();
     if (outage.kind() == Kind.DIRECT && strongest.kind() != Kind.DIRECT) {

@@ -2,7 +2,10 @@ package dev.cascade.study.audit.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
+import dev.cascade.run.Emulation;
 import dev.cascade.run.batch.Runner;
+import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.Company;
 import dev.cascade.study.audit.experiment.AuditedSystem;
 import dev.cascade.study.audit.experiment.Experiment;
@@ -10,6 +13,7 @@ import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.experiment.Timetable;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +29,39 @@ class LongStartTest {
   })
   void startIsALoopOnlyIfItIsKilled(
       Experiment.Family family, String start, String readiness, String livenessDelay, Kind kind) {
+    AuditedSystem subject = AuditedSystem.of(web(start, readiness, livenessDelay));
+    Experiment trigger =
+        subject.experiments().only(List.of("cluster/web")).stream()
+            .filter(one -> one.family() == family)
+            .findFirst()
+            .orElseThrow();
+    try (Runner runner = Runner.onAllCores()) {
+      Effect effect =
+          Objects.requireNonNull(
+              new ExperimentRunner(runner, Timetable.of(subject), 1, 10, Long.MAX_VALUE)
+                  .effect(subject, trigger, 1));
+
+      assertThat(effect.outlasts()).isGreaterThan(Timetable.OUTLASTS);
+      assertThat(effect.kind()).isEqualTo(kind);
+    }
+  }
+
+  @Slow
+  @Test
+  void startBeyondTheRunGetsAWarning() {
+    try (Runner runner = Runner.onAllCores()) {
+      assertThat(
+              Audit.of(web("1s", "initialDelay: 600s", "600s"))
+                  .only(List.of("cluster/web"))
+                  .remedies(0)
+                  .run(runner)
+                  .findings())
+          .flatExtracting(one -> one.sentences())
+          .anyMatch(one -> one.endsWith("or be a loop."));
+    }
+  }
+
+  private static Emulation web(String start, String readiness, String livenessDelay) {
     String spec =
         """
         topology:
@@ -44,20 +81,6 @@ class LongStartTest {
           - {name: users, executor: constant-arrival-rate, target: cluster/web, path: /, rate: 2/s, timeout: 5s}
         """
             .formatted(start, readiness, livenessDelay);
-    AuditedSystem subject = AuditedSystem.of(Company.read(Company.file(spec)));
-    Experiment trigger =
-        subject.experiments().only(List.of("cluster/web")).stream()
-            .filter(one -> one.family() == family)
-            .findFirst()
-            .orElseThrow();
-    try (Runner runner = Runner.onAllCores()) {
-      Effect effect =
-          Objects.requireNonNull(
-              new ExperimentRunner(runner, Timetable.of(subject), 1, 10, Long.MAX_VALUE)
-                  .effect(subject, trigger, 1));
-
-      assertThat(effect.outlasts()).isGreaterThan(Timetable.OUTLASTS);
-      assertThat(effect.kind()).isEqualTo(kind);
-    }
+    return Company.read(Company.file(spec));
   }
 }
