@@ -1,5 +1,5 @@
 name: Cascade gate
-description: Fails a pull request whose settings make an outage possible or worse (docs/ci.md).
+description: Fails a pull request whose settings make an outage possible or worse (docs/guide/ci.md).
 branding: {icon: activity, color: orange}
 
 inputs:

@@ -3,7 +3,7 @@ kind: Scenario
 metadata:
   name: kubernetes-shop
   title: A shop on Kubernetes in three zones
-  description: The scenario of docs/kubernetes-shop.md. Each experiment is one of its questions.
+  description: The scenario of docs/cookbook/kubernetes-shop.md. Each experiment is one of its questions.
 spec:
   duration: 2m30s
   warmup: 10s

@@ -1,4 +1,4 @@
-# Cascade's gate for merge requests (docs/ci.md). Set CASCADE_IMAGE to the image in your registry.
+# Cascade's gate for merge requests (docs/guide/ci.md). Set CASCADE_IMAGE to the image in your registry.
 # With a masked variable CASCADE_TOKEN, a token with the scope api, it also keeps one comment up to date.
 cascade:
   image:

@@ -1,4 +1,4 @@
-# The programs of both systems, but for Java, Maven, Node.js, Go, PostgreSQL and Prometheus. See docs/real-systems.md.
+# The programs of both systems, but for Java, Maven, Node.js, Go, PostgreSQL and Prometheus. See docs/evidence/real-systems.md.
 name: real-systems
 channels: [conda-forge]
 dependencies:

@@ -155,4 +155,4 @@ if __name__ == "__main__":
     except subprocess.CalledProcessError as error:
         sys.exit(str(error))
     except FileNotFoundError as error:
-        sys.exit(f"{error}. Maybe a program is missing: docs/real-systems.md lists them.")
+        sys.exit(f"{error}. Maybe a program is missing: docs/evidence/real-systems.md lists them.")

@@ -111,4 +111,4 @@ if __name__ == "__main__":
     try:
         sys.exit(not all([trial(system, sys.argv[2:] or ["traces", *system.experiments]) for system in systems]))
     except subprocess.CalledProcessError as error:
-        sys.exit(f"{error} Maybe a program is missing: docs/real-systems.md lists them.")
+        sys.exit(f"{error} Maybe a program is missing: docs/evidence/real-systems.md lists them.")

@@ -122,7 +122,8 @@ replication: {}
 #   zone:
 
 #   Makes leaders read from their disks for replicas that are out of sync, so that writes wait
-#   (docs/recovery.md). If absent, all reads come from the page cache. (a mapping)
+#   (docs/reference/scenario/recovery.md). If absent, all reads come from the page cache. (a
+#   mapping)
 #   catchUp:
 
 #     Limit on what each leader sends to replicas that are out of sync, as Kafka's
@@ -287,8 +288,8 @@ diskUse: {}
 #   Memory that the program leaks in a minute, whatever its load. (a size such as 512Mi)
 #   leakPerMinute: 0B
 
-#   Heap with a garbage collector, whose pauses grow as it fills (docs/levels.md); none if absent.
-#   (a mapping)
+#   Heap with a garbage collector, whose pauses grow as it fills
+#   (docs/reference/scenario/levels.md); none if absent. (a mapping)
 #   heap:
 
 #     Size of the heap, as by -Xmx. All of the program's memory is in it, and the program ends if
@@ -330,7 +331,7 @@ startTime: 0s
 #   slowdown:
 
 # Amounts that work adds to, and from which a slowdown, memory, a pause or rejections follow
-# (docs/levels.md). (a list, each a mapping)
+# (docs/reference/scenario/levels.md). (a list, each a mapping)
 levels: []
 
 #   Name of the level in metrics and events, such as dead-rows. (a text; required)

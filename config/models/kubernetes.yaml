@@ -872,8 +872,8 @@ deployments: []
 #       Memory that the program leaks in a minute, whatever its load. (a size such as 512Mi)
 #       leakPerMinute: 0B
 
-#       Heap with a garbage collector, whose pauses grow as it fills (docs/levels.md); none if
-#       absent. (a mapping)
+#       Heap with a garbage collector, whose pauses grow as it fills
+#       (docs/reference/scenario/levels.md); none if absent. (a mapping)
 #       heap:
 
 #         Size of the heap, as by -Xmx. All of the program's memory is in it, and the program ends
@@ -966,7 +966,7 @@ deployments: []
 #       max:
 
 #     Amounts that work adds to, and from which a slowdown, memory, a pause or rejections follow
-#     (docs/levels.md). (a list, each a mapping)
+#     (docs/reference/scenario/levels.md). (a list, each a mapping)
 #     levels: []
 
 #       Name of the level in metrics and events, such as dead-rows. (a text; required)
@@ -1478,8 +1478,8 @@ deployments: []
 #       Memory that the program leaks in a minute, whatever its load. (a size such as 512Mi)
 #       leakPerMinute: 0B
 
-#       Heap with a garbage collector, whose pauses grow as it fills (docs/levels.md); none if
-#       absent. (a mapping)
+#       Heap with a garbage collector, whose pauses grow as it fills
+#       (docs/reference/scenario/levels.md); none if absent. (a mapping)
 #       heap:
 
 #         Size of the heap, as by -Xmx. All of the program's memory is in it, and the program ends
@@ -3000,8 +3000,8 @@ services: []
 #       Memory that the program leaks in a minute, whatever its load. (a size such as 512Mi)
 #       leakPerMinute: 0B
 
-#       Heap with a garbage collector, whose pauses grow as it fills (docs/levels.md); none if
-#       absent. (a mapping)
+#       Heap with a garbage collector, whose pauses grow as it fills
+#       (docs/reference/scenario/levels.md); none if absent. (a mapping)
 #       heap:
 
 #         Size of the heap, as by -Xmx. All of the program's memory is in it, and the program ends
@@ -3094,7 +3094,7 @@ services: []
 #       max:
 
 #     Amounts that work adds to, and from which a slowdown, memory, a pause or rejections follow
-#     (docs/levels.md). (a list, each a mapping)
+#     (docs/reference/scenario/levels.md). (a list, each a mapping)
 #     levels: []
 #       Items have the keys of the first `levels` above.
 

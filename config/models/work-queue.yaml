@@ -179,8 +179,8 @@ whenFull: reject
 #     Memory that the program leaks in a minute, whatever its load. (a size such as 512Mi)
 #     leakPerMinute: 0B
 
-#     Heap with a garbage collector, whose pauses grow as it fills (docs/levels.md); none if absent.
-#     (a mapping)
+#     Heap with a garbage collector, whose pauses grow as it fills
+#     (docs/reference/scenario/levels.md); none if absent. (a mapping)
 #     heap:
 
 #       Size of the heap, as by -Xmx. All of the program's memory is in it, and the program ends if
@@ -248,7 +248,7 @@ whenFull: reject
 #     slowdown:
 
 #   Amounts that work adds to, and from which a slowdown, memory, a pause or rejections follow
-#   (docs/levels.md). (a list, each a mapping)
+#   (docs/reference/scenario/levels.md). (a list, each a mapping)
 #   levels: []
 
 #     Name of the level in metrics and events, such as dead-rows. (a text; required)

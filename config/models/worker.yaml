@@ -553,8 +553,8 @@ onPoison: crash
 #   Memory that the program leaks in a minute, whatever its load. (a size such as 512Mi)
 #   leakPerMinute: 0B
 
-#   Heap with a garbage collector, whose pauses grow as it fills (docs/levels.md); none if absent.
-#   (a mapping)
+#   Heap with a garbage collector, whose pauses grow as it fills
+#   (docs/reference/scenario/levels.md); none if absent. (a mapping)
 #   heap:
 
 #     Size of the heap, as by -Xmx. All of the program's memory is in it, and the program ends if

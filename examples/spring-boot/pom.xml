@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- An ordinary Spring Boot project. docs/spring-boot.md explains its tests, and how to run them. -->
+<!-- An ordinary Spring Boot project. docs/cookbook/spring-boot.md explains its tests, and how to run them. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

@@ -1,4 +1,4 @@
-# Metrics: docs/import-metrics.md describes their keys. Of rows that tell the same about a service, the earlier counts, unless it has far fewer requests.
+# Metrics: docs/reference/import/metrics.md describes their keys. Of rows that tell the same about a service, the earlier counts, unless it has far fewer requests.
 
 - name: program # the labels of anything that a program reports about itself
   means: stack
@@ -28,7 +28,7 @@
   method: [method]
   failed: {status_code: 5.., status: 5.., code: 5..}
 - {name: plain-server-by-endpoint, means: served, like: plain-server, where: {endpoint: /.*}, unless: {}, path: [endpoint]}
-- name: opentelemetry-rpc-server # docs/rpc/rpc-metrics.md
+- name: opentelemetry-rpc-server # open-telemetry/semantic-conventions 1.37, docs/rpc/rpc-metrics.md
   means: served
   like: program
   metrics: [rpc_server_duration_milliseconds]
@@ -101,7 +101,7 @@
   method: [http_request_method, http_method]
   scope: [otel_scope_name]
   failed: {http_response_status_code: 5.., http_status_code: 5.., error_type: "[^4].*"}
-- name: opentelemetry-database # docs/database/database-metrics.md
+- name: opentelemetry-database # open-telemetry/semantic-conventions 1.37, docs/database/database-metrics.md
   means: called
   like: program
   metrics: [db_client_operation_duration_seconds, db_client_operation_duration]

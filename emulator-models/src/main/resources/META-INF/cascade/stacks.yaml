@@ -1,4 +1,4 @@
-# The table of stacks: docs/stacks.md describes its keys. 100000 stands for "no limit", and 3650d for "for ever".
+# The table of stacks: docs/reference/scenario/stacks.md describes its keys. 100000 stands for "no limit", and 3650d for "for ever".
 
 # ---- servers
 

@@ -186,8 +186,8 @@ final class Assumptions {
   }
 
   /**
-   * A traced cache is on the paths of known requests; those of docs/real-systems.md fail without
-   * it.
+   * A traced cache is on the paths of known requests; those of docs/evidence/real-systems.md fail
+   * without it.
    */
   private static boolean isOptional(Draft draft, Service callee) {
     if (callee.mayBeAbsent

@@ -73,7 +73,7 @@ final class Starter {
         .forEach(one -> starter.ask(one, loads, idle));
     return signed(
         """
-    ## The unknowns that matter most, as facts to confirm: see docs/import-facts.md.
+    ## The unknowns that matter most, as facts to confirm: see docs/reference/import/facts.md.
     ## Uncomment what you have checked, with the keys above it, and import again.
     ## Move the facts to .cascade/system.yaml in your repository, so that the gate sees it.
     """

@@ -83,7 +83,7 @@ class ModelPagesTest {
 
   private static List<Path> pages() throws IOException {
     try (Stream<Path> all = Files.list(PAGES)) {
-      return Stream.concat(all, Stream.of(PAGES.resolveSibling("stacks.md")))
+      return Stream.concat(all, Stream.of(PAGES.resolveSibling("reference/scenario/stacks.md")))
           .filter(page -> page.toString().endsWith(".md"))
           .sorted()
           .toList();

@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** docs/bundled-scenarios.md has a row for each file of config/scenarios. */
+/** docs/reference/scenario/bundled.md has a row for each file of config/scenarios. */
 class ScenarioPageTest {
   private static final String WRITE = "cascade.writeSchema";
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-  private static final Path PAGE = ROOT.resolve("docs/bundled-scenarios.md");
+  private static final Path PAGE = ROOT.resolve("docs/reference/scenario/bundled.md");
 
   private static final String TEMPLATE =
       """
@@ -52,7 +52,7 @@ class ScenarioPageTest {
   private static String table(List<Metadata> all, boolean ofIncidents) {
     StringBuilder table = new StringBuilder("| scenario | shows | class | layer |\n");
     table.append("| --- | --- | --- | --- |\n");
-    String link = ofIncidents ? "incidents/%s.md" : "../config/scenarios/%s.yaml";
+    String link = ofIncidents ? "../../incidents/%s.md" : "../../../config/scenarios/%s.yaml";
     for (Metadata one : all) {
       if ("incident".equals(one.labels().get("level")) == ofIncidents) {
         table.append(

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Measures what a run of a batch costs, as a multiple of the bare emulation in the same warm JVM.
- * It is no test of the build: docs/performance.md has the command.
+ * It is no test of the build: docs/evidence/performance.md has the command.
  */
 class BatchRatio {
   private static final int SEEDS = 20;

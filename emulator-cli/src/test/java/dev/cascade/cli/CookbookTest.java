@@ -32,7 +32,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 /** Every recipe in docs/cookbook runs as its page says, and {@code explain} leads to it. */
 class CookbookTest {
   private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-  private static final Path INDEX = ROOT.resolve("docs/cookbook.md");
+  private static final Path INDEX = ROOT.resolve("docs/cookbook/README.md");
   private static final Path PAGES = ROOT.resolve("docs/cookbook");
   private static final Path SCENARIOS = ROOT.resolve("examples/cookbook");
   private static final String HOME = "cascade.home";
@@ -93,7 +93,7 @@ class CookbookTest {
   @Test
   void everyKeywordLeadsToItsRecipe() throws IOException {
     List<MatchResult> rows =
-        matches("\\[(.+)]\\(cookbook/(.+)\\.md\\) \\| (.+) \\|", Files.readString(INDEX));
+        matches("\\[(.+)]\\(([\\w-]+)\\.md\\) \\| (.+) \\|", Files.readString(INDEX));
 
     assertThat(rows.stream().map(row -> row.group(2)))
         .containsExactlyInAnyOrderElementsOf(recipes())
@@ -135,9 +135,13 @@ class CookbookTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"websocket, models/load.md", "grafana, report.md", "helm, import-repositories.md"})
+  @CsvSource({
+    "websocket, models/load.md",
+    "grafana, reference/run/report.md",
+    "helm, reference/import/files.md"
+  })
   void unknownTopicNamesThePagesThatUseIt(String word, String page) {
-    assertThat(call("explain", word).err()).contains(INDEX.resolveSibling(page).toString());
+    assertThat(call("explain", word).err()).contains(PAGES.resolveSibling(page).toString());
   }
 
   @Test
@@ -232,7 +236,8 @@ class CookbookTest {
   }
 
   static List<String> recipes() throws IOException {
-    return namesIn(PAGES);
+    List<String> others = List.of("README", "kubernetes-shop", "spring-boot");
+    return namesIn(PAGES).stream().filter(name -> !others.contains(name)).toList();
   }
 
   private static List<String> namesIn(Path directory) throws IOException {

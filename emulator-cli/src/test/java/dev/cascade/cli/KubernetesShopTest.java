@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The page docs/kubernetes-shop.md shows real output, and real parts of its scenario. */
+/** The page docs/cookbook/kubernetes-shop.md shows real output, and real parts of its scenario. */
 class KubernetesShopTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final String SCENARIO = "examples/kubernetes-shop.yaml";
@@ -71,7 +71,7 @@ class KubernetesShopTest {
 
   private static List<String> blocks(String language) throws IOException {
     return BLOCK
-        .matcher(Files.readString(ROOT.resolve("docs/kubernetes-shop.md")))
+        .matcher(Files.readString(ROOT.resolve("docs/cookbook/kubernetes-shop.md")))
         .results()
         .filter(block -> block.group(1).equals(language))
         .map(block -> block.group(2))

@@ -3,21 +3,36 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manual has working links, a short guide, and no history of its own making. */
 class ManualTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:\\s]*)(?:#([^)\\s]+))?\\)");
+  private static final Pattern BUILT =
+      Pattern.compile("\\b(target|node_modules|__pycache__)[/\\\\]");
+
+  /** Another project's page follows its repository and version. */
+  private static final Pattern NAMED_PAGE =
+      Pattern.compile(
+          "(\\b(?!docs/)[\\w-]+/[\\w.-]+(?<!\\.md)(?: [\\d.]+)?, )?(?<![\\w/])(docs/[\\w/-]+\\.md)");
+
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern DIARY =
       Pattern.compile(
@@ -36,8 +51,57 @@ class ManualTest {
     Stream.of("ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md")
         .map(ROOT::resolve)
         .forEach(pages::add);
+    pages.addAll(filesIn("examples", ".*\\.md"));
 
     assertThat(pages).allSatisfy(page -> assertThat(brokenLinks(page)).isEmpty());
+  }
+
+  @Test
+  void everyPageAndPictureIsReachedFromTheReadme() throws IOException {
+    Set<Path> reached = new HashSet<>(filesIn("docs/adr", ".*")); // linked as a folder
+    Deque<Path> open = new ArrayDeque<>(List.of(ROOT.resolve("README.md")));
+    while (!open.isEmpty()) {
+      Path page = open.pop();
+      if (reached.add(page) && page.toString().endsWith(".md") && Files.exists(page)) {
+        LINK.matcher(prose(page))
+            .results()
+            .forEach(link -> open.add(page.resolveSibling(link.group(1)).normalize()));
+      }
+    }
+
+    assertThat(filesIn("docs", ".*")).filteredOn(file -> !reached.contains(file)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "emulator-core/src/main",
+        "emulator-models/src/main",
+        "emulator-cli/src/main",
+        "config",
+        "examples",
+        "integrations",
+        "packaging",
+        ".ci",
+        ".github",
+        "cascade",
+        "action.yml"
+      })
+  void pagesThatMessagesAndCommentsNameExist(String place) throws IOException {
+    List<String> missing = new ArrayList<>();
+    for (Path file : filesIn(place, ".*")) {
+      for (String page : missingPages(Files.readString(file, StandardCharsets.ISO_8859_1))) {
+        missing.add(ROOT.relativize(file) + " names " + page);
+      }
+    }
+
+    assertThat(missing).isEmpty();
+  }
+
+  @Test
+  void missingPagesAreToldFromThoseOfOtherProjects() {
+    assertThat(missingPages("See docs/gone.md (docs/README.md); owner/project 1.2, docs/theirs.md"))
+        .containsExactly("docs/gone.md");
   }
 
   @Test
@@ -87,10 +151,29 @@ class ManualTest {
 
   private static List<Path> manual() throws IOException {
     List<Path> pages = new ArrayList<>(List.of(ROOT.resolve("README.md")));
-    try (Stream<Path> files = Files.walk(ROOT.resolve("docs"))) {
-      files.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
-    }
+    pages.addAll(filesIn("docs", ".*\\.md"));
     return pages;
+  }
+
+  /** The files whose names match, except for what builds and runs leave. */
+  private static List<Path> filesIn(String place, String names) throws IOException {
+    try (Stream<Path> files = Files.walk(ROOT.resolve(place))) {
+      return files
+          .filter(file -> Files.isRegularFile(file) && file.toString().matches(names))
+          .filter(file -> !BUILT.matcher(ROOT.relativize(file).toString()).find())
+          .sorted()
+          .toList();
+    }
+  }
+
+  private static List<String> missingPages(String text) {
+    return text.lines()
+        .filter(line -> line.contains("docs/"))
+        .flatMap(line -> NAMED_PAGE.matcher(line).results())
+        .filter(named -> named.group(1) == null)
+        .map(named -> named.group(2))
+        .filter(page -> !Files.exists(ROOT.resolve(page)))
+        .toList();
   }
 
   private static List<String> diary(String prose) {

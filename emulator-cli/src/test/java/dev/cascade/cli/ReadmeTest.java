@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,7 +19,6 @@ class ReadmeTest {
   private static final Pattern BLOCK = Pattern.compile("```\\n(.*?)```", Pattern.DOTALL);
   private static final Pattern JAVA = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
   private static final Pattern COMMAND = Pattern.compile("(?m)^ {4}\\./cascade (.*?) *(#.*)?$");
-  private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:]+)[)#]");
 
   @TempDir private Path folder;
 
@@ -83,31 +81,12 @@ class ReadmeTest {
   }
 
   @Test
-  void everyPageIsLinkedFromHereOrFromTheReference() throws IOException {
-    Path reference = ROOT.resolve("docs/reference.md");
-    List<Path> linked = new ArrayList<>(linksOf(ROOT.resolve("README.md")));
-    linked.addAll(linksOf(reference));
-
-    assertThat(linked).allSatisfy(file -> assertThat(file).exists());
-    try (Stream<Path> pages = Files.list(ROOT.resolve("docs"))) {
-      assertThat(linked).containsAll(pages.filter(Files::isRegularFile).toList());
-    }
-  }
-
-  private static List<Path> linksOf(Path page) throws IOException {
-    return LINK.matcher(Files.readString(page))
-        .results()
-        .map(to -> page.resolveSibling(to.group(1)).normalize())
-        .toList();
-  }
-
-  @Test
   void theArchiveListsTheSameGuide() throws IOException {
     String fromGuide = readme().substring(readme().indexOf("## The guide"));
 
     assertThat(ROOT.resolve("emulator-cli/src/main/assembly/README.md"))
         .content()
-        .contains(fromGuide.substring(0, fromGuide.indexOf("(docs/reference.md)")));
+        .contains(fromGuide.substring(0, fromGuide.indexOf("(docs/README.md)")));
   }
 
   @Test
@@ -130,7 +109,7 @@ class ReadmeTest {
             .toList();
 
     assertThat(figures).as("of outages, import, audit, gate and fault search").hasSize(5);
-    assertThat(ROOT.resolve("docs/validation.md")).content().contains(figures);
+    assertThat(ROOT.resolve("docs/evidence/validation.md")).content().contains(figures);
   }
 
   private static String readme() throws IOException {

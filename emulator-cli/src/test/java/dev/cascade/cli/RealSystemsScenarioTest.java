@@ -20,7 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Uncorrected imports of the systems of docs/real-systems.md, under faults that were measured. */
+/**
+ * Uncorrected imports of the systems of docs/evidence/real-systems.md, under faults that were
+ * measured.
+ */
 @Tag("incident")
 class RealSystemsScenarioTest {
   private static final Path SYSTEMS = Path.of("../real-systems");

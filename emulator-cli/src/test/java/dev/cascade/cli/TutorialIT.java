@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the commands in docs/tutorial.md, docs/why.md and docs/scenario.md and checks their output.
- * The tutorial's JUnit test is a Maven project, which continuous integration builds from the same
- * page.
+ * Runs the commands in docs/guide/tutorial.md, docs/reference/run/causes.md and
+ * docs/reference/scenario/README.md and checks their output. The tutorial's JUnit test is a Maven
+ * project, which continuous integration builds from the same page.
  */
 class TutorialIT {
   private static final Path DOCS = Path.of("").toAbsolutePath().getParent().resolve("docs");
@@ -32,14 +32,14 @@ class TutorialIT {
   void eachCommandPrintsWhatThePageShowsAndItsProseClaims() throws IOException {
     Cli cli = new Cli(folder);
     assertThat(cli.call("init", "shop", "--junit", "--dir", folder.toString()).code()).isZero();
-    Files.writeString(folder.resolve(SCENARIO), blocks("tutorial.md", "yaml").get(0));
+    Files.writeString(folder.resolve(SCENARIO), blocks("guide/tutorial.md", "yaml").get(0));
 
-    assertThat(transcriptsThatHold(cli, "tutorial.md")).isGreaterThan(6);
+    assertThat(transcriptsThatHold(cli, "guide/tutorial.md")).isGreaterThan(6);
 
     String scenario = folder.resolve(SCENARIO).toString();
     printed.append(cli.keeping("run", scenario, "-q", "--no-causes", "--no-report").out());
     String prose =
-        Files.readString(DOCS.resolve("tutorial.md"))
+        Files.readString(DOCS.resolve("guide/tutorial.md"))
             .replaceAll("(?s)```.*?```|\n#+ \\d\\.", "")
             .replaceAll("\\s+", " ");
     for (String claim : claims()) {
@@ -96,13 +96,13 @@ class TutorialIT {
     String scenario = DOCS.resolveSibling("config/scenarios/three-services.yaml").toString();
     assertThat(cli.keeping("run", scenario, "-q", "--no-report").code()).isZero();
 
-    assertThat(transcriptsThatHold(cli, "why.md")).isPositive();
+    assertThat(transcriptsThatHold(cli, "reference/run/causes.md")).isPositive();
   }
 
   @Test
   void theScenarioThatItsPageShowsDoesWhatItExpects() throws IOException {
     Path file = folder.resolve("checkout.yaml");
-    Files.writeString(file, blocks("scenario.md", "yaml").get(0));
+    Files.writeString(file, blocks("reference/scenario/README.md", "yaml").get(0));
 
     Cli.Said said = new Cli(folder).keeping("compare", file.toString(), "--seeds", "1..3");
 

@@ -136,7 +136,8 @@ class FactsTest {
 
   private static String example(int index) throws IOException {
     String facts =
-        Files.readString(Path.of("../docs/import-facts.md")).split("```(yaml)?", -1)[2 * index + 1];
+        Files.readString(Path.of("../docs/reference/import/facts.md"))
+            .split("```(yaml)?", -1)[2 * index + 1];
     assertThat(
             SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
                 .getSchema(Facts.schema())

@@ -36,7 +36,7 @@ public final class MarkedFiles {
   static final List<String> SOURCES =
       List.of("kubernetes", "istio", "compose", "jaeger", "otlp", "zipkin");
 
-  /** The places that pass as they are, by the table in docs/import-sources.md. */
+  /** The places that pass as they are, by the table in docs/reference/import/sources.md. */
   private static final Pattern NAMES =
       Pattern.compile(
           "kubernetes.*/kind|istio.*/kind"

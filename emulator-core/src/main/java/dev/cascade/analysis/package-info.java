@@ -1,6 +1,7 @@
 /**
  * Analyses of a scenario or one run: harm to users, saturation, capacity. Thresholds that cite no
- * source are guesses; docs/validation.md tells how often the answers that rest on them are right.
+ * source are guesses; docs/evidence/validation.md tells how often the answers that rest on them are
+ * right.
  */
 @NullMarked
 package dev.cascade.analysis;

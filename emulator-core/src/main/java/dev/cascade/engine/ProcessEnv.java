@@ -47,7 +47,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The world as one process sees it, made of its shard and its host. */
 final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
-  /** About what idle Consul and etcd use; with more they miss no heartbeat (docs/validation.md). */
+  /**
+   * About what idle Consul and etcd use; with more they miss no heartbeat
+   * (docs/evidence/validation.md).
+   */
   private static final double STARVED_CORES = 0.01;
 
   private final Shard shard;

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries messages between processes: plain and ordered datagrams, and requests with connection
  * semantics. The network decides each message's outcome; this class carries it out. See
- * docs/tcp.md.
+ * docs/reference/scenario/tcp.md.
  */
 final class Transport {
   /** More abandoned requests than a real port can hold; beyond it the oldest are forgotten. */

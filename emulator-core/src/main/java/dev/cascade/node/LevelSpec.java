@@ -54,7 +54,7 @@ public record LevelSpec(
         List<String> rejects) {
   /** The description of the key {@code levels}. */
   public static final String DESCRIPTION =
-      "Amounts that work adds to, and from which a slowdown, memory, a pause or rejections follow (docs/levels.md).";
+      "Amounts that work adds to, and from which a slowdown, memory, a pause or rejections follow (docs/reference/scenario/levels.md).";
 
   static final String ANY_PATH = "*";
 

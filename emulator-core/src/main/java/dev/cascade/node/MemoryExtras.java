@@ -7,5 +7,5 @@ import org.jspecify.annotations.Nullable;
 record MemoryExtras(
     @Scales(Scaling.UNFIT)
         @JsonPropertyDescription(
-            "Heap with a garbage collector, whose pauses grow as it fills (docs/levels.md); none if absent.")
+            "Heap with a garbage collector, whose pauses grow as it fills (docs/reference/scenario/levels.md); none if absent.")
         @Nullable Heap heap) {}

@@ -52,7 +52,7 @@ public record MetricInfo(
 
   /**
    * What a metric means. Counters of requests have a label {@code outcome}, {@code result} or
-   * {@code status}; docs/report.md lists the values that are no failure.
+   * {@code status}; docs/reference/run/report.md lists the values that are no failure.
    */
   public enum Role {
     /** Only charts show it. */

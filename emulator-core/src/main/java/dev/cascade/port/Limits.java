@@ -1,6 +1,6 @@
 package dev.cascade.port;
 
-/** The limits of a port; docs/real-clients.md states them. */
+/** The limits of a port; docs/reference/test-kit/real-clients.md states them. */
 final class Limits {
   /** Open connections; a further one gets 503. */
   static final int CONNECTIONS = 10_000;

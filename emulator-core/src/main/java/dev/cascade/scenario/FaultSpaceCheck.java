@@ -69,7 +69,7 @@ record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems proble
     if (offering.isEmpty()) {
       problems.error(
           at,
-          "No entry has a model that offers the kind (%s) to a search. Maybe leave it out? See docs/fault-search.md."
+          "No entry has a model that offers the kind (%s) to a search. Maybe leave it out? See docs/reference/test-kit/fault-search.md."
               .formatted(kind.kind()));
       return;
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The first message that a turn sends continues the chain of the message being handled; every
  * other starts a new chain. Causes form a forest, and this gives the fewest possible chains: one
  * per leaf. So a bug of depth d is found with a probability of at least 1/(n k^(d−1)), for n chains
- * and k messages of which none is forced by its window (docs/explore.md).
+ * and k messages of which none is forced by its window (docs/reference/run/explore.md).
  */
 public final class Priorities {
   /**

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Compares each temporal operator, from the expression to the verdict, with the rules of
- * docs/scenario.md, which are applied here by brute force to a whole generated history.
+ * docs/reference/scenario/README.md, which are applied here by brute force to a whole generated
+ * history.
  */
 class OperatorsByDefinitionTest {
   private static final String TRIGGER = "event('leader-lost')";

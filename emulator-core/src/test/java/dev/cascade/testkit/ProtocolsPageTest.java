@@ -17,7 +17,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** The example of docs/protocols.md fails as the page shows, and passes with the page's fix. */
+/**
+ * The example of docs/guide/protocols.md fails as the page shows, and passes with the page's fix.
+ */
 @Tag("incident")
 class ProtocolsPageTest {
   @TempDir private Path folder;
@@ -48,7 +50,7 @@ class ProtocolsPageTest {
   }
 
   private static String block(String language) throws IOException {
-    return Files.readString(Path.of("../docs/protocols.md"))
+    return Files.readString(Path.of("../docs/guide/protocols.md"))
         .split("```" + language + "\n", -1)[1]
         .split("```", -1)[0];
   }

@@ -24,8 +24,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * A benchmark, run only by name (docs/performance.md): the CPU time of a search, beside that of its
- * runs as ready scenarios with the same steps, no invariants and no copies.
+ * A benchmark, run only by name (docs/evidence/performance.md): the CPU time of a search, beside
+ * that of its runs as ready scenarios with the same steps, no invariants and no copies.
  */
 class SearchRatio {
   private static final int RUNS = 200;

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * A real JVM and an emulated one get the same garbage near their heap's limit (docs/validation.md).
+ * A real JVM and an emulated one get the same garbage near their heap's limit
+ * (docs/evidence/validation.md).
  */
 @EnabledIfSystemProperty(named = "cascade.realHeap", matches = "true")
 class RealHeapIT {

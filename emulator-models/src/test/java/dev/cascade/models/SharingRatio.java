@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures four-data-centers on one core, on one shard, on two, and in two JVMs. Each run has new
- * JVMs, so their start and compilation count. It is no test of the build: docs/distributed.md has
- * the command.
+ * JVMs, so their start and compilation count. It is no test of the build:
+ * docs/reference/run/distributed.md has the command.
  */
 class SharingRatio {
   /** The collector and the JIT's thresholds, as the launcher sets them. */

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 record Cookbook(List<Recipe> recipes) {
   /** A link to a recipe, then its keywords. */
   private static final Pattern ROW =
-      Pattern.compile("(?m)^\\| \\[(.+)]\\((cookbook/[\\w-]+\\.md)\\) \\| (.+) \\|$");
+      Pattern.compile("(?m)^\\| \\[(.+)]\\(([\\w-]+\\.md)\\) \\| (.+) \\|$");
 
   record Recipe(String question, Path page, List<String> keywords) {}
 

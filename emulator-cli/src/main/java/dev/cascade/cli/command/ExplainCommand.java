@@ -124,7 +124,7 @@ public final class ExplainCommand implements Callable<Integer> {
   }
 
   private static String pointerToPages(String word) {
-    List<Path> pages = ManualSearch.pagesAbout(word, Home.cookbook().resolveSibling(""));
+    List<Path> pages = ManualSearch.pagesAbout(word, Home.manual());
     return pages.isEmpty()
         ? ""
         : pages.stream()

@@ -26,7 +26,7 @@ final class ManualSearch {
   static List<Path> pagesAbout(String word, Path manual) {
     Pattern use = Pattern.compile("(?i)\\b" + Pattern.quote(word) + "s?\\b");
     List<Hit> hits = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(manual, 2)) {
+    try (Stream<Path> files = Files.walk(manual)) {
       for (Path page : files.filter(file -> file.toString().endsWith(".md")).sorted().toList()) {
         int score =
             new String(Files.readAllBytes(page), StandardCharsets.UTF_8)

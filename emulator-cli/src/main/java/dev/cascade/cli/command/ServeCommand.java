@@ -40,7 +40,11 @@ import picocli.CommandLine.Option;
         "Runs a scenario live in a browser: pause it, inject faults, apply remedies, save the steps.",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    footer = {"", "  ./cascade serve retry-storm", "  Ctrl-C ends it. See docs/serve.md."})
+    footer = {
+      "",
+      "  ./cascade serve retry-storm",
+      "  Ctrl-C ends it. See docs/reference/run/serve.md."
+    })
 public final class ServeCommand implements Callable<Integer> {
   private static final int PORT_MAX = 65_535;
 

@@ -26,7 +26,12 @@ public final class Home {
 
   /** The index page of the cookbook. */
   public static Path cookbook() {
-    return config().resolveSibling("docs").resolve("cookbook.md").toAbsolutePath().normalize();
+    return manual().resolve("cookbook").resolve("README.md");
+  }
+
+  /** The folder of the manual. */
+  public static Path manual() {
+    return config().resolveSibling("docs").toAbsolutePath().normalize();
   }
 
   private static Path scenarios() {

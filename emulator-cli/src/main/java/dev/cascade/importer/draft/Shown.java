@@ -14,8 +14,8 @@ import java.util.zip.ZipException;
  * A text that import may print or write. Any other text of a user's file may be a credential.
  *
  * <p>Notes, errors, the bases of guesses and settings that were read accept only these, numbers,
- * quantities and the literals of this program. The table in docs/import-sources.md lists the fields
- * that pass.
+ * quantities and the literals of this program. The table in docs/reference/import/sources.md lists
+ * the fields that pass.
  */
 public final class Shown {
   private static final Pattern QUANTITY =

@@ -170,7 +170,7 @@ public final class Pages {
     if (series.stream().noneMatch(one -> one.source().means().isTimer())) {
       throw new ImportException(
           inputs.get(0).name(),
-          "The page has no known metric of requests. Maybe name yours with --stacks (docs/import-metrics.md)?");
+          "The page has no known metric of requests. Maybe name yours with --stacks (docs/reference/import/metrics.md)?");
     }
 
     metrics.forEach(Collected::findTwins);

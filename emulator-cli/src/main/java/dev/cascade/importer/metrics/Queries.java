@@ -177,7 +177,7 @@ public final class Queries {
         hasNames ? "rates of requests in this range" : "known metric of requests in this range",
         hasNames
             ? "Maybe --selector matches nothing, or --step is shorter than two scrapes?"
-            : "Maybe check --range, --selector and --tenant, or name your metrics with --stacks (docs/import-metrics.md)?",
+            : "Maybe check --range, --selector and --tenant, or name your metrics with --stacks (docs/reference/import/metrics.md)?",
         Shown.name(api.warnings().isEmpty() ? "" : " It warns: " + api.warnings().get(0)));
   }
 

@@ -401,7 +401,7 @@ public final class Subjects {
   private static ImportException noneInFiles(List<Series> timers) {
     return new ImportException(
         "metrics",
-        "No service of the files has requests there; these have: %s. Maybe check --selector, or name the label of the service with --stacks (docs/import-metrics.md)?",
+        "No service of the files has requests there; these have: %s. Maybe check --selector, or name the label of the service with --stacks (docs/reference/import/metrics.md)?",
         some(timers.stream().map(one -> one.subject().service()).distinct().sorted().toList()));
   }
 

@@ -31,7 +31,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Relates a scenario to the user's own files, which it only reads (docs/audit-patches.md). */
+/**
+ * Relates a scenario to the user's own files, which it only reads (docs/reference/audit/files.md).
+ */
 public final class UserFiles {
   private final ScenarioReader reader;
   private final Path scenarioFile;

@@ -1,8 +1,8 @@
 package dev.cascade.importer.trace;
 
 /**
- * The part of a message's way that a span shows, by docs/messaging/messaging-spans.md of
- * OpenTelemetry's semantic conventions.
+ * The part of a message's way that a span shows, by messaging-spans.md of OpenTelemetry's semantic
+ * conventions.
  */
 enum MessageStep {
   NONE,

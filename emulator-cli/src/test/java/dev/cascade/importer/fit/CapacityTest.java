@@ -128,7 +128,7 @@ class CapacityTest {
     List<Server> chain =
         List.of(new Server("front", 12, r -> 0.02), new Server("middle", 8, r -> 0.03), BACK);
     for (int seed = 1; seed <= SEEDS; seed++) {
-      // The real chain answers 48.8 requests/s at most (docs/validation.md).
+      // The real chain answers 48.8 requests/s at most (docs/evidence/validation.md).
       assertThat(traced(seed, share, 60 / share, rate -> chain).saturation())
           .isCloseTo(48.8, withinPercentage(15));
     }

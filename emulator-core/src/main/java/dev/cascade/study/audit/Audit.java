@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Searches a system for outages, and for the changes that prevent them (docs/audit.md). */
+/** Searches a system for outages, and for the changes that prevent them (docs/guide/audit.md). */
 public final class Audit {
   /** The runs that an audit may take unless it is told otherwise, or has many experiments. */
   public static final int DEFAULT_BUDGET = 600;

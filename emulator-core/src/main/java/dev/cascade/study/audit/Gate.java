@@ -46,8 +46,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Judges the changes from a baseline to a system (docs/gate.md). A system whose load and costs are
- * known gets a whole audit. Any other gets only the experiments that its changes can affect.
+ * Judges the changes from a baseline to a system (docs/reference/audit/gate.md). A system whose
+ * load and costs are known gets a whole audit. Any other gets only the experiments that its changes
+ * can affect.
  */
 final class Gate {
   /** A challenge whose new side was worse. */

@@ -183,7 +183,7 @@ public final class Coverage {
                 ? "none were searched: "
                     + (scenario.faults() != null && !scenario.faults().draw()
                         ? "survives.draw is false"
-                        : "no kinds are named (docs/protocols.md)")
+                        : "no kinds are named (docs/guide/protocols.md)")
                 : "%s; %d right after a send, write or event".formatted(kinds, cued)));
     if (operations.total() > 0) {
       lines.add(

@@ -6,5 +6,5 @@ import org.jspecify.annotations.Nullable;
 /** The settings that {@link Replication} gained after its release. */
 record ReplicationExtras(
     @JsonPropertyDescription(
-            "Makes leaders read from their disks for replicas that are out of sync, so that writes wait (docs/recovery.md). If absent, all reads come from the page cache.")
+            "Makes leaders read from their disks for replicas that are out of sync, so that writes wait (docs/reference/scenario/recovery.md). If absent, all reads come from the page cache.")
         @Nullable CatchUpConfig catchUp) {}

@@ -94,7 +94,7 @@ final class Rewrites {
         Collections.list(loader.getResources("org/apache/pekko/Version.class")).toString();
     if (jars.contains("pekko-actor_3") && jars.contains("pekko-actor_2.13")) {
       throw new IllegalStateException(
-          "The class path has Pekko for Scala 2.13 and for Scala 3. Maybe exclude org.apache.pekko:* from Cascade's dependencies (docs/pekko-nodes.md)?");
+          "The class path has Pekko for Scala 2.13 and for Scala 3. Maybe exclude org.apache.pekko:* from Cascade's dependencies (docs/reference/test-kit/pekko-nodes.md)?");
     }
   }
 }

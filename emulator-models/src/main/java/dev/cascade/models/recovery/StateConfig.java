@@ -40,7 +40,7 @@ public record StateConfig(
 
   /** The description of a setting of this type. */
   public static final String DESCRIPTION =
-      "Size of the data, by which restarts and full copies for followers take time and work (docs/recovery.md). If absent, both are free.";
+      "Size of the data, by which restarts and full copies for followers take time and work (docs/reference/scenario/recovery.md). If absent, both are free.";
 
   /** Sanity limit, which keeps times within a long. */
   private static final Duration LONGEST = Duration.ofDays(365);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the protocol's code with 2,000 agents: in a bare loop without network, mailboxes, CPU or
- * accounts, and in Cascade. No test run includes it: docs/performance.md has the command.
+ * accounts, and in Cascade. No test run includes it: docs/evidence/performance.md has the command.
  */
 class GossipRatio {
   private static final int AGENTS = 2000;

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 /**
  * The latency of an exposed port beside that of a bare Netty server, at 1,000 requests a second on
  * one connection. The emulated service takes no time and its network 20 µs each way, which count
- * against Cascade. See docs/performance.md.
+ * against Cascade. See docs/evidence/performance.md.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write shows as a missing answer
 final class PortRatio {

@@ -12,7 +12,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A benchmark: emulated time as a multiple of the JVM's CPU time (docs/performance.md). */
+/**
+ * A benchmark: emulated time as a multiple of the JVM's CPU time (docs/evidence/performance.md).
+ */
 class NodesRatio {
   private static final int SECONDS = 120;
 

@@ -35,7 +35,7 @@ final class Planter {
 
   /**
    * Seconds until a client that a full listen queue left half connected sends for the last time,
-   * even if it has given up: 0.2 s, doubled eight times (docs/tcp.md).
+   * even if it has given up: 0.2 s, doubled eight times (docs/reference/scenario/tcp.md).
    */
   private static final double HALF_CONNECTED = 51.2;
 

@@ -50,7 +50,9 @@ record Comparison(Case subject, Figures real, Figures predicted) {
     return text.toString();
   }
 
-  /** The table of docs/validation.md: a row for each load, with cells "real / predicted". */
+  /**
+   * The table of docs/evidence/validation.md: a row for each load, with cells "real / predicted".
+   */
   static String table(List<Comparison> comparisons) {
     String headings = COLUMNS.stream().map(aim -> aim.heading).collect(Collectors.joining(" | "));
     List<String> lines = new ArrayList<>();

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The models against the recorded measurements of real programs. */
 @Slow
 class RecordedMeasurementsScenarioTest {
-  private static final Path PAGE = Path.of("..", "docs", "validation.md");
+  private static final Path PAGE = Path.of("..", "docs", "evidence", "validation.md");
   private static final String BEGIN = "<!-- results -->\n";
   private static final String END = "<!-- end -->";
   private static final Map<Case, Comparison> COMPARISONS = new LinkedHashMap<>();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Measures the cost of an event with 98 services, as a multiple of that with 10 at the same load.
- * It is no test of the build: docs/performance.md has the command.
+ * It is no test of the build: docs/evidence/performance.md has the command.
  */
 class SystemSizeRatio {
   private static final int WARM_ROUNDS = 3;

@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The findings that an owner has accepted, as of one day (docs/audit-files.md). */
+/** The findings that an owner has accepted, as of one day (docs/reference/audit/files.md). */
 public final class AcceptedFile {
   private static final String ID = "id";
   private static final String REASON = "reason";

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the smaller system on which an experiment is run: a {@link Slices slice}, {@link Thinning
- * thinned} as far as its undisturbed run is like that of the audited system (docs/large-audits.md).
+ * thinned} as far as its undisturbed run is like that of the audited system
+ * (docs/reference/audit/large-systems.md).
  */
 public final class Reductions {
   /** The requests a second that a typical load keeps: 5 % of them in 10 s are three. */

@@ -13,7 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the alternative of a guess as a line of the file of facts (docs/import-facts.md). */
+/**
+ * Writes the alternative of a guess as a line of the file of facts
+ * (docs/reference/import/facts.md).
+ */
 final class FactLine {
   private FactLine() {}
 

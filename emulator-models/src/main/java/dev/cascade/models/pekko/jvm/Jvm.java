@@ -332,7 +332,7 @@ public final class Jvm implements Sentry.Emulator {
           case RANDOM -> "Draw from a Random itself, which follows the seed";
           case THREAD -> "Use a dispatcher, a plain Thread, a pool from Executors, or a stub";
           case NETWORK, FILE ->
-              "Replace this I/O by a stub (docs/pekko-nodes.md); for a journal, snapshots or a lease, give the nodes a store";
+              "Replace this I/O by a stub (docs/reference/test-kit/pekko-nodes.md); for a journal, snapshots or a lease, give the nodes a store";
           case BLOCKING -> WAITING_ADVICE;
         };
     return "%s. If the call cannot affect the result, allow it with PekkoNodes.allowing(\"%s\"), or the key allow."

@@ -105,7 +105,7 @@ public final class TcpManager extends UntypedAbstractActor {
                       jvm.sentry()
                           .refuse(
                               ("%s connects to %s:%s, which is no emulated node. Replace that client by a stub"
-                                      + " (docs/pekko-nodes.md), or give it a node's address, such as %s:%s.")
+                                      + " (docs/reference/test-kit/pekko-nodes.md), or give it a node's address, such as %s:%s.")
                                   .formatted(
                                       commander.path().toStringWithoutAddress(),
                                       to.getHostString(),
