@@ -139,7 +139,11 @@ class ManualTest {
   void theGuideCanBeReadInAnHour() throws IOException {
     String readme = Files.readString(ROOT.resolve("README.md"));
     List<MatchResult> chapters =
-        Pattern.compile("(?m)^\\d\\. \\[.*?\\]\\((.*?)\\)").matcher(readme).results().toList();
+        readme
+            .lines()
+            .filter(line -> line.matches("\\d\\. .*"))
+            .flatMap(way -> LINK.matcher(way).results())
+            .toList();
     StringBuilder guide = new StringBuilder(readme);
     for (MatchResult chapter : chapters) {
       guide.append(Files.readString(ROOT.resolve(chapter.group(1))));

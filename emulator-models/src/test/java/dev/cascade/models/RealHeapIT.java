@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A real JVM and an emulated one get the same garbage near their heap's limit
- * (docs/evidence/validation.md).
+ * (docs/evidence/real-programs.md).
  */
 @EnabledIfSystemProperty(named = "cascade.realHeap", matches = "true")
 class RealHeapIT {

@@ -51,7 +51,8 @@ record Comparison(Case subject, Figures real, Figures predicted) {
   }
 
   /**
-   * The table of docs/evidence/validation.md: a row for each load, with cells "real / predicted".
+   * The table of docs/evidence/real-programs.md: a row for each load, with cells "real /
+   * predicted".
    */
   static String table(List<Comparison> comparisons) {
     String headings = COLUMNS.stream().map(aim -> aim.heading).collect(Collectors.joining(" | "));

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The models against the recorded measurements of real programs. */
 @Slow
 class RecordedMeasurementsScenarioTest {
-  private static final Path PAGE = Path.of("..", "docs", "evidence", "validation.md");
+  private static final Path PAGE = Path.of("..", "docs", "evidence", "real-programs.md");
   private static final String BEGIN = "<!-- results -->\n";
   private static final String END = "<!-- end -->";
   private static final Map<Case, Comparison> COMPARISONS = new LinkedHashMap<>();
@@ -73,13 +73,23 @@ class RecordedMeasurementsScenarioTest {
         .hasContent(expected);
     assertThat(Files.readString(Path.of("..", "README.md")).replace('\n', ' '))
         .contains(headline(all));
+    assertThat(PAGE.resolveSibling("validation.md"))
+        .content()
+        .contains("%d of %d predictions agree".formatted(agreeing(all), blind(all).size()));
   }
 
   /** Counts only the cases that the models were not built with. */
+  private static List<Comparison> blind(List<Comparison> all) {
+    return all.stream().filter(one -> one.subject().isHeldOut()).map(Comparison::blind).toList();
+  }
+
+  private static long agreeing(List<Comparison> all) {
+    return blind(all).stream().filter(one -> one.verdict().equals("agrees")).count();
+  }
+
   private static String headline(List<Comparison> all) {
-    List<Comparison> blind =
-        all.stream().filter(one -> one.subject().isHeldOut()).map(Comparison::blind).toList();
-    long agree = blind.stream().filter(one -> one.verdict().equals("agrees")).count();
+    List<Comparison> blind = blind(all);
+    long agree = agreeing(all);
     long mislead = blind.stream().filter(one -> !one.misleading().isEmpty()).count();
     return "Of %d blind predictions by today's models, %d agree with the real programs, %d miss a figure, and %s."
         .formatted(
