@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # automation: Keeps virtual addresses on healthy nodes that a classifier marks as eligible.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/failover.md.
+# sources: docs/incidents/models/failover.md.
 
 # Classifier, and the foreground jobs that change it. (a mapping; required)
 # classifier:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # canary: Probes all addresses of a service and stores each result through that address.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/ingestion.md.
+# sources: docs/incidents/models/ingestion.md.
 
 # Topology entry whose addresses the canary probes. (a text; required)
 # target:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # classifier: A node classifier in a file, which jobs read and write at the same time.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/classifier.md.
+# sources: docs/incidents/models/classifier.md.
 
 # Classifier, and the jobs that change it. (a mapping; required)
 # file:

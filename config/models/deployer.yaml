@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # deployer: A deployment engine that needs Consul and Vault for each new instance.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/deployer.md.
+# sources: docs/incidents/models/deployer.md.
 
 # Topology entry of the Consul servers. (a text; required)
 # consul:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # front-end: Reverse proxies that find their backends in etcd, and answer 503 if there are none.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/frontend.md.
+# sources: docs/incidents/models/frontend.md.
 
 # Topology entry whose machines run etcd. (a text; required)
 # etcd:

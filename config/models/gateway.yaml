@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # gateway: Load-balancer nodes whose firewall lets some protocols in and swallows the rest.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/ingestion.md.
+# sources: docs/incidents/models/ingestion.md.
 
 # Topology entry of the servers behind the load balancer. (a text; required)
 # target:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # machine: Machines with systemd, journald and docker, and the units that run on them.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/coreos.md.
+# sources: docs/incidents/models/coreos.md.
 
 # Number of CPU cores of each machine. The default is an assumption: a medium-sized instance. (a
 # whole number)

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # metric-sender: Programs that send batches of measurements, try again, and drop what gets too old.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/ingestion.md.
+# sources: docs/incidents/models/ingestion.md.
 
 # Topology entry that receives the measurements. (a text; required)
 # target:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # monitor: Health checks of hosts, with alarms that people see.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/alarms.md.
+# sources: docs/incidents/models/alarms.md.
 
 # Entries whose hosts are checked, all that exist at the start. (a list, each a text)
 targets: []

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # monitoring: Stores canary results, evaluates an alarm rule, and pages operators.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/ingestion.md.
+# sources: docs/incidents/models/ingestion.md.
 
 # Path under which canaries store good results. (a text)
 okPath: /canary-ok

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # provider: A hosting provider's interface that moves virtual addresses, about one a minute.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/provider.md.
+# sources: docs/incidents/models/provider.md.
 
 # Topology entry whose virtual addresses the provider moves. (a text; required)
 # vips:

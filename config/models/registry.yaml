@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # registry: An externally operated Docker registry.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/docker.md.
+# sources: docs/incidents/models/docker.md.
 
 # Number of layers of an image. The default is an assumption: a base image and what is built upon
 # it. (a whole number)

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # sparta: Allocators that assign shares of the work to services.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/sparta.md.
+# sources: docs/incidents/models/sparta.md.
 
 # Entries to whose replicas the cluster allocates work. It knows all of them from the start. (a
 # list, each a text)

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # spartan: Services with a Sparta client that serve requests or forward them to the key's owner.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/spartan.md.
+# sources: docs/incidents/models/spartan.md.
 
 # Entry of the cluster that allocates work to these services. (a text; required)
 # sparta:

@@ -1,7 +1,7 @@
 # Generated from the model's configuration by SchemaFileTest: not to be edited.
 # vault: Vault servers: tokens and secrets that they keep in Consul, and a seal.
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
-# sources: docs/models/vault.md.
+# sources: docs/incidents/models/vault.md.
 
 # Topology entry of the Consul servers that store Vault's keys and its lock. (a text; required)
 # consul:

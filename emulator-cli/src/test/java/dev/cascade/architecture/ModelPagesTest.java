@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.node.Model;
 import dev.cascade.node.Presets;
 import dev.cascade.scenario.ModelCatalog;
-import dev.cascade.scenario.guide.ModelTables;
-import dev.cascade.scenario.guide.SettingGroups;
+import dev.cascade.scenario.guide.ModelPage;
 import dev.cascade.scenario.guide.StackGuide;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,22 +70,22 @@ class ModelPagesTest {
     };
   }
 
+  static Path link(Model<?> model) {
+    return Path.of("docs/models").relativize(Path.of(ModelPage.of(model.getClass())));
+  }
+
   private static String index() {
     StringBuilder table = new StringBuilder("| model | does |\n| --- | --- |\n");
     MODELS.forEach(
         (name, model) -> {
-          String page = model.getClass().getPackageName().replaceFirst(".*\\.", "");
-          table.append("| [%s](%s.md) | %s |\n".formatted(name, page, model.summary()));
+          table.append("| [%s](%s) | %s |\n".formatted(name, link(model), model.summary()));
         });
     return table.toString();
   }
 
   private static List<Path> pages() throws IOException {
-    try (Stream<Path> all = Files.list(PAGES)) {
-      return Stream.concat(all, Stream.of(PAGES.resolveSibling("reference/scenario/stacks.md")))
-          .filter(page -> page.toString().endsWith(".md"))
-          .sorted()
-          .toList();
+    try (Stream<Path> all = Files.walk(PAGES.getParent())) {
+      return all.filter(page -> page.toString().endsWith(".md")).sorted().toList();
     }
   }
 
@@ -95,7 +94,17 @@ class ModelPagesTest {
     for (Path page : pages()) {
       String text = Files.readString(page);
       String generated =
-          TABLE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(table(found)));
+          TABLE
+              .matcher(text)
+              .replaceAll(
+                  found ->
+                      Matcher.quoteReplacement(
+                          table(found)
+                              .replace(
+                                  "(settings.md",
+                                  "("
+                                      + page.resolveSibling("")
+                                          .relativize(PAGES.resolve("settings.md")))));
       if (Boolean.getBoolean(WRITE)) {
         Files.writeString(page, generated);
       }

@@ -24,7 +24,6 @@ import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.guide.FieldGuide;
 import dev.cascade.scenario.guide.ModelDefaults;
-import dev.cascade.scenario.guide.ModelTables;
 import dev.cascade.scenario.guide.ScenarioSchema;
 import java.io.IOException;
 import java.lang.reflect.Modifier;

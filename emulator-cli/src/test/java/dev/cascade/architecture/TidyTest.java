@@ -6,6 +6,7 @@ import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.node.Placement;
+import dev.cascade.scenario.guide.ModelPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -228,8 +229,7 @@ class TidyTest {
     if (!tree.has("docs/models")) {
       return List.of();
     }
-    String packageName = model.getClass().getPackageName();
-    String page = "docs/models/" + packageName.replaceFirst(".*\\.", "") + ".md";
+    String page = ModelPage.of(model.getClass());
     String text = tree.text(page);
     return Stream.of(
             Stream.of(model.name()),

@@ -256,9 +256,9 @@ public final class FieldGuide {
   }
 
   private Topic model(Model<?> model) {
-    String page = model.getClass().getPackageName().replaceFirst(".*\\.", "");
     boolean ours = model.getClass().getPackageName().startsWith("dev.cascade.models.");
-    String sources = ours ? " Sources, metrics and events: docs/models/" + page + ".md." : "";
+    String sources =
+        ours ? " Sources, metrics and events: " + ModelPage.of(model.getClass()) + "." : "";
     return of(model.name(), model.configType(), model.summary() + sources);
   }
 

@@ -28,14 +28,13 @@ public final class ModelDefaults {
   /** The defaults file of a model. */
   public static String of(Model<?> model) {
     ModelDefaults defaults = new ModelDefaults();
-    String page = model.getClass().getPackageName().replaceFirst(".*\\.", "");
     defaults.comment(
         "", "Generated from the model's configuration by SchemaFileTest: not to be edited.");
     defaults.comment("", "%s: %s".formatted(model.name(), model.summary()));
     defaults.comment(
         "",
         "Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and"
-            + " sources: docs/models/%s.md.".formatted(page));
+            + " sources: %s.".formatted(ModelPage.of(model.getClass())));
     defaults.keys(model.configType(), "", false);
     return defaults.text.toString();
   }

@@ -1,4 +1,4 @@
-package dev.cascade.scenario.guide;
+package dev.cascade.architecture;
 
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Markdown tables of a model's settings, metrics and events, from their descriptions in Java. */
-public final class ModelTables {
+final class ModelTables {
   /** Page of the settings that several models have. */
   private static final String SHARED_PAGE = "settings.md";
 
@@ -26,7 +26,7 @@ public final class ModelTables {
   }
 
   /** Settings of a model, nested ones by their paths; links lead to those that others have too. */
-  public static String settings(Model<?> model) {
+  static String settings(Model<?> model) {
     return settings(model.configType());
   }
 
@@ -42,7 +42,7 @@ public final class ModelTables {
   }
 
   /** Metrics of a model. */
-  public static String metrics(Model<?> model) {
+  static String metrics(Model<?> model) {
     ModelTables table = new ModelTables("");
     table.row("metric", "labels", "meaning");
     table.row("---", "---", "---");
@@ -53,7 +53,7 @@ public final class ModelTables {
   }
 
   /** Events of a model. */
-  public static String events(Model<?> model) {
+  static String events(Model<?> model) {
     ModelTables table = new ModelTables("");
     table.row("event", "fields", "meaning");
     table.row("---", "---", "---");

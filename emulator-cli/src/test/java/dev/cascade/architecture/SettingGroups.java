@@ -1,4 +1,4 @@
-package dev.cascade.scenario.guide;
+package dev.cascade.architecture;
 
 import com.fasterxml.jackson.databind.JavaType;
 import dev.cascade.node.Model;
@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * Documents groups of settings that models share from other packages, such as a server's calls.
  * Each group is described once, however many models use it.
  */
-public final class SettingGroups {
+final class SettingGroups {
   private final Map<String, Group> groups = new TreeMap<>();
 
   /**
@@ -29,11 +29,13 @@ public final class SettingGroups {
   private SettingGroups() {}
 
   /** A section of Markdown for each group of some models: where it occurs, and its settings. */
-  public static String sections(Collection<Model<?>> models) {
+  static String sections(Collection<Model<?>> models) {
     SettingGroups found = new SettingGroups();
     for (Model<?> model : models) {
-      String page = model.getClass().getPackageName().replaceFirst(".*\\.", "");
-      found.add(model.configType(), "", " of [%s](%s.md)".formatted(model.name(), page));
+      found.add(
+          model.configType(),
+          "",
+          " of [%s](%s)".formatted(model.name(), ModelPagesTest.link(model)));
     }
     StringBuilder sections = new StringBuilder();
     found.groups.forEach(
