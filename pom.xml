@@ -6,6 +6,7 @@
 
   <groupId>dev.cascade</groupId>
   <artifactId>cascade</artifactId>
+  <!-- Users' projects name this version, so it stays. The release's number is cascade.version (ADR 27). -->
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Cascade</name>
@@ -24,6 +25,7 @@
   </modules>
 
   <properties>
+    <cascade.version>0.5.0-SNAPSHOT</cascade.version>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>

@@ -139,7 +139,7 @@
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The build's version: Maven's, and a hash of the paths and contents of all modules' main sources. -->
+            <!-- The build's version: the release's number, and a hash of the paths and contents of all modules' main sources. -->
             <id>version</id>
             <phase>process-resources</phase>
             <goals>
@@ -152,7 +152,7 @@
                   <fileset dir="${project.basedir}/.." includes="pom.xml emulator-*/pom.xml emulator-*/src/main/**"/>
                 </checksum>
                 <!-- An unchanged file keeps its date, so that the jar is not packed again. -->
-                <concat destfile="${project.build.directory}/version.txt">${project.version}+${sources}</concat>
+                <concat destfile="${project.build.directory}/version.txt">${cascade.version}+${sources}</concat>
                 <copy todir="${project.build.outputDirectory}/dev/cascade/run" overwrite="true">
                   <fileset file="${project.build.directory}/version.txt">
                     <different targetdir="${project.build.outputDirectory}/dev/cascade/run"/>

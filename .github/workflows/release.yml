@@ -1,4 +1,4 @@
-# Publishes a tag v<version of pom.xml> in this repository's own releases and container registry (docs/guide/install.md).
+# Publishes a tag v<cascade.version of pom.xml> in this repository's own releases and container registry (docs/guide/install.md).
 name: Release
 on:
   push:

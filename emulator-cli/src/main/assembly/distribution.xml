@@ -7,7 +7,7 @@
   <formats>
     <format>zip</format>
   </formats>
-  <baseDirectory>cascade-${project.version}</baseDirectory>
+  <baseDirectory>cascade-${cascade.version}</baseDirectory>
   <files>
     <file>
       <source>${project.basedir}/../cascade</source>
@@ -26,34 +26,12 @@
       <outputDirectory>bin</outputDirectory>
       <lineEnding>dos</lineEnding>
     </file>
-    <!-- The test kit, as a Maven repository. -->
-    <file>
-      <source>${project.basedir}/../pom.xml</source>
-      <outputDirectory>repository/dev/cascade/cascade/${project.version}</outputDirectory>
-      <destName>cascade-${project.version}.pom</destName>
-    </file>
-    <file>
-      <source>${project.basedir}/../emulator-core/dependency-reduced-pom.xml</source>
-      <outputDirectory>repository/dev/cascade/emulator-core/${project.version}</outputDirectory>
-      <destName>emulator-core-${project.version}.pom</destName>
-    </file>
-    <file>
-      <source>${project.build.directory}/lib/emulator-core-${project.version}.jar</source>
-      <outputDirectory>repository/dev/cascade/emulator-core/${project.version}</outputDirectory>
-      <destName>emulator-core-${project.version}.jar</destName>
-    </file>
-    <file>
-      <source>${project.basedir}/../emulator-models/pom.xml</source>
-      <outputDirectory>repository/dev/cascade/emulator-models/${project.version}</outputDirectory>
-      <destName>emulator-models-${project.version}.pom</destName>
-    </file>
-    <file>
-      <source>${project.build.directory}/lib/emulator-models-${project.version}.jar</source>
-      <outputDirectory>repository/dev/cascade/emulator-models/${project.version}</outputDirectory>
-      <destName>emulator-models-${project.version}.jar</destName>
-    </file>
   </files>
   <fileSets>
+    <fileSet>
+      <directory>${project.build.directory}/repository</directory>
+      <outputDirectory>repository</outputDirectory>
+    </fileSet>
     <fileSet>
       <directory>${project.build.directory}/lib</directory>
       <outputDirectory>lib</outputDirectory>

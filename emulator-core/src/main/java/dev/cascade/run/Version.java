@@ -18,8 +18,8 @@ public final class Version {
   private Version() {}
 
   /**
-   * Maven's version and a hash of the main sources, as in {@code 0.1.0-SNAPSHOT+3fa9c1d27e}; {@code
-   * development} if Maven did not make this build.
+   * The release's number and a hash of the main sources, as in {@code 0.5.0-SNAPSHOT+3fa9c1d27e};
+   * {@code development} if Maven did not make this build.
    */
   public static String of() {
     return VERSION;
