@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each corrected result has an upgrade step, and a deviating run can name it. */
 class ChangelogTest {
-  private static final String BREAKING = "**Breaking:** ";
+  private static final String CORRECTED = "**Corrected:** ";
   private static final Pattern PARTS =
       Pattern.compile("(?s).+\n  Affects: \\S.+\n  Upgrade: (\\S.+)");
   private static final Pattern NO_STEP =
@@ -38,7 +38,7 @@ class ChangelogTest {
           "starting replicas are no reason",
           "for a metric with more than 200 series",
           // other commands, and the test kit
-          "since ff933897, `audit --baseline` runs nothing",
+          "since 0.4, `audit --baseline` runs nothing",
           "an audit's comment, page and terminal",
           "the gate judges memory limits",
           "the gate only lists a cut",
@@ -65,6 +65,7 @@ class ChangelogTest {
           "the first `Emulation` parameter",
           "the kit no longer puts CEL",
           "`import` takes an unknown image",
+          "`import` takes an address that only",
           "`madeAtMostAttemptsEach` no longer",
           "a real port follows RFC 9112",
           "`{id}` in an endpoint's response",
@@ -110,19 +111,19 @@ class ChangelogTest {
   /**
    * An entry for a corrected result.
    *
-   * @param changedAfter the release whose section follows the entry's
-   * @param text all after "Breaking"
+   * @param changedAfter the release from which the entry's section upgrades
+   * @param text all after "Corrected"
    */
   private record Entry(String changedAfter, String text) {
     boolean has(Row row) {
-      return changedAfter.equals(row.changedAfter())
+      return changedAfter.equals(row.changedAfter().version())
           && letters(text).contains(letters(row.change()));
     }
   }
 
   @BeforeAll
   static void read() throws IOException {
-    entries = entries(Files.readString(Path.of("../CHANGELOG.md")));
+    entries = entries(Files.readString(Path.of("../docs/upgrading.md")));
   }
 
   @Test
@@ -168,18 +169,27 @@ class ChangelogTest {
         .isEmpty();
   }
 
+  @Test
+  void theChangelogBeginsWithThisVersionAndHasNoSteps() throws IOException {
+    String changelog = Files.readString(Path.of("../CHANGELOG.md"));
+    String newest = changelog.split("\n## ", -1)[1].split("\\s", 2)[0];
+
+    assertThat(Files.readString(Path.of("../pom.xml"))).contains("<cascade.version>" + newest);
+    assertThat(changelog).as("Steps belong in docs/upgrading.md").doesNotContain("  Upgrade:");
+  }
+
   private static boolean hasStep(String text) {
     return PARTS.matcher(text).results().anyMatch(m -> !NO_STEP.matcher(m.group(1)).find());
   }
 
-  private static List<Entry> entries(String changelog) {
+  private static List<Entry> entries(String page) {
     List<Entry> found = new ArrayList<>();
-    String[] sections = changelog.split("\n## (Build )?", -1);
-    for (int i = 1; i + 1 < sections.length; i++) {
-      String releaseBefore = sections[i + 1].lines().findFirst().orElseThrow();
+    String[] sections = page.split("\n## From ", -1);
+    for (int i = 1; i < sections.length; i++) {
+      String releaseBefore = sections[i].split(" ", 2)[0];
       for (String item : sections[i].split("\n(- |#)", -1)) {
-        if (item.contains(BREAKING)) {
-          found.add(new Entry(releaseBefore, item.replace(BREAKING, "").strip()));
+        if (item.contains(CORRECTED)) {
+          found.add(new Entry(releaseBefore, item.replace(CORRECTED, "").strip()));
         }
       }
     }

@@ -199,7 +199,7 @@ class CorrectedDefaultsTest {
 
     assertThat(said.code()).isEqualTo(1);
     assertThat(said.out()).doesNotContainIgnoringCase("corrected default");
-    assertThat(CorrectionTable.ROWS.get(CorrectionTable.ROWS.size() - 1).changedAfter())
+    assertThat(CorrectionTable.ROWS.get(CorrectionTable.ROWS.size() - 1).changedAfter().id())
         .as("later releases write metadata.imported, so their corrections must reach such files")
         .isEqualTo("ff933897");
   }
@@ -313,6 +313,8 @@ class CorrectedDefaultsTest {
     assertThat(json.get("correctedDefaults")).hasSize(1);
     assertThat(json.at("/correctedDefaults/0/change").asText()).contains("slows commits");
     assertThat(json.at("/correctedDefaults/0/changedAfter").asText()).isEqualTo(Released.SECOND);
+    assertThat(json.at("/correctedDefaults/0/changedAfterVersion").asText()).isEqualTo("0.2");
+    assertThat(json.at("/correctedDefaults/0/appliesTo").asText()).contains("release 0.2 or");
     assertThat(json.at("/correctedDefaults/0/restoredBy/0").asText()).isEqualTo(setting);
     assertThat(run(cli, file, "--set", setting).code()).isZero();
   }
@@ -392,7 +394,7 @@ class CorrectedDefaultsTest {
 
   private static List<Correction> afterSecondRelease(Scenario scenario) {
     return CorrectedDefaults.of(scenario, List.of()).stream()
-        .filter(one -> one.changedAfter().equals(Released.SECOND))
+        .filter(one -> one.changedAfter().id().equals(Released.SECOND))
         .toList();
   }
 

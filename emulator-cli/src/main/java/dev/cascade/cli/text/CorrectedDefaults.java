@@ -2,6 +2,7 @@ package dev.cascade.cli.text;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.cli.text.CorrectionTable.Release;
 import dev.cascade.cli.text.CorrectionTable.Row;
 import dev.cascade.run.Ending;
 import dev.cascade.run.RunResult;
@@ -25,7 +26,7 @@ public final class CorrectedDefaults {
    * @param restoredBy values for {@code --set} that restore the old one; empty if there are none
    */
   public record Correction(
-      String changedAfter, String name, String change, List<String> restoredBy) {}
+      Release changedAfter, String name, String change, List<String> restoredBy) {}
 
   private CorrectedDefaults() {}
 
@@ -70,9 +71,9 @@ public final class CorrectedDefaults {
       for (Correction one : all) {
         ObjectNode item = list.addObject().put("change", one.change());
         one.restoredBy().forEach(item.putArray("restoredBy")::add);
-        item.put("changedAfter", one.changedAfter());
-        item.put(
-            "appliesTo", "only files written for release " + one.changedAfter() + " or earlier");
+        String version = one.changedAfter().version();
+        item.put("changedAfter", one.changedAfter().id()).put("changedAfterVersion", version);
+        item.put("appliesTo", "only files written for release " + version + " or earlier");
       }
     }
     return json;

@@ -6,17 +6,17 @@ import java.util.Optional;
 
 /**
  * Every correction since 0.1 that can change the verdict of a run, oldest release first. {@code
- * ChangelogTest} ties the rows to the entries of CHANGELOG.md that begin with "Breaking".
+ * ChangelogTest} ties the rows to the entries of docs/upgrading.md that begin with "Corrected".
  */
 public final class CorrectionTable {
   /**
    * One correction.
    *
-   * @param changedAfter the last release with the old behavior, as the changelog names it
+   * @param changedAfter the last release with the old behavior
    * @param name a few words for a list
-   * @param change today's behavior, in a sentence that the changelog's entry contains
+   * @param change today's behavior, in a sentence that its entry contains
    */
-  public record Row(String changedAfter, String name, String change, Rule rule) {}
+  public record Row(Release changedAfter, String name, String change, Rule rule) {}
 
   /** Decides whether a correction touches a run. If in doubt it does: these are candidates. */
   interface Rule {
@@ -24,17 +24,20 @@ public final class CorrectionTable {
     Optional<List<String>> restoringSettings(RunFacts run);
   }
 
-  private static final String FIRST = "0.1";
-  private static final String SECOND = "86c48bbb";
-  private static final String THIRD = "24de5bf0";
-  private static final String FOURTH = "ff933897";
+  /** A release: its number, and its value in the JSON field {@code changedAfter}. */
+  public record Release(String version, String id) {}
+
+  private static final Release FIRST = new Release("0.1", "0.1");
+  private static final Release SECOND = new Release("0.2", "86c48bbb");
+  private static final Release THIRD = new Release("0.3", "24de5bf0");
+  private static final Release FOURTH = new Release("0.4", "ff933897");
 
   /** Values for limits that a release did not have. */
   private static final String NO_LIMIT = "1000000";
 
   private static final String NEVER = "1000h";
 
-  /** The models that waited for a slow disk in 86c48bbb. */
+  /** The models that waited for a slow disk in 0.2. */
   private static final String[] FIRST_DISK_USERS = {
     "machine", "consul", "classifier", "automation"
   };
@@ -283,7 +286,7 @@ public final class CorrectionTable {
               "A clock fault does not affect timeouts, deadlines and measured durations.",
               run -> run.steps("clock").noSetting()),
 
-          // ---- after 86c48bbb: faults and TCP
+          // ---- after 0.2: faults and TCP
           MISSED_FAULTS,
           new Row(
               SECOND,
@@ -332,7 +335,7 @@ public final class CorrectionTable {
               run ->
                   run.spec().onlyIf(run.mentions("messages_dropped\\w*\\{[^}]*place")).noSetting()),
 
-          // ---- after 86c48bbb: calls, databases, caches and queues
+          // ---- after 0.2: calls, databases, caches and queues
           new Row(
               SECOND,
               "shared pools",
@@ -418,7 +421,7 @@ public final class CorrectionTable {
               "celery-redis deletes a job that failed, and restores overdue ones every 100s.",
               run -> run.entries("work-queue").where("protocol", "celery-redis").noSetting()),
 
-          // ---- after 86c48bbb: Kubernetes and autoscalers
+          // ---- after 0.2: Kubernetes and autoscalers
           new Row(
               SECOND,
               "probes",
@@ -463,7 +466,7 @@ public final class CorrectionTable {
               "The CPU time of a pod does not fall when one of its threads ends.",
               run -> run.deployments().having("hpa").noSetting()),
 
-          // ---- after 86c48bbb: gossip, Consul and etcd
+          // ---- after 0.2: gossip, Consul and etcd
           new Row(
               SECOND,
               "gossip",
@@ -516,7 +519,7 @@ public final class CorrectionTable {
               "etcd",
               "etcd with checkQuorum counts its waits in ticks, so one election in ten needs a second term.",
               run -> run.settings().where("checkQuorum", "true").noSetting()),
-          // ---- after 24de5bf0
+          // ---- after 0.3
           new Row(
               THIRD,
               "threads after a restart",
@@ -592,7 +595,7 @@ public final class CorrectionTable {
                       .onlyIf(run.mentions("\\{[^}\\n]*:[^}\\n]*\\\\"))
                       .noSetting()),
 
-          // ---- after ff933897
+          // ---- after 0.4
           new Row(
               FOURTH,
               "Raft's late answers",

@@ -341,11 +341,11 @@ public final class Summary {
     }
     heading("CORRECTED DEFAULTS");
     out.println("    Ignore these if the file was written for this version. For an older file");
-    out.println("    they may explain the verdict; CHANGELOG.md has the upgrade steps.");
+    out.println("    they may explain the verdict; docs/upgrading.md has the upgrade steps.");
     String release = "";
     for (CorrectedDefaults.Correction correction : corrections) {
-      if (!correction.changedAfter().equals(release)) {
-        release = correction.changedAfter();
+      if (!correction.changedAfter().version().equals(release)) {
+        release = correction.changedAfter().version();
         out.println("    If the file is not newer than release " + release + ":");
       }
       boolean isFixed = correction.restoredBy().isEmpty();
