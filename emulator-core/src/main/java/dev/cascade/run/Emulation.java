@@ -445,7 +445,8 @@ public final class Emulation implements AutoCloseable {
 
   /**
    * The faults that no request has met so far, here or in a variant; also after the end. A fault
-   * that made a real port refuse connections is not listed, as attempts are unseen then.
+   * that made a real port refuse connections is not listed, as attempts are unseen then; nor is one
+   * whose target's proxy got a request for it.
    */
   public List<MissedFault> unmetFaults() {
     Run going = run;
@@ -472,6 +473,10 @@ public final class Emulation implements AutoCloseable {
   /**
    * Like {@link #expose(String)}, in front of a real server: the emulation decides if and when a
    * request is served, and that server gives the response.
+   *
+   * <p>A TCP port does not read the bytes. All that a client sends at once, pipelined commands too,
+   * costs as much as the target's first query. A query's timeout shows in metrics only as latency.
+   * An emulated error is a reset, also where a full database would say "too many clients".
    *
    * @param forward such as {@code Forward.to("tcp://127.0.0.1:5432")}; null for no real server
    * @return the port's address, with the scheme of the real server's
@@ -552,7 +557,7 @@ public final class Emulation implements AutoCloseable {
     return port(target).uri();
   }
 
-  /** The requests that real clients have sent to an exposed target so far. */
+  /** The requests that real clients have sent to an exposed target so far; on TCP, connections. */
   public List<Attempt> attempts(String target) {
     requireNoFailure();
     return port(target).attempts();

@@ -19,10 +19,16 @@ import org.opentest4j.TestAbortedException;
 /**
  * Assertions on the attempts that real clients have made at a port so far. An attempt is a retry if
  * an earlier one had the same method, URI, body and Idempotency-Key, and none has succeeded since.
+ * Equal requests at the same time, or after a failed one, therefore need {@link #identifiedBy}.
  */
 public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attempt>> {
   private static final int SHOWN = 10;
+  private static final String EQUAL_REQUESTS =
+      " Equal attempts count as one request until one succeeds. If they are different requests, maybe tell them apart with identifiedBy()?";
 
+  private final Warnings warnings = new Warnings();
+  private boolean isTcp;
+  private boolean isIdentified;
   private final Duration now;
   private final @Nullable Duration refusedUntil;
   private Function<Attempt, ?> content =
@@ -39,6 +45,12 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
     this.now = now;
     this.refusedUntil = refusedUntil;
     abortIfLate(ports);
+  }
+
+  ClientAssert atTcpPort() {
+    isTcp = true;
+    warnings.printAll(List.of(Warnings.TCP));
+    return this;
   }
 
   /** A machine that is too slow makes a test neither pass nor fail. */
@@ -60,6 +72,7 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
     }
     content = request;
     identity = request;
+    isIdentified = true;
     return this;
   }
 
@@ -85,17 +98,25 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
     return this;
   }
 
-  /** Asserts the number of requests; their retries do not count. */
+  /**
+   * Asserts the number of requests; retries do not count, nor do equal requests that look like
+   * them: see {@link #identifiedBy}.
+   */
   public ClientAssert madeRequests(int count) {
     requireAllSeen();
     int made = requests(identity).size();
     if (made != count) {
-      throw failed("Expected %d requests, but there were %d.".formatted(count, made), actual);
+      throw failed(
+          "Expected %d requests, but there were %d.".formatted(count, made) + groupingHint(),
+          actual);
     }
     return this;
   }
 
-  /** Asserts that there were requests, and that none had more attempts than this. */
+  /**
+   * Asserts that there were requests, and that none had more attempts than this. Equal requests at
+   * the same time need {@link #identifiedBy}.
+   */
   public ClientAssert madeAtMostAttemptsEach(int count) {
     requireAllSeen();
     if (actual.isEmpty()) {
@@ -104,8 +125,9 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
     for (List<Attempt> own : requests(identity)) {
       if (own.size() > count) {
         throw failed(
-            "Expected at most %d attempts for each request, but %s had %d. If they are different requests, maybe tell them apart with identifiedBy()?"
-                .formatted(count, own.get(0).uri(), own.size()),
+            "Expected at most %d attempts for each request, but %s had %d."
+                    .formatted(count, own.get(0).uri(), own.size())
+                + groupingHint(),
             own);
       }
     }
@@ -114,12 +136,15 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
 
   /**
    * Asserts that there were retries, and that each had this header with the value of its first
-   * attempt. Here a new Idempotency-Key makes no new request.
+   * attempt. Here a new Idempotency-Key makes no new request, so equal requests at the same time
+   * need {@link #identifiedBy}.
    */
   public ClientAssert retriedWithSameHeader(String name) {
     List<List<Attempt>> retried = requests(content).stream().filter(own -> own.size() > 1).toList();
     if (retried.isEmpty()) {
-      throw failed("Expected retries with the same %s, but none was made.".formatted(name), actual);
+      throw failed(
+          "Expected retries with the same %s, but none was made.".formatted(name) + groupingHint(),
+          actual);
     }
     for (List<Attempt> own : retried) {
       List<List<String>> values =
@@ -128,11 +153,24 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
         String found =
             values.size() > 1 ? "they had " + values.size() + " different ones" : "none had it";
         throw failed(
-            "Expected the same %s in all attempts of a request, but %s.".formatted(name, found),
+            "Expected the same %s in all attempts of a request, but %s.".formatted(name, found)
+                + groupingHint(),
             own);
       }
     }
     return this;
+  }
+
+  private String groupingHint() {
+    return isIdentified || isTcp ? "" : EQUAL_REQUESTS;
+  }
+
+  /** A hedge looks the same as a second caller, unless it repeats an Idempotency-Key. */
+  private static boolean mayBeTwoCallers(Attempt first, Attempt next) {
+    int key = first.payload().keyHash();
+    return (key == 0 || key != next.payload().keyHash())
+        && (first.end() == Attempt.End.OPEN
+            || first.at().plus(first.took()).compareTo(next.at()) > 0);
   }
 
   /** Groups the attempts by request. */
@@ -149,6 +187,8 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
         all.add(own);
         latest.put(request, own);
         succeededAt.remove(request);
+      } else if (!isIdentified && !isTcp && mayBeTwoCallers(own.get(own.size() - 1), attempt)) {
+        warnings.printAll(List.of("Some attempts were open at the same time." + EQUAL_REQUESTS));
       }
       own.add(attempt);
       if (attempt.succeeded()) {
@@ -242,6 +282,11 @@ public final class ClientAssert extends AbstractAssert<ClientAssert, List<Attemp
             .limit(SHOWN)
             .map(one -> System.lineSeparator() + "  " + one)
             .collect(Collectors.joining());
-    return failure("%s", message + lines);
+    String unseen =
+        refusedUntil == null
+            ? ""
+            : "%nAttempts that the closed port refused are not seen.".formatted();
+    return failure(
+        "%s", message + lines + unseen + (isTcp ? System.lineSeparator() + Warnings.TCP : ""));
   }
 }

@@ -49,15 +49,25 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
     super(actual, EmulationAssert.class);
   }
 
-  /** Starts assertions on the real clients of an exposed target, as far as they have got. */
+  /**
+   * Starts assertions on the real clients of an exposed target, as far as they have got. At a TCP
+   * port they judge only whether connections were made, and warn of that: a query that times out or
+   * is reset is no failed attempt.
+   */
   public ClientAssert clientOf(String target) {
-    return new ClientAssert(
-        actual.attempts(target), actual.now(), actual.refusedUntil(target), actual.portReport());
+    ClientAssert client =
+        new ClientAssert(
+            actual.attempts(target),
+            actual.now(),
+            actual.refusedUntil(target),
+            actual.portReport());
+    return actual.address(target).getScheme().equals("tcp") ? client.atTcpPort() : client;
   }
 
   /**
    * Asserts that a fault was injected, and that a request has met each one so far, as {@link
-   * RunAssert#metAllFaults} does. Before the end, only steps with a time count as injected.
+   * RunAssert#metAllFaults} does, with its limits for closed ports and proxies. Before the end,
+   * only steps with a time count as injected.
    */
   public EmulationAssert metAllFaults() {
     boolean isStarted = actual.isStarted();

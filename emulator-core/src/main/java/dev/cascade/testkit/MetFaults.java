@@ -2,6 +2,8 @@ package dev.cascade.testkit;
 
 import dev.cascade.fault.Fault;
 import dev.cascade.run.MissedFault;
+import dev.cascade.run.method.RequestRouters;
+import dev.cascade.scenario.FaultReach;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import java.util.List;
@@ -13,7 +15,8 @@ final class MetFaults {
   private MetFaults() {}
 
   /**
-   * Returns why it is not shown that requests met all faults; null if it is.
+   * Returns why it is not shown that requests met all faults; null if it is. Warns of the faults
+   * that may have been met only at a proxy.
    *
    * @param isDone whether a step was performed
    * @param hasRefused whether a real port has refused connections
@@ -29,6 +32,7 @@ final class MetFaults {
       return "Expected requests to meet all faults. " + String.join(" ", required);
     }
     boolean isAnyMet = false;
+    RequestRouters routers = new RequestRouters(scenario, new FaultReach(scenario));
     for (MethodStep step : scenario.method()) {
       if (step.deed() instanceof MethodStep.Inject inject && isDone.test(step)) {
         Fault fault = inject.fault();
@@ -36,9 +40,16 @@ final class MetFaults {
           return "It is unknown whether a request met the fault `%s` (%s): the port refused connections, and such attempts are not seen. Maybe assert on the client's exception instead?"
               .formatted(step.name(), fault.describe());
         }
-        isAnyMet |=
+        boolean isMet =
             (!fault.repairs() || fault instanceof Fault.Restart)
                 && unmet.stream().noneMatch(one -> one.step().equals(step.name()));
+        if (isMet && routers.standBefore(fault)) {
+          Warnings.print(
+              RunningTest.name(),
+              "The fault `%s` counts as met once a request reaches a proxy or cluster before its target, even if it is then routed elsewhere. Maybe assert on the fault's effect too?"
+                  .formatted(step.name()));
+        }
+        isAnyMet |= isMet;
       }
     }
     return isAnyMet

@@ -36,7 +36,16 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     super(actual, RunAssert.class);
     if (actual != null && actual.end().failure() == null) {
       ClientAssert.abortIfLate(actual.recording().ports());
+      if (hasArrival(RealClients.Kind.CONNECTED)) {
+        warnings.printAll(List.of(Warnings.TCP));
+      }
     }
+  }
+
+  private boolean hasArrival(RealClients.Kind kind) {
+    return Stream.ofNullable(actual.scenario().arrivals())
+        .flatMap(List::stream)
+        .anyMatch(one -> one.kind() == kind);
   }
 
   /** Asserts that the run meets the scenario's expectations and that no property is trivial. */
@@ -96,7 +105,9 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
 
   /**
    * Asserts that a fault was injected, and that a request met each one that is not optional. It
-   * fails too where that is unknown, because a real port refused connections.
+   * fails too where that is unknown, because a real port refused connections. A request already
+   * counts at the target's proxy or cluster, even if it is then routed elsewhere; such a target
+   * gets a warning. A restart, and a fault on hosts that serve no requests, always count as met.
    */
   public RunAssert metAllFaults() {
     isNotNull();
@@ -106,9 +117,7 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
             actual.scenario(),
             this::isDone,
             actual.findings().unmetFaults(),
-            Stream.ofNullable(actual.scenario().arrivals())
-                .flatMap(List::stream)
-                .anyMatch(one -> one.kind() == RealClients.Kind.CLOSED));
+            hasArrival(RealClients.Kind.CLOSED));
     if (problem != null) {
       throw deviation(problem);
     }
@@ -305,7 +314,9 @@ public final class RunAssert extends AbstractAssert<RunAssert, RunResult> {
     return named;
   }
 
-  private AssertionError deviation(String message) {
+  private AssertionError deviation(String problem) {
+    String message =
+        hasArrival(RealClients.Kind.CONNECTED) ? problem + " " + Warnings.TCP : problem;
     FailedRun failed = new FailedRun(actual);
     return answer == null ? failed.failure(message) : failed.failure(message, answer);
   }

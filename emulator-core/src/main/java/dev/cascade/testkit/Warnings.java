@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints why a result may prove less than it seems to, once for each property. */
 final class Warnings implements Runner.Listener {
+  static final String TCP =
+      "A TCP port does not read queries: only connections are attempts, a query's timeout shows only as latency, pipelined commands cost as much as one, and a full database resets. Maybe assert on queries in the client?";
+
   private final @Nullable String test = RunningTest.name();
   private final Set<String> printed = new TreeSet<>();
 

@@ -9,14 +9,18 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.cascade.port.Attempt;
 import dev.cascade.port.Payload;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Isolated("replaces System.err")
 class ClientAssertTest {
   private final ClientAssert client =
       new ClientAssert(
@@ -75,7 +79,31 @@ class ClientAssertTest {
   void tellsRequestsFromRetries(String attempts, int requests) {
     client(attempts).madeRequests(requests);
     assertThatThrownBy(() -> client(attempts).madeRequests(9))
-        .hasMessageContaining("there were " + requests);
+        .hasMessageContaining("there were " + requests)
+        .hasMessageContaining("identifiedBy()");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, Accept, true", "10, Accept, false", "9, Idempotency-Key, false"})
+  void warnsOfEqualAttemptsThatOverlap(int nextMillis, String header, boolean warns) {
+    Payload payload = Payload.of(List.of(Map.entry(header, "a")), new byte[0]);
+    List<Attempt> both = new ArrayList<>();
+    for (int at : List.of(0, nextMillis)) {
+      both.add(
+          new Attempt(ofMillis(at), "GET", "/", Attempt.End.ANSWERED, 503, ofMillis(10), payload));
+    }
+    PrintStream before = System.err;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(printed, true, UTF_8));
+    try {
+      new ClientAssert(both, ofSeconds(1), null, null).identifiedBy(Attempt::uri).madeRequests(1);
+      assertThat(printed.size()).isZero();
+      new ClientAssert(both, ofSeconds(1), null, null).madeRequests(1);
+    } finally {
+      System.setErr(before);
+    }
+
+    assertThat(printed.toString(UTF_8).contains("at the same time")).isEqualTo(warns);
   }
 
   @Test
@@ -147,6 +175,7 @@ class ClientAssertTest {
         .hasMessageContaining("refused connections");
     assertThatThrownBy(() -> refused.madeAtMostAttemptsEach(4))
         .hasMessageContaining("cannot be counted");
+    assertThatThrownBy(() -> refused.keptFailing(ofSeconds(5))).hasMessageContaining("closed port");
   }
 
   @Test

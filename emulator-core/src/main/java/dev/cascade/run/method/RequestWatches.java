@@ -3,47 +3,32 @@ package dev.cascade.run.method;
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.RequestFault;
 import dev.cascade.fault.Fault;
-import dev.cascade.fault.Target;
 import dev.cascade.network.HostSet;
-import dev.cascade.node.Demand;
-import dev.cascade.node.Dependency;
-import dev.cascade.node.Surroundings;
 import dev.cascade.run.MissedFault;
 import dev.cascade.scenario.FaultReach;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
-import dev.cascade.scenario.graph.SystemGraph;
-import dev.cascade.scenario.graph.Traffic;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the faults of servers and their links that no request met. Unlike the other {@link Misses}
  * they did change something, so they leave the verdict alone.
  */
 final class RequestWatches {
-  private final Scenario scenario;
   private final Engine engine;
-  private final FaultReach reach;
+  private final RequestRouters routers;
   private final List<Watched> unmet = new ArrayList<>(); // each run of a step at most once
   private final List<Watched> inForce = new ArrayList<>();
-  private @Nullable SystemGraph graph;
   private int started;
 
   private record Watched(String name, Fault fault, Footprint footprint, MissedFault miss) {}
 
   RequestWatches(Scenario scenario, Engine engine, FaultReach reach) {
-    this.scenario = scenario;
     this.engine = engine;
-    this.reach = reach;
+    this.routers = new RequestRouters(scenario, reach);
   }
 
   /** Starts to watch a fault that was just injected, or ends the watches of those it repairs. */
@@ -52,13 +37,12 @@ final class RequestWatches {
       end(one -> repairs(fault, footprint, one));
       return;
     }
-    if (fault instanceof Fault.OnRequests
-        || fault.targets().stream().allMatch(side -> reach.paths(side).isEmpty())) {
+    if (!routers.isWatched(fault)) {
       return;
     }
     String name = "watch:" + started++;
     List<HostSet> sides = footprint.sides();
-    RequestFault.Watch watch = watch(fault);
+    RequestFault.Watch watch = routers.watch(fault);
     engine.applyFault(name, new RequestFault(sides.get(0), sides.get(1), null, 1, 1, watch));
     MissedFault miss =
         new MissedFault(
@@ -73,65 +57,6 @@ final class RequestWatches {
     Watched watched = new Watched(name, fault, footprint, miss);
     unmet.add(watched);
     inForce.add(watched);
-  }
-
-  /** Includes the target's proxies and cluster, which answer for it once they know it is down. */
-  private RequestFault.Watch watch(Fault fault) {
-    if (graph == null) {
-      graph = SystemGraph.of(scenario);
-    }
-    Target target = fault.targets().get(0);
-    List<String> servers = reach.servers(target);
-    List<String> served = reach.paths(target);
-    Set<String> entries = new LinkedHashSet<>();
-    Set<String> paths = new LinkedHashSet<>();
-    for (SystemGraph.Edge edge : graph.edges()) {
-      if (edge.kind() != Dependency.Kind.CALLS
-          || !servers.contains(edge.to())
-          || servers.contains(edge.from())) {
-        continue;
-      }
-      List<String> passed = passedOn(graph, edge, served);
-      if (!passed.isEmpty()) {
-        entries.add(edge.from());
-        paths.addAll(passed);
-      }
-      if (reach.workloadOf(target) != null) {
-        entries.addAll(reach.entries(target));
-        paths.addAll(served);
-      }
-    }
-    if (fault instanceof Fault.OnLinks links && links.against() != null) {
-      entries.retainAll(reach.servers(links.against()));
-    }
-    return new RequestFault.Watch(
-        entries.isEmpty()
-            ? new HostSet.Named(new TreeSet<>())
-            : new HostSet.Within(List.copyOf(entries), List.of()),
-        List.copyOf(paths));
-  }
-
-  /** The paths whose requests a caller passes along an edge. */
-  private List<String> passedOn(SystemGraph system, SystemGraph.Edge edge, List<String> served) {
-    Surroundings others = scenario.surroundings();
-    SystemGraph.Node callee = system.node(edge.to());
-    Predicate<String> isPassed =
-        path ->
-            scenario.topology().stream()
-                .filter(entry -> entry.name().equals(edge.from()))
-                .flatMap(
-                    entry ->
-                        new Traffic(new Demand(edge.from(), path, 1, 1), null)
-                            .next(entry, others).stream())
-                .map(Traffic::demand)
-                .anyMatch(
-                    next ->
-                        next.path().equals(path)
-                            && Objects.equals(system.node(next.target()), callee));
-    return Stream.concat(served.stream(), edge.demands().stream().map(Demand::path))
-        .distinct()
-        .filter(isPassed)
-        .toList();
   }
 
   private static boolean repairs(Fault repair, Footprint repaired, Watched one) {
