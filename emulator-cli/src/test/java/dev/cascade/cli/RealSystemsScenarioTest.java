@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("incident")
 class RealSystemsScenarioTest {
-  private static final Path SYSTEMS = Path.of("../real-systems");
+  private static final Path SYSTEMS = Path.of("../emulator-models/src/test/real-systems");
   private static final int OUTAGE_PERCENT = 10;
   private static final int START_SECONDS = 15;
   private static final int PATIENCE_SECONDS = 10;

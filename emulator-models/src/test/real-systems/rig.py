@@ -56,6 +56,7 @@ from time import monotonic, process_time, time
 import yaml
 
 HERE = Path(__file__).resolve().parent
+REPOSITORY = HERE.parents[3]
 PATIENCE_SECONDS = 10
 TRACE_SECONDS = 60
 START_SECONDS = 300  # a system that is not healthy by then fails the experiment
@@ -93,7 +94,7 @@ class Experiment:
 class System:
     def __init__(self, name):
         self.name, self.folder = name, HERE / name
-        self.out = HERE / "target" / (f"{name}-{Path(PATCH).stem}" if PATCH else name)
+        self.out = REPOSITORY / "target/real-systems" / (f"{name}-{Path(PATCH).stem}" if PATCH else name)
         if not (self.folder / "system.yaml").exists():
             sys.exit(f"There is no system ({name}). Maybe {' or '.join(System.names())}?")
         self.description = yaml.safe_load((self.folder / "system.yaml").read_text())

@@ -17,7 +17,7 @@ import urllib.request
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-CASCADE = os.environ.get("CASCADE", HERE.parent.parent / "cascade")
+CASCADE = os.environ.get("CASCADE", HERE.parents[4] / "cascade")
 LEVELS = ["busy", "10", "3", "1", "0.3", "0.1"]
 RUNS, LOOPS = 3, 8
 SETTLE_SECONDS, FAULT_SECONDS = 30, 60  # as in scenario.yaml

@@ -4,10 +4,10 @@ usage: trial.py [SYSTEM [EXPERIMENT...]]      by default all systems, each with 
 
 AT_ONCE is the number of experiments side by side (2). RECORD=true keeps the figures and a sample of the traces in the
 system's folder. ONLY=real leaves Cascade out, and ONLY=recorded the real programs. AUDIT names the JSON of an audit to
-compare with, instead of a new one. Logs go to target/SYSTEM.
+compare with, instead of a new one. Logs go to target/real-systems/SYSTEM.
 
 PATCH=remedy.patch applies that file of the system's folder to the copy of app/ before the build. Then only the real
-programs run, nothing is recorded, and logs go to target/SYSTEM-remedy. The head of the patch names its experiment.
+programs run, nothing is recorded, and logs go to target/real-systems/SYSTEM-remedy. The head of the patch names its experiment.
 """
 import concurrent.futures
 import csv
@@ -20,7 +20,7 @@ import subprocess
 import sys
 
 import figures
-from rig import HERE, PATCH, Experiment, System
+from rig import HERE, PATCH, REPOSITORY, Experiment, System
 
 SAMPLE_SECONDS = 20  # keeps a sample below 300 kB
 
@@ -77,7 +77,7 @@ def audit(system, traces):
     if "AUDIT" in os.environ:
         with open(os.environ["AUDIT"]) as file:
             return json.load(file)
-    cascade, imported = HERE.parent / "cascade", system.out / "imported"
+    cascade, imported = REPOSITORY / "cascade", system.out / "imported"
     subprocess.run([cascade, "import", system.folder / "app", traces, "--force", "--out", imported], check=True)
     return json.loads(subprocess.run([cascade, "audit", imported / "scenario.yaml", "--budget", "200", "--remedies", "0", "-o", "json",
                                       "--out", system.out / "audits"], stdout=subprocess.PIPE, check=True).stdout)

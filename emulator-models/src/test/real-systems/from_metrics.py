@@ -3,8 +3,8 @@
 usage: from_metrics.py [SYSTEM]      by default all systems
 
 The experiments are `metrics` and `saturation` of rig.py, one at a time; they need a quiet machine. ONLY=real leaves Cascade
-out, and ONLY=recorded reuses the recordings in target/SYSTEM. CASCADE names another executable than the repository's.
-The scenario goes to target/SYSTEM/from-metrics, and is compared with what the users saw, and with the import of the traces.
+out, and ONLY=recorded reuses the recordings in target/real-systems/SYSTEM. CASCADE names another executable than the repository's.
+The scenario goes to target/real-systems/SYSTEM/from-metrics, and is compared with what the users saw, and with the import of the traces.
 RECORD=true keeps Prometheus's answers in the system's folder.
 """
 import contextlib
@@ -20,11 +20,11 @@ import urllib.request
 
 import yaml
 
-from rig import BORNE_SHARE, HERE, STEP_RATIO, System
+from rig import BORNE_SHARE, REPOSITORY, STEP_RATIO, System
 from trial import build, measure
 
 READY_SECONDS = 60
-CASCADE = os.environ.get("CASCADE") or HERE.parent / "cascade"
+CASCADE = os.environ.get("CASCADE") or REPOSITORY / "cascade"
 
 
 def summary(system, name):
