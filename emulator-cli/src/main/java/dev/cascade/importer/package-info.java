@@ -1,4 +1,7 @@
-/** Makes a scenario of the files that describe a system: finds, merges, writes and checks. */
+/**
+ * Makes a scenario of the files that describe a system: finds, merges, writes and checks. It knows
+ * no command.
+ */
 @NullMarked
 package dev.cascade.importer;
 

@@ -43,19 +43,28 @@ class BoundariesTest {
         .anyMatch(use -> circle.to().test(use.getTargetClass()));
   }
 
+  @Test
+  void architectureListsTheClosedPackages() {
+    List<String> listed =
+        PROJECT
+            .text("ARCHITECTURE.md")
+            .lines()
+            .filter(row -> row.contains("| closed |"))
+            .flatMap(row -> Pattern.compile("`models\\.(\\w+)`").matcher(row).results())
+            .map(found -> found.group(1))
+            .toList();
+
+    assertThat(listed).containsExactlyInAnyOrderElementsOf(Boundaries.CLOSED);
+  }
+
   @ParameterizedTest
   @FieldSource("dev.cascade.architecture.Boundaries#CLOSED")
-  void closedPackageIsListedAsSuchAndItsTestsAreLeftToCi(String name) {
-    String architecture = PROJECT.text("ARCHITECTURE.md");
-    String closed =
-        architecture.substring(
-            architecture.indexOf("      closed:"), architecture.indexOf("    emulator-cli"));
+  void closedPackageLeavesItsTestsToCi(String name) {
     List<Path> files =
         PROJECT.javaFiles().stream()
             .filter(file -> file.resolveSibling("").endsWith(Path.of("models", name)))
             .toList();
 
-    assertThat(closed).containsPattern(" models\\." + name + "[ ,]");
     assertThat(files).isNotEmpty();
     assertThat(files)
         .as("test classes without @Tag(\"incident\")")

@@ -81,36 +81,34 @@ class TidyTest {
   }
 
   @Test
-  void architectureNamesEveryPackage() {
-    if (PROJECT.has("ARCHITECTURE.md")) {
-      assertThat(packagesMissingFrom(PROJECT, "ARCHITECTURE.md"))
-          .as("ARCHITECTURE.md names every package, in `backticks` or first on a line")
-          .isEmpty();
-    }
+  void architecturePutsEachTopPackageIntoOneGroup() {
+    assertThat(groupedPackages(PROJECT))
+        .as("the table under Packages in ARCHITECTURE.md")
+        .containsExactlyInAnyOrderElementsOf(topPackages(PROJECT));
   }
 
   @Test
-  void packagesThatArchitectureForgotAreFound() throws IOException {
-    for (String name : List.of("network", "fault", "time", "random", "engine", "models/service")) {
+  void topPackagesAndTheirTableAreRead() throws IOException {
+    for (String name : List.of("engine", "engine/host", "models/pekko/tcp")) {
       write("emulator-core/src/main/java/dev/cascade/" + name + "/A.java", "");
     }
     write(
         "ARCHITECTURE.md",
         """
-        The time that faults and the engine take is random.
-            network   links
-        | `fault` | values |
-        `dev.cascade.models.service` serves
-            time, random   clocks and streams
+        | `engine` | another table |
+        ## Packages
+        | group | `gone`, `models.pekko` |
+        Prose about `engine`.
         """);
 
-    assertThat(packagesMissingFrom(new Tree(scratch), "ARCHITECTURE.md"))
-        .containsExactly("dev.cascade.engine");
+    assertThat(topPackages(new Tree(scratch))).containsExactly("engine", "models.pekko");
+    assertThat(groupedPackages(new Tree(scratch))).containsExactly("gone", "models.pekko");
   }
 
   @Test
   void architectureNamesOnlyWhatIsThere() {
-    assertThat(namesOf(PROJECT, "ARCHITECTURE.md")).contains("Env.request", "Transport.arrive");
+    assertThat(namesOf(PROJECT, "ARCHITECTURE.md"))
+        .contains("Env.request", "Search.run", "Importer.run");
     assertThat(namesOfNothing(PROJECT, "ARCHITECTURE.md"))
         .as("ARCHITECTURE.md names types, and methods of theirs, that exist")
         .isEmpty();
@@ -177,25 +175,23 @@ class TidyTest {
         .toList();
   }
 
-  private static List<String> packagesMissingFrom(Tree tree, String document) {
-    String text = tree.text(document);
+  /** Returns the packages right below the root, and right below {@code models}. */
+  private static List<String> topPackages(Tree tree) {
     return tree.packageDirectories().stream()
         .map(Tree::packageName)
-        .filter(
-            name -> {
-              String shortName = Pattern.quote(name.replaceFirst("^dev\\.cascade\\.", ""));
-              // In backticks, by its full name, or in the list that a line of a code map begins
-              // with.
-              String named =
-                  "`"
-                      + shortName
-                      + "`|\\b"
-                      + Pattern.quote(name)
-                      + "\\b(?!\\.\\w)|^ {2,}(?:[\\w.]+, )*"
-                      + shortName
-                      + "(?=[ ,]|$)";
-              return !Pattern.compile(named, Pattern.MULTILINE).matcher(text).find();
-            })
+        .map(name -> name.replaceFirst("^dev\\.cascade\\.((?:models\\.)?\\w+).*", "$1"))
+        .distinct()
+        .toList();
+  }
+
+  private static List<String> groupedPackages(Tree tree) {
+    return tree.text("ARCHITECTURE.md")
+        .lines()
+        .dropWhile(line -> !line.equals("## Packages"))
+        .dropWhile(line -> !line.startsWith("|"))
+        .takeWhile(line -> line.startsWith("|"))
+        .flatMap(row -> Pattern.compile("`([\\w.]+)`").matcher(row).results())
+        .map(found -> found.group(1))
         .toList();
   }
 

@@ -1,6 +1,6 @@
 /**
  * The runtime beneath the actors: dispatcher, scheduler, mailboxes, hosts and transport. The only
- * package that knows Pekko's internals.
+ * package of the core that knows Pekko's internals.
  */
 @NullMarked
 package dev.cascade.engine;

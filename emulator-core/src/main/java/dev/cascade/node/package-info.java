@@ -1,6 +1,6 @@
 /**
- * The API for models: addresses, hosts, messages on the wire, costs, and one {@code Env} per
- * process.
+ * The API for models: addresses, hosts, messages on the wire, costs, levels and heaps, instruments,
+ * and one {@code Env} per process.
  */
 @NullMarked
 package dev.cascade.node;

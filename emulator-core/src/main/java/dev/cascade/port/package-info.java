@@ -1,4 +1,7 @@
-/** Real HTTP and TCP ports on loopback, whose owner decides the fate of each request. */
+/**
+ * Real HTTP and TCP ports on loopback, whose owner decides the fate of each request. They may
+ * forward to a real server, and are independent of runs.
+ */
 @NullMarked
 package dev.cascade.port;
 

@@ -1,5 +1,6 @@
 /**
- * The parts of a host that need no actors: cores, disks, metrics, boot templates, the directory.
+ * The parts of a host that need no actors: cores, quotas, disks, metrics, boot templates, the
+ * directory.
  */
 @NullMarked
 package dev.cascade.engine.host;

@@ -1,4 +1,6 @@
-/** The runner of many runs: variants times seeds, on threads or other JVMs. */
+/**
+ * The runner of many runs: variants times seeds, in order and resumable, on threads or other JVMs.
+ */
 @NullMarked
 package dev.cascade.run.batch;
 

@@ -1,4 +1,4 @@
-/** Executes the steps of a scenario's method: selects targets, injects and undoes faults. */
+/** Executes the steps of a scenario's method: selects targets, draws, injects and undoes faults. */
 @NullMarked
 package dev.cascade.run.method;
 

@@ -1,4 +1,6 @@
-/** Compares variants over the same seeds: verdicts, and a ranking by harm. */
+/**
+ * Compares variants over the same seeds: verdicts, a ranking by harm, and what would have helped.
+ */
 @NullMarked
 package dev.cascade.study.compare;
 

@@ -1,4 +1,4 @@
-/** Searches seeds and schedules for a failing run, and shrinks its scenario. */
+/** Searches seeds, faults and schedules for a failing run, and shrinks its scenario. */
 @NullMarked
 package dev.cascade.study.explore;
 

@@ -1,4 +1,7 @@
-/** HTTP messages between clients, proxies and servers, shared by all models. */
+/**
+ * HTTP messages between clients, proxies and servers, shared by all models, and the actor of health
+ * checks.
+ */
 @NullMarked
 package dev.cascade.models.http;
 
