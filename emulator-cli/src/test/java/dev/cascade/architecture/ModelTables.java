@@ -1,104 +1,103 @@
 package dev.cascade.architecture;
 
-import dev.cascade.node.EventInfo;
-import dev.cascade.node.MetricInfo;
+import static java.util.stream.Collectors.joining;
+
 import dev.cascade.node.Model;
-import dev.cascade.scenario.config.RecordShape;
-import dev.cascade.scenario.config.RecordShape.RecordKey;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Markdown tables of a model's settings, metrics and events, from their descriptions in Java. */
+/** Markdown tables of the models' metrics, or of their events. Shared ones are linked. */
 final class ModelTables {
-  /** Page of the settings that several models have. */
-  private static final String SHARED_PAGE = "settings.md";
-
-  private final StringBuilder text = new StringBuilder();
-  private final Deque<Class<?>> inside = new ArrayDeque<>();
-  private final Set<String> sources = new LinkedHashSet<>();
-  private final String home;
-
-  private ModelTables(String home) {
-    this.home = home;
-  }
-
-  /** Settings of a model, nested ones by their paths; links lead to those that others have too. */
-  static String settings(Model<?> model) {
-    return settings(model.configType());
-  }
-
-  /** The table for any group of settings. */
-  static String settings(Class<?> group) {
-    ModelTables table = new ModelTables(group.getPackageName());
-    table.row("setting", "default", "meaning");
-    table.row("---", "---", "---");
-    table.keys(group, "");
-    return table.text
-        + "\nDefined in %s (package `%s`).\n"
-            .formatted(String.join(", ", table.sources), table.home);
-  }
-
-  /** Metrics of a model. */
-  static String metrics(Model<?> model) {
-    ModelTables table = new ModelTables("");
-    table.row("metric", "labels", "meaning");
-    table.row("---", "---", "---");
-    for (MetricInfo metric : model.metrics()) {
-      table.row("`" + metric.name() + "`", String.join(", ", metric.labels()), metric.help());
+  /** A setting with its default, a metric with its labels, or an event with its fields. */
+  record Row(String name, String detail, String meaning) {
+    String line() {
+      return Stream.of("`" + name + "`", detail, meaning)
+          .map(cell -> cell.replace("|", "\\|"))
+          .collect(joining(" | ", "| ", " |"));
     }
-    return table.text.toString();
   }
 
-  /** Events of a model. */
-  static String events(Model<?> model) {
-    ModelTables table = new ModelTables("");
-    table.row("event", "fields", "meaning");
-    table.row("---", "---", "---");
-    for (EventInfo event : model.events()) {
-      table.row("`" + event.name() + "`", String.join(", ", event.fields()), event.help());
+  private final String columns;
+  private final Map<String, List<Row>> rowsByModel = new LinkedHashMap<>();
+  private final Map<Row, Set<String>> modelsByRow = new LinkedHashMap<>();
+  private final List<TableSlot> shared;
+
+  ModelTables(
+      String columns,
+      Collection<Model<?>> models,
+      Function<Model<?>, List<Row>> rowsOf,
+      List<TableSlot> shared) {
+    this.columns = columns;
+    this.shared = shared;
+    for (Model<?> model : models) {
+      List<Row> rows = rowsOf.apply(model);
+      rowsByModel.put(model.name(), rows);
+      rows.forEach(
+          row -> modelsByRow.computeIfAbsent(row, any -> new TreeSet<>()).add(model.name()));
     }
-    return table.text.toString();
   }
 
-  private void keys(Class<?> type, String prefix) {
-    inside.push(type);
-    addSources(RecordShape.of(type));
-    for (RecordKey key : RecordShape.of(type).keys()) {
-      String given = key.defaultText();
-      String value = key.required() ? "required" : given == null ? "" : "`" + given + "`";
-      String about = key.description();
-      Class<?> nested = SettingGroups.element(key.type());
-      boolean isHere = nested.getPackageName().equals(home);
-      String more =
-          SettingGroups.isGroup(nested) && !isHere
-              ? " [Settings](%s#%s).".formatted(SHARED_PAGE, SettingGroups.title(nested))
-              : "";
-      row("`" + prefix + key.name() + "`", value, (about == null ? "" : about) + more);
-      if (SettingGroups.isGroup(nested) && isHere && !inside.contains(nested)) {
-        keys(nested, prefix + key.name() + ".");
+  static List<Row> metrics(Model<?> model) {
+    return model.metrics().stream()
+        .map(metric -> new Row(metric.name(), String.join(", ", metric.labels()), metric.help()))
+        .distinct()
+        .toList();
+  }
+
+  static List<Row> events(Model<?> model) {
+    return model.events().stream()
+        .map(event -> new Row(event.name(), String.join(", ", event.fields()), event.help()))
+        .distinct()
+        .toList();
+  }
+
+  /** A model's own rows, and links to the shared tables of which it has all rows. */
+  String ofModel(TableSlot slot) {
+    Set<Row> own = new LinkedHashSet<>(rowsByModel.getOrDefault(slot.name(), List.of()));
+    List<String> links = new ArrayList<>();
+    for (TableSlot other : shared) {
+      if (own.removeAll(rowsLike(other.name()))) {
+        links.add("- " + slot.linkTo(other));
       }
     }
-    inside.pop();
+    return table(columns, own, links);
   }
 
-  /** Adds a record, and the unwrapped ones of its package. */
-  private void addSources(RecordShape shape) {
-    sources.add("`" + shape.type().getNestHost().getSimpleName() + "`");
-    for (RecordShape.Part part : shape.parts()) {
-      RecordShape inner = part.unwrapped();
-      if (inner != null && inner.type().getPackageName().equals(home)) {
-        addSources(inner);
+  String shared(TableSlot slot) {
+    return table(columns, rowsLike(slot.name()), List.of());
+  }
+
+  private List<Row> rowsLike(String name) {
+    Set<String> models =
+        modelsByRow.entrySet().stream()
+            .filter(row -> row.getKey().name().equals(name) && row.getValue().size() > 1)
+            .findFirst()
+            .orElseThrow(() -> new AssertionError("No two models share " + name + "."))
+            .getValue();
+    return modelsByRow.keySet().stream()
+        .filter(row -> models.equals(modelsByRow.get(row)))
+        .toList();
+  }
+
+  /** A table, followed by a list of the rows that stand elsewhere. Either may be empty. */
+  static String table(String columns, Collection<Row> rows, List<String> elsewhere) {
+    List<String> lines = new ArrayList<>();
+    if (!rows.isEmpty()) {
+      lines.add("| " + columns + " | meaning |\n| --- | --- | --- |");
+      rows.forEach(row -> lines.add(row.line()));
+      if (!elsewhere.isEmpty()) {
+        lines.add("\nIt also has:\n");
       }
     }
-  }
-
-  private void row(String... cells) {
-    for (String cell : List.of(cells)) {
-      text.append("| ").append(cell.replace("|", "\\|")).append(' ');
-    }
-    text.append("|\n");
+    lines.addAll(elsewhere);
+    return lines.stream().map(line -> line + "\n").collect(joining());
   }
 }

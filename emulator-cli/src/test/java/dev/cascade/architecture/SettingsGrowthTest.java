@@ -28,8 +28,10 @@ import dev.cascade.scenario.guide.ScenarioSchema;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -160,7 +162,9 @@ class SettingsGrowthTest {
         .toIterable()
         .containsExactly("threads", "startTime", "login");
     assertThat(keys).map(FieldGuide.Topic::name).contains("startTime").doesNotContain("extras");
-    assertThat(Stream.of(ModelTables.settings(MODEL), ModelDefaults.of(MODEL)))
+    TableSlot slot = new TableSlot(Path.of("page.md"), "Settings", "settings of", MODEL.name(), "");
+    String table = new SettingTables(Map.of()).of(MODEL.configType(), slot);
+    assertThat(Stream.of(table, ModelDefaults.of(MODEL)))
         .allSatisfy(
             text ->
                 assertThat(text)
