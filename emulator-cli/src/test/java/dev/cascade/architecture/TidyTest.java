@@ -220,13 +220,16 @@ class TidyTest {
         .toList();
   }
 
-  /** Returns the model's scenario-visible names that its page omits; empty without docs/models. */
+  /**
+   * Returns the model's scenario-visible names that its page and the shared tables omit; empty
+   * without docs/models.
+   */
   private static List<String> undocumented(Tree tree, Model<?> model) {
     if (!tree.has("docs/models")) {
       return List.of();
     }
     String page = ModelPage.of(model.getClass());
-    String text = tree.text(page);
+    String text = tree.text(page) + tree.text("docs/models/metrics.md");
     return Stream.of(
             Stream.of(model.name()),
             model.metrics().stream().map(MetricInfo::name),
