@@ -209,6 +209,8 @@
                   </sequential>
                 </macrodef>
                 <delete dir="${kit}"/>
+                <!-- Scripts and tests expect one zip, and an earlier version's has another name. -->
+                <delete dir="${project.build.directory}" includes="cascade-*.zip"/>
                 <add artifact="cascade" type="pom" file="../pom.xml"/>
                 <add artifact="emulator-core" type="pom" file="../emulator-core/dependency-reduced-pom.xml"/>
                 <add artifact="emulator-core" type="jar" file="${project.build.directory}/lib/emulator-core-${project.version}.jar"/>
