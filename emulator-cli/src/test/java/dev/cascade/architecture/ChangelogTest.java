@@ -64,6 +64,7 @@ class ChangelogTest {
           "`import` no longer calls a run healthy",
           "the first `Emulation` parameter",
           "the kit no longer puts CEL",
+          "the share of lost messages counts",
           "`import` takes an unknown image",
           "`import` takes an address that only",
           "`madeAtMostAttemptsEach` no longer",

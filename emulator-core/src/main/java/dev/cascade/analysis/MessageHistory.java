@@ -160,6 +160,13 @@ final class MessageHistory {
     return consumers.isEmpty() ? 0 : RunSeries.increase(series(Role.MESSAGES_ACCEPTED), span);
   }
 
+  /** The messages of which losses are a share. A queue that nothing reads counts if it lost any. */
+  long atRisk(Span span) {
+    return lost(span) > 0
+        ? RunSeries.increase(series(Role.MESSAGES_ACCEPTED), span)
+        : accepted(span);
+  }
+
   long late(Span span) {
     return ticks(span).mapToLong(tick -> late[tick]).sum();
   }

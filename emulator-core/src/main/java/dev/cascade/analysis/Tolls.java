@@ -86,9 +86,7 @@ public final class Tolls {
         (double)
             Math.max(
                 1,
-                MessageHistory.of(run).stream()
-                    .mapToLong(one -> one.accepted(run.measured()))
-                    .sum());
+                MessageHistory.of(run).stream().mapToLong(one -> one.atRisk(run.measured())).sum());
     double lost = Math.min(1, harmed.stream().mapToLong(Episode.Messages::lost).sum() / all);
     double late = harmed.stream().mapToLong(Episode.Messages::late).sum() / all;
     return new Toll.OtherHarm(slow, Math.min(late, 1 - lost), lost);
