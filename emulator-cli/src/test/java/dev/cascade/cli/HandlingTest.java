@@ -108,11 +108,12 @@ class HandlingTest {
     Cli.Said said = cli.call("init", "my-shop", "--junit", "--dir", folder.toString());
 
     assertThat(said.code()).as(said.err()).isZero();
+    assertThat(said.out()).containsSubsequence("mvn install -DskipTests -f ", "mvn test -f ");
     Path project = folder.resolve("my-shop");
     assertThat(project.resolve("my-shop.yaml")).isRegularFile();
     assertThat(project.resolve("pom.xml"))
         .content()
-        .contains("emulator-models")
+        .contains("emulator-models", "<slf4j.internal.verbosity>ERROR<")
         .doesNotContain("@", "${version");
     assertThat(project.resolve("src/test/java/com/example/MyShopScenarioTest.java"))
         .content()
@@ -126,6 +127,12 @@ class HandlingTest {
 
     assertThat(said.code()).isEqualTo(2);
     assertThat(folder).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"../a/bank", "../a/bank/", "../a/bank.yaml"})
+  void initSuggestsNameAndFolderForAPath(String path) {
+    assertThat(cli.call("init", path, "--junit").err()).contains("Maybe bank --dir ../a/?");
   }
 
   // ---- schema, completion, doctor, list

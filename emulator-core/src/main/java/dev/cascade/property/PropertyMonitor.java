@@ -374,13 +374,24 @@ final class PropertyMonitor {
       notes.add(ambiguity);
     }
     for (Selector selector : property.selectors()) {
-      if (readings.matching(selector).isEmpty()) {
-        notes.add(
-            ("The selector (%s) matched no series in the whole run. Maybe a label's value is"
-                    + " misspelt, or it never happened.")
-                .formatted(selector));
+      if (readings.matching(selector).isEmpty()
+          && !(result == Result.HOLDS && isPartOfKnownWhole(selector))) {
+        String note = "The selector (%s) matched no series in the whole run.".formatted(selector);
+        String advice = " Maybe a label's value is misspelt, or it never happened.";
+        notes.add(selector.matchers().isEmpty() ? note : note + advice);
       }
     }
     return List.copyOf(notes);
+  }
+
+  /** Whether a ratio's whole has series with the same labels, so that the share is truly 0. */
+  private boolean isPartOfKnownWhole(Selector part) {
+    return property.expression().reads().stream()
+        .anyMatch(
+            read ->
+                read instanceof Quantity.Ratio ratio
+                    && ratio.part().equals(part)
+                    && ratio.whole().named(part.name()).equals(part)
+                    && !readings.matching(ratio.whole()).isEmpty());
   }
 }

@@ -102,7 +102,7 @@ final class SafetyTracker {
     }
     if (firstDoubt != null) {
       return Finding.unknown(
-          "There was no data at %s. Maybe give a default with orElse(…)."
+          "There was no data at %s. Maybe a path or label is wrong; if not, give a default with orElse(…)."
               .formatted(Times.seconds(firstDoubt)));
     }
     if (notTrueSince != null) {

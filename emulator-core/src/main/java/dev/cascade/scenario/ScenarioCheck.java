@@ -5,6 +5,7 @@ import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.fault.Target;
 import dev.cascade.metrics.Selector;
+import dev.cascade.node.Demand;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.JoinHost;
 import dev.cascade.node.Reference;
@@ -551,8 +552,8 @@ final class ScenarioCheck {
       for (SteadyState.Probe probe : scenario.steadyState().probes()) {
         compile(
             () ->
-                checkSingles(
-                    Expression.condition(probe.expr(), vocabulary).singles(),
+                checkSelectors(
+                    Expression.condition(probe.expr(), vocabulary),
                     Section.STEADY_STATE.key,
                     "probes",
                     probe.name(),
@@ -572,8 +573,8 @@ final class ScenarioCheck {
             (name, expression) ->
                 compile(
                     () ->
-                        checkSingles(
-                            Expression.number(expression, vocabulary).singles(),
+                        checkSelectors(
+                            Expression.number(expression, vocabulary),
                             Section.MEASUREMENTS.key,
                             name),
                     Section.MEASUREMENTS.key,
@@ -583,8 +584,8 @@ final class ScenarioCheck {
         if (step.trigger() instanceof MethodStep.When when) {
           compile(
               () ->
-                  checkSingles(
-                      Expression.condition(when.condition(), vocabulary).singles(),
+                  checkSelectors(
+                      Expression.condition(when.condition(), vocabulary),
                       section.key,
                       step.name(),
                       "when"),
@@ -605,7 +606,29 @@ final class ScenarioCheck {
       String key = property.mode().name().toLowerCase(Locale.ROOT);
       problems.warn(where.of(section, property.name(), key), trivial.sentence(property.name()));
     }
-    checkSingles(CompiledProperty.of(property, vocabulary).singles(), section, property.name());
+    CompiledProperty compiled = CompiledProperty.of(property, vocabulary);
+    checkSingles(compiled.singles(), section, property.name());
+    Location at = where.of(section, property.name());
+    scenario.topology().forEach(entry -> checkPath(compiled.selectors(), entry, at));
+  }
+
+  private void checkSelectors(Expression expression, String... path) {
+    checkSingles(expression.singles(), path);
+    scenario.topology().forEach(entry -> checkPath(expression.selectors(), entry, where.of(path)));
+  }
+
+  /** A load's name in place of a path, as in {@code success('users')}, selects nothing. */
+  private <C> void checkPath(List<Selector> selectors, TopologyEntry<C> load, Location at) {
+    String name = load.name();
+    if (where.has(Section.LOAD.key, name)
+        && selectors.stream()
+            .flatMap(selector -> selector.matchers().stream())
+            .anyMatch(one -> one.label().equals("path") && one.value().equals(name))) {
+      List<Demand> asked = load.model().demands(load.config(), load.replicas());
+      List<String> paths = asked.stream().map(Demand::path).toList();
+      String meant = paths.isEmpty() ? "a path that it requests" : String.join(" or ", paths);
+      problems.notice(at, "The path (%s) is the name of a load. Maybe %s?".formatted(name, meant));
+    }
   }
 
   /** A gauge of each of several hosts is no single number, and would be unknown in every run. */

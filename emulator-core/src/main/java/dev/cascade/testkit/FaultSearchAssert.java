@@ -254,8 +254,14 @@ public final class FaultSearchAssert {
     // A violated property ends a run of the search early, which changes its hash.
     requireRepeat(
         search, hit, search.scenario().properties().isEmpty() ? found : search.repeat(hit.seed()));
-    Scenario smallest =
-        new FaultShrinking(runner(), found, name, shrinkRuns, runs -> {}).shrink().scenario();
+    FaultShrinking shrinking = new FaultShrinking(runner(), found, name, shrinkRuns, runs -> {});
+    Scenario smallest = shrinking.shrink().scenario();
+    if (shrinking.runs() >= shrinkRuns && !DrawnSteps.of(smallest).isEmpty()) {
+      Warnings.print(
+          RunningTest.name(),
+          "Shrinking stopped at its limit, so fewer or smaller faults may suffice. Maybe raise shrinkingIn(%d)?"
+              .formatted(shrinkRuns));
+    }
     return new Counterexample(
         name,
         outcome.tally().runs(),

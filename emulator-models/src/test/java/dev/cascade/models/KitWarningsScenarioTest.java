@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.fault.FaultKind;
 import dev.cascade.models.world.Specs;
 import dev.cascade.port.Forward;
 import dev.cascade.run.Emulation;
@@ -61,6 +62,24 @@ class KitWarningsScenarioTest {
     assertThat(Emulation.of(Specs.read(SYSTEM + steps).scenario()).run()).metAllFaults();
 
     assertThat(printed.toString(UTF_8).contains("`hit` counts as met")).isEqualTo(warns);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, true", "50, false"})
+  void warnsIfShrinkingStopsAtItsLimit(int runs, boolean warns) {
+    String checked =
+        """
+        load: [{name: users, executor: constant-arrival-rate, target: shop, path: /, rate: 1/s, timeout: 1s}]
+        properties: [{name: works, always: "success() > 99%"}]
+        """;
+
+    assertThat(Emulation.of(Specs.read(SYSTEM + checked).scenario()))
+        .under(FaultKind.crashes("shop"))
+        .perRun(2)
+        .shrinkingIn(runs)
+        .failsIn(20);
+
+    assertThat(printed.toString(UTF_8).contains("Shrinking stopped at its limit")).isEqualTo(warns);
   }
 
   @Test

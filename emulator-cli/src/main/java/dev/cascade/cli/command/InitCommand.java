@@ -67,9 +67,13 @@ public final class InitCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (!name.matches(NAME)) {
+      String path = name.replaceFirst("(/|\\.yaml)$", "");
+      int start = path.lastIndexOf('/') + 1;
+      String last = path.substring(start);
+      String option = start == 0 ? "" : " --dir " + Shell.quoted(path.substring(0, start));
       throw new UsageException(
-          "The name (%s) must be lower-case letters and digits, with single hyphens between words. Maybe shop?%s"
-              .formatted(name, name.contains("/") ? " Choose the folder with --dir." : ""));
+          "The name (%s) must be lower-case letters and digits, with single hyphens between words. Maybe %s%s?"
+              .formatted(name, last.matches(NAME) ? last : "shop", option));
     }
     Map<Path, String> files = junit ? project() : scenario(folder);
     List<Path> taken = files.keySet().stream().filter(Files::exists).toList();
@@ -179,6 +183,10 @@ public final class InitCommand implements Callable<Integer> {
     List<String> next = new ArrayList<>();
     next.add("./cascade run " + Shell.quoted(files.get(0).toString()));
     if (junit) {
+      Path sources = Home.repository().resolveSibling("pom.xml").normalize();
+      if (Files.exists(sources)) { // a clone has no repository with the test kit
+        next.add("mvn install -DskipTests -f " + Shell.quoted(sources.toString()));
+      }
       next.add("mvn test -f " + Shell.quoted(files.get(1).toString()));
     }
     next.forEach(command -> out.println("  next     " + command));

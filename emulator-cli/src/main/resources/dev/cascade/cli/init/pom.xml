@@ -52,6 +52,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
+        <configuration>
+          <!-- No warning that SLF4J has no logging library. Add one to see your own code's log. -->
+          <systemPropertyVariables><slf4j.internal.verbosity>ERROR</slf4j.internal.verbosity></systemPropertyVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>

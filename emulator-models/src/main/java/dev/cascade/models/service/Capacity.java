@@ -3,6 +3,8 @@ package dev.cascade.models.service;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.call.CallList;
 import dev.cascade.models.http.RateLimit;
+import dev.cascade.models.http.Retries;
+import dev.cascade.models.http.RetryOn;
 import dev.cascade.models.workload.OnHost;
 import dev.cascade.node.Demand;
 import dev.cascade.node.EphemeralPorts;
@@ -171,19 +173,24 @@ final class Capacity {
       return "If %s hangs, %s stops serving %s: each of %d threads waits forever."
           .formatted(call.target(), entry, endpoint.route(), threads);
     }
+    Retries retries = call.retries();
+    if (retries != null && retries.budget() == null && retries.retriesOn(RetryOn.TIMEOUT)) {
+      seconds = Math.min(seconds * (1.0 + retries.max()), call.timeLimit().toNanos() / 1e9);
+    }
     if (call.fallback()) { // else the first failure ends the request
       seconds *= Math.ceil(call.flow().repeat() / call.flow().concurrency());
     }
     boolean again = call.maxAttempts() > 1 && call.timeLimit().compareTo(call.timeout()) > 0;
     return String.format(
         Locale.ROOT,
-        "If %s hangs, %s can serve %.1f requests/s for %s: each of %d threads waits %.1f s%s.",
+        "If %s hangs, %s can serve %s%.1f requests/s for %s: each of %d threads waits %.1f s%s.",
         call.target(),
         entry,
+        again ? "at most " : "", // backoff, hedges and retries within a budget are not counted
         threads / seconds,
         endpoint.route(),
         threads,
         seconds,
-        again ? ", and again for each retry" : "");
+        again ? " or longer" : "");
   }
 }
