@@ -13,7 +13,7 @@ healthcheck-storm:
     name: healthcheck-storm
     page: README.md
     run: healthcheck-storm
-    seeds: [1]
+    seeds: [1, 2]
     measures:   # of the last eight minutes, when the cluster has grown
       checks:
         take: last
@@ -57,13 +57,26 @@ healthcheck-storm:
       - variant: ingress-group
         text: four registered nodes suffice | {p95} ms | {variant} | holds
         requires: [all p95 < base.p95 * 0.25, all lost = 0]
+  - <<: *storm
+    name: fewer nodes
+    page: healthcheck-storm.md
+    run: healthcheck-storm --duration 12m --set configuration.fifthService=false
+    seeds: [1]
+    head: registered nodes | checks a second | users' wait (p95), ms | checks that overflow, %
+    rows:
+      - variant: --set configuration.nodes=10
+        text: &nodes "{variant} | {checks} | {p95} | {lost}"
+      - variant: --set configuration.nodes=20
+        text: *nodes
+      - variant: --set configuration.nodes=28
+        text: *nodes
 
 torn-classifier:
   - &torn
     name: torn-classifier
     page: README.md
     run: torn-classifier
-    seeds: [1]
+    seeds: [1, 2, 3]
     measures:
       moved: {take: max, of: sum(gauge('vip_away'))}
       back:
@@ -116,7 +129,7 @@ journald-restart:
     name: journald-restart
     page: README.md
     run: journald-restart
-    seeds: [1]
+    seeds: [1, 2]
     measures:
       down:
         take: while
@@ -168,3 +181,173 @@ journald-restart:
       - text: the registry is back | no time | {registryBack}
       - text: requests are served again | 22:58 | {served}
 
+version-rollback:
+  - &rollback
+    name: the race
+    page: README.md
+    run: version-rollback --duration 20m
+    seeds: [1, 2, 3, 4]
+    measures:
+      broken: {take: violated, of: a-fifth-stays-in-the-ring}
+      outOfRing: {take: max, of: 100 - 100 * avg(gauge('spartan_in_ring'))}
+      rollbacks: {take: last, of: "orElse(sum(total('sparta_version_decreases_total')), 0)"}
+      sessions: {take: max, of: sum(gauge('sparta_sessions')) / count(gauge('spartan_in_ring'))}
+      failing:
+        take: last
+        after: start-services
+        to: 90m
+        of: 100 * ratio('http_client_requests_failed', 'http_client_requests_total', '1m')
+      bad:   # blocked traffic counts as failed
+        take: while
+        from: 5m
+        of: orElse(ratio('http_client_requests_failed', 'http_client_requests_total', '1m'), 1.0) > 0.001
+      alarms: {take: clock, of: two-dozen-alarms}
+      somePayments: {take: clock, of: payments-with-partial-capacity}
+      noDrops: {take: clock, of: no-dropped-messages}
+      badAgain: {take: clock, of: bad-again}
+      readable: {take: clock, of: visibility-regained}
+      capacity: {take: clock, of: back-to-capacity}
+      restored: {take: clock, of: payments-restored}
+    head: *claims
+    rows:
+      - variant: first-act
+        text: a race is the cause | the ring breaks in {broken = 1} runs | {variant} | holds
+        requires: [some broken = 1]
+      - variant: compare-and-set
+        text: "| without the race in {broken = 1} | {variant} |"
+        requires: [all broken = 0, all rollbacks = 0]
+  - <<: *rollback
+    name: the repairs
+    run: version-rollback --duration 140m
+    seeds: [4, 5]   # the race must break the ring
+    rows:
+      - variant: second-act
+        text: the patch's loop multiplied sessions by 4 | by up to {sessions} | {variant} | holds
+        requires: [all sessions > 3, all sessions < 6]
+      - variant: simultaneous-start
+        text: not all services can start at once | after 90 min {failing} % of the payments still fail | {variant} | holds
+        requires: [all failing > 50]
+      - variant: patch-with-retries
+        text: it will never recur | after a patch that only drops the loop, up to {outOfRing} % of the services are out of the ring | {variant} | does not hold
+        requires: [some broken = 1, all sessions < 2.5]
+  - name: the logs
+    page: README.md
+    run: blind
+    seeds: [1]
+    measures:
+      age: {take: max, of: "orElse(min(gauge('log_newest_visible_age_seconds')), 0) / 60"}
+      late: {take: while, of: min(gauge('log_newest_visible_age_seconds')) >= 300}
+    head: *claims
+    rows:
+      - variant: shards-added-during
+        text: more shards change little | logs lag by up to {age} min, against {base.age}; but the lag lasts {late} min, not {base.late} | {variant} | holds in part
+        requires: [all age > base.age * 0.75, all late < base.late * 0.9]
+  - <<: *rollback
+    name: timeline
+    page: version-rollback.md
+    run: version-rollback
+    seeds: [7]   # both acts go wrong
+    head: *timeline
+    rows:
+      - text: two dozen alarms | 12:48 | {alarms}
+      - text: some payments succeed again | 13:30 | {somePayments}
+      - text: no more dropped messages | 14:33 | {noDrops}
+      - text: the cluster is bad again | 19:45 | {badAgain}
+      - text: logs are readable again | 22:10 | {readable}
+      - text: back to capacity | 23:15 | {capacity}
+      - text: payments restored | 23:45 | {restored}
+      - text: time in which payments fail or are blocked | 342 min | {bad} min
+
+gossip-poisoning:
+  - &gossip
+    name: the clusters
+    page: README.md
+    run: >-
+      gossip-poisoning --duration 160m
+      --set configuration.agents=0% --set configuration.watchers=0 --set configuration.diagnosis=50m
+    seeds: [101]
+    measures:
+      pods: {take: last, of: "orElse(total('scheduler_pods_bound_total'), 0)"}
+      productionPods:
+        take: last
+        of: orElse(sum(total('kubelet_pods_ended_total{service="production"}')), 0)
+      metricsLost: {take: last, of: sum(total('shipper_lines_dropped_total')) / 1e6}
+      phantoms:
+        take: last
+        of: orElse(total('gossip_resurrections_total{entry="consul"}'), 0)
+      sealed: {take: max, of: sum(gauge('vault_sealed'))}
+      failed: {take: last, of: "orElse(sum(total('deployments_failed_total')), 0)"}
+      latePhantoms: &late
+        take: last
+        after: stop-evictions
+        to: 90m
+        of: orElse(sum(increase('gossip_resurrections_total{entry="consul"}', '1h')), 0)
+      lateElections:
+        <<: *late
+        of: sum(increase('raft_elections_won_total', '1h'))
+    head: *claims
+    rows:
+      - text: the cluster cascades | in {pods > 200} runs, with {pods} new pods | | holds
+        requires: &cascades [most pods > 200]
+      - variant: small-clusters
+        text: smaller clusters do not | {pods} new pods, if packed as densely | {variant} | does not hold
+        requires: *cascades
+      - variant: sparse
+        text: nor do sparsely packed ones | {pods} new pods | {variant} | holds
+        requires: &calm [all pods < 200]
+      - variant: one-cluster
+        text: one cluster would have hurt production | its 16 workloads lose {productionPods} pods, not {base.productionPods} | {variant} | holds
+        requires: [most productionPods > base.productionPods]
+      - variant: two-daemons
+        text: the shared Docker daemon is brittle | {pods} new pods with two for each machine | {variant} | holds
+        requires: *calm
+      - variant: log-files
+        text: "| {pods} if shippers bypass it | {variant} |"
+        requires: *calm
+      - variant: shared-shippers
+        text: shared shippers would be worse | {pods} new pods, but {metricsLost} million metrics are lost, not {base.metricsLost} | {variant} | holds in part
+        requires: [all pods < 200, all metricsLost > base.metricsLost]
+      - variant: jitter
+        text: waking at the same moment did it | {pods} new pods if reconnects spread over a minute | {variant} | does not hold
+        requires: *cascades
+  - <<: *gossip
+    name: the mesh
+    run: gossip-poisoning --duration 3h
+    seeds: [101]
+    head: claim | phantoms | runs that seal all of Vault | failed deployments | variant | verdict
+    rows:
+      - text: the cascade reaches Consul and Vault | {phantoms} | {sealed = 3} | {failed} | | holds
+        requires: [some phantoms > 0, most sealed = 3]
+      - variant: agent-last
+        text: pods that never started poisoned the mesh | {phantoms} | {sealed = 3} | {failed} | {variant} | holds
+        requires: [all phantoms = 0, all failed < base.failed * 0.5]
+      - variant: graceful-leave
+        text: &further "| {phantoms} | {sealed = 3} | {failed} | {variant} |"
+        requires: [most sealed < 3, all failed < base.failed * 0.5]
+      - variant: consul-1.2.3
+        text: Consul 1.2.3 copes | {phantoms} | {sealed = 3} | {failed} | {variant} | holds in part
+        requires: [all phantoms = 0, some sealed = 3]
+      - variant: background-snapshot
+        text: "| {phantoms} | {sealed = 3} | {failed} | {variant}, one of its changes |"
+        requires: [all phantoms = 0]
+      - variant: fast-disks
+        text: "phantoms made Consul slow | {phantoms} | {sealed = 3} | {failed} | {variant} | not shown: [these watchers](gossip-poisoning.md#watchers) ignore health"
+        requires: [all phantoms = 0, some sealed = 3]
+      - variant: no-watchers
+        text: *further
+        requires: [some phantoms > 0, all failed = 0]
+      - variant: vault-retries
+        text: Vault's seal stopped the deployments | {phantoms} | {sealed = 3} | {failed} | {variant} | holds in part
+        requires: [all sealed = 0, most failed < base.failed, most failed > base.failed * 0.25]
+  - <<: *gossip
+    name: after the evictions
+    page: gossip-poisoning.md
+    run: gossip-poisoning --values config/values/gossip-poisoning-health.yaml --duration 5h
+    seeds: [1]
+    head: Consul | phantoms at the servers | elections | sealed Vault servers, in the whole run
+    rows:
+      - text: 1.2.2 | {latePhantoms} | {lateElections} | {sealed}
+        requires: [all latePhantoms > 0, all lateElections > 0]
+      - variant: consul-1.2.3
+        text: 1.2.3, the mitigation {variant} | {latePhantoms} | {lateElections} | {sealed}
+        requires: [all latePhantoms = 0, all lateElections = 0]

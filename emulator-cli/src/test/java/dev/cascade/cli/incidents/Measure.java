@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A number read from a run folder.
  *
- * @param of an expression as for {@code cascade query}, or the name of a timeline's entry
+ * @param of an expression as for {@code cascade query}, or the name of a property or timeline entry
  * @param after the step from which times count; else the run's start
  * @param from the start of the measured period; else that step, or the end of the warm-up
  * @param to its end; else the run's
@@ -38,12 +38,14 @@ record Measure(
   enum Kind {
     /** The value at the period's end. */
     LAST,
-    /** The largest value. */
+    /** The largest value at a tick's end. */
     MAX,
     /** Minutes until the condition is true. */
     UNTIL,
     /** Minutes in which the condition is true. */
     WHILE,
+    /** 1 if the property is violated, else 0. */
+    VIOLATED,
     /** The second of the day, on the post-mortem's clock. */
     CLOCK
   }
@@ -51,6 +53,9 @@ record Measure(
   double in(RunFolder run, SeriesFile.Content series) {
     if (take == Kind.CLOCK) {
       return clock(run.results().timeline());
+    }
+    if (take == Kind.VIOLATED) {
+      return run.results().property(of).orElseThrow().firstViolation() == null ? 0 : 1;
     }
     SeriesStore store = series.store();
     long origin = originNanos(run);
