@@ -59,6 +59,7 @@ class ChangelogTest {
           "`audit` compares a release with one",
           "`recoversWithin`, `recovered` and",
           "`audit` reports a weakness that",
+          "`audit` blames the liveness probe",
           "`audit` no longer raises a liveness",
           "`audit` no longer blames a trigger",
           "`import` no longer calls a run healthy",

@@ -73,6 +73,11 @@ public final class AuditDigest {
             rows.stream().map(AuditDigest::printable).toList());
       }
     }
+    List<String> note =
+        AuditText.missingRemedy(report).stream().map(AuditDigest::printable).toList();
+    if (!note.isEmpty()) {
+      folded.lines(Priority.EXPLANATION, "note", note);
+    }
   }
 
   private void list(List<Finding> open) {

@@ -78,7 +78,20 @@ public final class AuditText {
     if (!isVerbose && !folded.isEmpty()) {
       text.append('\n');
       folded.forEach(row -> paragraph(row, 0));
+      missingRemedy(report).forEach(row -> paragraph(row, 0));
+      paragraph("  Add -v to see these findings in full.", 2);
     }
+  }
+
+  /** The rows that say why the worst finding has no remedy, if that finding is folded. */
+  static List<String> missingRemedy(AuditReport report) {
+    return report.findings().stream()
+        .filter(one -> one.accepted() == null && !report.hasBaseline())
+        .findFirst()
+        .filter(one -> AuditWords.isFolded(one) && one.remedies().isEmpty())
+        .filter(one -> !one.remedyNote().isEmpty())
+        .map(one -> Digest.labelled("remedy", one.id() + ": " + one.remedyNote()))
+        .orElse(List.of());
   }
 
   /** The rows of the plain findings among these, then the one of a linter's findings. */

@@ -65,10 +65,16 @@ public final class AuditWords {
   public static String plain(List<Finding> findings) {
     long assumed =
         findings.stream().filter(one -> one.isUncertain() || !one.dependsOn().isEmpty()).count();
+    String some = findings.size() == 1 ? "" : "for %d of these, ".formatted(assumed);
     return "Requests suffer without %s%s."
         .formatted(
-            findings.stream().map(AuditWords::name).distinct().collect(Collectors.joining(", ")),
-            assumed == 0 ? "" : "; for %d of these, that is an assumption".formatted(assumed));
+            findings.stream()
+                .map(
+                    one ->
+                        name(one) + (one.isOptional() ? " (optional, but they wait for it)" : ""))
+                .distinct()
+                .collect(Collectors.joining(", ")),
+            assumed == 0 ? "" : "; " + some + "that is an assumption");
   }
 
   private static String name(Finding finding) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cli.text.Paint;
 import dev.cascade.run.result.Line;
+import dev.cascade.study.audit.result.Finding;
 import dev.cascade.study.audit.result.FindingCopy;
 import dev.cascade.study.audit.result.Lint;
 import dev.cascade.study.audit.result.MessageLoss;
@@ -82,6 +83,33 @@ class AuditDigestTest {
                 .build());
 
     assertThat(words(audit)).contains("/ fails", DOUBT, "1 line").doesNotContain("Threads");
+  }
+
+  @Test
+  void optionalPartIsMarked() {
+    Finding cache = FindingCopy.of(SampleAudits.plain("cache")).isOptional(true).build();
+
+    assertThat(AuditWords.plain(List.of(SampleAudits.plain("db"), cache)))
+        .isEqualTo("Requests suffer without db, cache (optional, but they wait for it).");
+  }
+
+  @Test
+  void singleNeedIsNotCounted() {
+    Finding db = FindingCopy.of(SampleAudits.plain("db")).isUncertain(true).build();
+
+    assertThat(AuditWords.plain(List.of(db))).endsWith("db; that is an assumption.");
+    assertThat(AuditWords.plain(List.of(db, SampleAudits.plain("web"))))
+        .endsWith("web; for 1 of these, that is an assumption.");
+  }
+
+  @Test
+  void foldedWorstFindingTellsWhyItHasNoRemedy() {
+    String note = "The budget ran out.";
+    SampleAudits audit = new SampleAudits();
+    audit.findings = List.of(FindingCopy.of(SampleAudits.plain("db")).remedyNote(note).build());
+
+    assertThat(words(audit)).contains(note, "-v");
+    assertThat(AuditText.of(audit.report(), new Paint(false), false)).contains(note, "-v");
   }
 
   @Test

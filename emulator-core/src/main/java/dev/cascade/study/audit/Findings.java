@@ -447,6 +447,7 @@ final class Findings {
         text.lines(),
         part == null ? null : known.service(part.name()),
         known.isOfPlatform(part) ? null : LintRules.of(outage, subject.outline),
+        part != null && entry.subject().outline.isOptional(part),
         !doubts.isEmpty()
             || (outage.isPlain()
                 && part != null

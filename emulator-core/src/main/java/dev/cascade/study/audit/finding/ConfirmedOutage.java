@@ -75,8 +75,15 @@ public record ConfirmedOutage(
     return new ConfirmedOutage(kind, part, members, smallest, seeds, null, List.of(), isPlain);
   }
 
+  /** A late probe shares its group with the faults of callees that make the same probe kill. */
+  private boolean isLateProbe() {
+    return kind == Kind.DIRECT && smallest.experiment().family() == Experiment.Family.LATE_PROBE;
+  }
+
   public Experiment.Family family() {
-    return killsCaller() ? Experiment.Family.LATE_PROBE : strongest().experiment().family();
+    return isLateProbe() || killsCaller()
+        ? Experiment.Family.LATE_PROBE
+        : strongest().experiment().family();
   }
 
   /** Whether it is about the requests that an ordinary rollout or drain loses. */
@@ -101,7 +108,13 @@ public record ConfirmedOutage(
 
   /** Whether an experiment on another system still shows it; one that lasts needs a long run. */
   public boolean remainsIn(Effect effect) {
-    return killsCaller() ? effect.killedCaller() != null : effect.shows(kind);
+    return countsOnlyKills(effect) ? effect.killedCaller() != null : effect.shows(kind);
+  }
+
+  /** Whether only a probe's kills belong to it; a callee's fault does harm with any probe. */
+  public boolean countsOnlyKills(Effect effect) {
+    return killsCaller()
+        || (isLateProbe() && effect.experiment().family() == Experiment.Family.WHOLE);
   }
 
   /** The parts in which something ran out under its smallest trigger. */

@@ -149,7 +149,7 @@ public final class RemedySearch {
    */
   public Outcome run(int most) {
     if (!hasCandidates()) {
-      return new Outcome(null, "No setting that Cascade can change affects it.");
+      return new Outcome(null, "No remedy was tried: the audit has no candidate for it.");
     }
     rejected.clear();
     tried.clear();
@@ -350,7 +350,7 @@ public final class RemedySearch {
 
   /** The harm that is left of the mechanism; 0 if it is gone. */
   private double harm(Effect effect) {
-    return outage.killsCaller() && !outage.remainsIn(effect)
+    return outage.countsOnlyKills(effect) && !outage.remainsIn(effect)
         ? 0
         : harm(outage.kind(), effect, outage.strongest());
   }

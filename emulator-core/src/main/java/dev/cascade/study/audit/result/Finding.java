@@ -49,6 +49,7 @@ import org.jspecify.annotations.Nullable;
  * @param lines the sentences as labelled lines; empty for a finding without a trigger
  * @param service the owner's name of its part; null without a part, or without lines
  * @param lint null unless a linter would say the same
+ * @param isOptional whether all calls to its part have a fallback
  * @param isUncertain whether it may rest on an error of the model, or on a guess that is no
  *     question
  */
@@ -85,6 +86,7 @@ public record Finding(
     @JsonIgnore List<Line> lines,
     @JsonIgnore @Nullable String service,
     @JsonIgnore @Nullable Lint lint,
+    @JsonIgnore boolean isOptional,
     boolean isUncertain) {
   /** The time that each harmed share stands for; the first begins with the trigger. */
   public static final int SHARE_SECONDS = Timetable.BUCKET;
@@ -150,6 +152,7 @@ public record Finding(
         List.of(),
         null,
         null,
+        false,
         false);
   }
 }
