@@ -106,6 +106,7 @@ class ChangelogTest {
           "`plan` no longer takes",
           "`plan` counts the copies",
           "`plan` counts the CPU",
+          "`plan` counts retries",
           "on a run that a model has failed");
 
   private static List<Entry> entries = List.of();
