@@ -257,6 +257,7 @@ final class Mechanism {
           .filter(
               cause ->
                   (group.size() == 1
+                          && !isInferredAndLater(cause, effect)
                           && (cause.rows.isEmpty()
                               || cause.onset() <= effect.onset()
                               || isSoleObservedCause(cause, effect)))
@@ -266,6 +267,16 @@ final class Mechanism {
           .forEach(this::place);
       order.addAll(group);
     }
+  }
+
+  /** Whether a link is inferred, and all that it would tell began after its effect. */
+  private boolean isInferredAndLater(Vertex cause, Vertex effect) {
+    Map<Vertex, Evidence> links = shownCauses(effect);
+    List<Vertex> told =
+        cause.text.isEmpty() ? List.copyOf(shownCauses(cause).keySet()) : List.of(cause);
+    return !told.isEmpty()
+        && told.stream()
+            .allMatch(one -> links.get(one) == Evidence.STATE && precedence.isLater(one, effect));
   }
 
   private static boolean isSoleObservedCause(Vertex cause, Vertex effect) {
