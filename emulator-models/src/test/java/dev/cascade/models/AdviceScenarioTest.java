@@ -43,6 +43,7 @@ class AdviceScenarioTest {
       delimiter = '|',
       value = {
         "retries: {max: 0} | 60.0 | 1.0 s",
+        "circuitBreaker: {} | 60.0 | 1.0 s, until the breaker opens",
         "retries: {max: 2} | at most 20.0 | 3.0 s or longer",
         "retries: {max: 2}, totalTimeout: 2s | at most 30.0 | 2.0 s or longer",
         "retries: {max: 2, retryOn: [connect-failure]} | at most 60.0 | 1.0 s or longer",

@@ -191,6 +191,7 @@ final class Capacity {
         endpoint.route(),
         threads,
         seconds,
-        again ? " or longer" : "");
+        (again ? " or longer" : "")
+            + (call.circuitBreaker() == null ? "" : ", until the breaker opens"));
   }
 }
