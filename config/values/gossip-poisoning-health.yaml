@@ -3,7 +3,7 @@
 #
 #     ./cascade run gossip-poisoning --seed 1 --values config/values/gossip-poisoning-health.yaml [--mitigation consul-1.2.3]
 #
-# Vault rarely seals itself in these runs; docs/incidents/gossip-poisoning.md says why.
+# Vault seals itself in only some of these runs; docs/incidents/gossip-poisoning.md says why.
 duration: 7h
 configuration:
   watched: chatty

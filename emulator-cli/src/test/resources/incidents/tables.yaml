@@ -61,7 +61,7 @@ healthcheck-storm:
     name: fewer nodes
     page: healthcheck-storm.md
     run: healthcheck-storm --duration 12m --set configuration.fifthService=false
-    seeds: [1]
+    seeds: [1, 2]
     head: registered nodes | checks a second | users' wait (p95), ms | checks that overflow, %
     rows:
       - variant: --set configuration.nodes=10
@@ -76,7 +76,7 @@ torn-classifier:
     name: torn-classifier
     page: README.md
     run: torn-classifier
-    seeds: [1, 2, 3]
+    seeds: [1, 2, 3, 4, 5]
     measures:
       moved: {take: max, of: sum(gauge('vip_away'))}
       back:
@@ -186,7 +186,7 @@ version-rollback:
     name: the race
     page: README.md
     run: version-rollback --duration 20m
-    seeds: [1, 2, 3, 4]
+    seeds: [1, 2, 3, 4, 5, 6, 7, 8]
     measures:
       broken: {take: violated, of: a-fifth-stays-in-the-ring}
       outOfRing: {take: max, of: 100 - 100 * avg(gauge('spartan_in_ring'))}
@@ -233,7 +233,7 @@ version-rollback:
   - name: the logs
     page: README.md
     run: blind
-    seeds: [1]
+    seeds: [1, 2]
     measures:
       age: {take: max, of: "orElse(min(gauge('log_newest_visible_age_seconds')), 0) / 60"}
       late: {take: while, of: min(gauge('log_newest_visible_age_seconds')) >= 300}
@@ -265,7 +265,7 @@ gossip-poisoning:
     run: >-
       gossip-poisoning --duration 160m
       --set configuration.agents=0% --set configuration.watchers=0 --set configuration.diagnosis=50m
-    seeds: [101]
+    seeds: [101, 102, 103]
     measures:
       pods: {take: last, of: "orElse(total('scheduler_pods_bound_total'), 0)"}
       productionPods:
@@ -313,7 +313,7 @@ gossip-poisoning:
   - <<: *gossip
     name: the mesh
     run: gossip-poisoning --duration 3h
-    seeds: [101]
+    seeds: [101, 102, 103]
     head: claim | phantoms | runs that seal all of Vault | failed deployments | variant | verdict
     rows:
       - text: the cascade reaches Consul and Vault | {phantoms} | {sealed = 3} | {failed} | | holds
@@ -343,7 +343,7 @@ gossip-poisoning:
     name: after the evictions
     page: gossip-poisoning.md
     run: gossip-poisoning --values config/values/gossip-poisoning-health.yaml --duration 5h
-    seeds: [1]
+    seeds: [1, 2]
     head: Consul | phantoms at the servers | elections | sealed Vault servers, in the whole run
     rows:
       - text: 1.2.2 | {latePhantoms} | {lateElections} | {sealed}
