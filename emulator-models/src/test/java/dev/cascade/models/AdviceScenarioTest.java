@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What validation, the plan and a run tell the author of a small scenario. */
+/** The warnings and estimates of validate, plan and run for a small scenario. */
 class AdviceScenarioTest {
   private static final String SPEC =
       """
