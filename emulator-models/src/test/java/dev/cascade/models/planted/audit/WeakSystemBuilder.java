@@ -28,6 +28,9 @@ final class WeakSystemBuilder {
   private static final List<Mechanism> SECONDS =
       List.of(Mechanism.SHARED_THREADS, Mechanism.RETRY_STORM, Mechanism.COSTLY_FALLBACK);
 
+  /** The calls that a replica serves within the timeout of a retry storm, at least. */
+  private static final int STORM_QUEUE = 15;
+
   private final long seed;
   private final boolean isWeak;
   private final Dice dice;
@@ -62,8 +65,10 @@ final class WeakSystemBuilder {
     Mechanism second = SECONDS.get(Math.floorMod(seed / Mechanism.values().length, SECONDS.size()));
     Weakness planted = plant(dice.between(9, 12));
     boolean isFrontSound = front.threads == Blueprint.AMPLE_THREADS;
+    // With fewer threads, the front end cannot queue enough calls for any to time out.
+    boolean admitsStorm = front.threads * front.replicas > STORM_QUEUE;
     Weakness other =
-        second == Mechanism.RETRY_STORM
+        second == Mechanism.RETRY_STORM && admitsStorm
             ? retryStorm(dice.between(4, 6))
             : second == Mechanism.SHARED_THREADS && isFrontSound
                 ? entryThreads(planted.victim())
@@ -147,7 +152,7 @@ final class WeakSystemBuilder {
     String path = dice.take(pathNames);
     Service server = backEnd(dice.between(1, 2));
     int millis = 10 * dice.between(50, 60) * server.replicas / rate;
-    int timeout = Math.max(1000, 15 * millis);
+    int timeout = Math.max(1000, STORM_QUEUE * millis);
     server.threads = 1;
     server.queue = 2 * timeout / millis;
     server.serve(path, "cpu: %sms".formatted(millis));

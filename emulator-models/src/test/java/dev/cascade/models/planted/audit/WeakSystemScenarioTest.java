@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the truth of generated systems without an audit. The system property {@code cascade.weak}
- * chooses the seeds.
+ * Checks the truth of generated systems without an audit. The system properties {@code
+ * cascade.weak} and {@code cascade.pairs} choose the seeds.
  */
 class WeakSystemScenarioTest {
   static LongStream seeds() {
@@ -41,6 +42,22 @@ class WeakSystemScenarioTest {
     assertThat(damages.subList(1, paths.size()))
         .hasSizeGreaterThanOrEqualTo(6)
         .allMatch(damage -> damage.worstShare() == 1);
+  }
+
+  static LongStream pairs() {
+    return Sample.of("cascade.pairs", "10");
+  }
+
+  @ParameterizedTest
+  @MethodSource("pairs")
+  void neitherWeaknessOfAPairPreventsTheOther(long seed) {
+    WeakSystem system = new WeakSystemBuilder(seed, true).buildPair();
+    for (Weakness weakness : List.of(system.planted(), Objects.requireNonNull(system.smaller()))) {
+      Damage damage = system.damage(weakness, weakness.trigger());
+      assertThat(weakness.isExposedBy(weakness.trigger(), damage))
+          .as("-Dcascade.pairs=%d, %s: %s", seed, weakness.mechanism(), damage)
+          .isTrue();
+    }
   }
 
   private static void check(WeakSystem system, Weakness weakness) {
