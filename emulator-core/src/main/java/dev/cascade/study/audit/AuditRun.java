@@ -197,7 +197,7 @@ final class AuditRun {
     if (effects.stream().anyMatch(Effect::isReduced)) {
       caveats.add(
           0,
-          "Smaller systems can hide small losses, loops near their edge, and a finding behind a graver one; --full-size looks closer.");
+          "Smaller systems can hide small losses, loops near their edge, harm that returns late, and a finding behind a graver one; --full-size looks closer.");
     }
     List<String> unreported = confirm(check);
     if (!focus.isAll() && options.only().isEmpty()) {

@@ -44,7 +44,8 @@ class ShortcutsScenarioTest {
       assertThat(quick.findings())
           .extracting(Finding::id)
           .containsExactlyInAnyOrderElementsOf(full);
-      assertThat(quick.caveats()).anyMatch(one -> one.startsWith("Smaller systems can hide"));
+      assertThat(quick.caveats())
+          .anyMatch(one -> one.matches("Smaller systems can hide .*harm that returns late.*"));
     }
   }
 
