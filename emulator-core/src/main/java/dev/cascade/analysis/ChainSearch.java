@@ -552,7 +552,7 @@ final class ChainSearch {
                       node,
                       work.isEmpty() ? "the work" : "the work for " + work,
                       callee,
-                      occupancies.lackOfTimeout(node, call));
+                      occupancies.lackOfTimeout(node, work, call));
           links.add(
               before,
               new CallFacts(run, node, callee, call.path(), List.of())

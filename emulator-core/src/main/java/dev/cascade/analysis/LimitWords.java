@@ -377,14 +377,15 @@ final class LimitWords {
           ? ", %sfor %s".formatted(part >= THROUGHOUT ? "" : "mostly ", call.path())
           : "";
     }
-    return ", %swaiting for %s".formatted(part >= THROUGHOUT ? "" : "mostly ", awaited(awaited));
+    return ", %swaiting for %s"
+        .formatted(part >= THROUGHOUT ? "" : "mostly ", awaited(holder, awaited));
   }
 
-  private String awaited(Awaited awaited) {
+  private String awaited(Holder holder, Awaited awaited) {
     if (awaited instanceof Awaited.Call call) {
       return "a call to "
           + occupancies.callee(use.node(), call.target())
-          + occupancies.lackOfTimeout(use.node(), call);
+          + occupancies.lackOfTimeout(occupancies.node(holder.node()), holder.name(), call);
     }
     Awaited.Limit limit = (Awaited.Limit) awaited;
     return thing(limit, occupancies.node(limit.node()));

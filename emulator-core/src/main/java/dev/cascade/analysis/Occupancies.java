@@ -10,9 +10,6 @@ import dev.cascade.node.OccupancyMeter.SampleKey;
 import dev.cascade.node.PathPattern;
 import dev.cascade.node.Reference;
 import dev.cascade.node.ResourceMetrics;
-import dev.cascade.scenario.GuessedValue;
-import dev.cascade.scenario.graph.Key;
-import dev.cascade.scenario.graph.Setting;
 import dev.cascade.scenario.graph.SystemGraph;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,8 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +27,11 @@ final class Occupancies {
   private final RunSeries run;
   private final List<LimitUse> all = new ArrayList<>();
 
-  /** Null until it is needed: finding them parses the scenario. */
-  private @Nullable List<GuessedValue> guesses;
-
-  /** The target of each call by the path of its timeout; found with the guesses. */
-  private final Map<String, String> targets = new LinkedHashMap<>();
+  private final AssumedTimeouts assumed;
 
   Occupancies(RunSeries run) {
     this.run = run;
+    this.assumed = new AssumedTimeouts(run);
     Map<Awaited.Limit, Map<SampleKey, Series>> byLimit = new LinkedHashMap<>();
     run.store().series().stream()
         .filter(one -> one.key().name().equals(OccupancyMeter.METRIC.name()))
@@ -90,35 +82,15 @@ final class Occupancies {
   }
 
   /** The clause that follows a call without a timeout; empty if it has one. */
-  String lackOfTimeout(String caller, Awaited.Call call) {
+  String lackOfTimeout(String caller, String work, Awaited.Call call) {
     return call.hasTimeout()
         ? ""
-        : " that has no timeout" + ifAssumed(caller, callee(caller, call.target()));
+        : " that has no timeout" + assumed.remark(caller, work, callee(caller, call.target()));
   }
 
-  /** A remark if the lack of a timeout may be a guess. */
+  /** A remark if the lack of a timeout on a node's calls to a callee is a guess. */
   String ifAssumed(String caller, @Nullable String callee) {
-    String owner = Objects.requireNonNullElse(Reference.service(caller), caller);
-    Pattern timeout =
-        Pattern.compile(
-            "(?:topology|.*\\.deployments)\\.%s\\..*?([^.]+)\\.timeout"
-                .formatted(Pattern.quote(owner)));
-    if (guesses == null) {
-      guesses = run.result().scenario().guesses();
-      Setting.specOf(run.result().scenario()).named("topology").items().stream()
-          .flatMap(entry -> entry.config().descendants())
-          .filter(call -> call.get(Key.TARGET).isGiven())
-          .forEach(call -> targets.put(call.get(Key.TIMEOUT).path, call.get(Key.TARGET).text()));
-    }
-    boolean isGuess =
-        guesses.stream()
-            .filter(guess -> guess.value().equals("none"))
-            .flatMap(guess -> guess.paths().stream())
-            .map(timeout::matcher)
-            .filter(Matcher::matches)
-            .map(path -> callee(caller, targets.getOrDefault(path.group(), path.group(1))))
-            .anyMatch(named -> named.equals(callee) || !run.callees(caller).contains(named));
-    return isGuess ? " (assumed)" : "";
+    return assumed.remark(caller, "", callee);
   }
 
   /** The things that a node has, and the CPUs and shared limits that it has used. */
