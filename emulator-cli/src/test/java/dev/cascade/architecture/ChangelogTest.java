@@ -35,6 +35,7 @@ class ChangelogTest {
           "`answer.harm`, `trigger`",
           "without harm to users, the episode",
           "one definition of harm",
+          "requests that hang beside fast ones",
           "starting replicas are no reason",
           "for a metric with more than 200 series",
           // other commands, and the test kit

@@ -140,7 +140,11 @@ final class LoadHistory {
     failing.replaceAll(this::withFirstFailure);
     List<Period> found = new ArrayList<>();
     List<Span> slowSpans = new ArrayList<>(stalls.spans());
-    slowSpans.addAll(usualLatency == null ? List.of() : latency.slowSpans(usualLatency));
+    if (usualLatency != null) {
+      for (Span slow : latency.slowSpans(usualLatency)) {
+        slowSpans.add(withWait(slow, usualLatency, gap));
+      }
+    }
     slowSpans.sort(Comparator.comparing(Span::after));
     for (Span slow : Span.joined(slowSpans, gap)) {
       List<Span> near = failing.stream().filter(one -> one.isNear(slow, gap)).toList();
@@ -166,6 +170,21 @@ final class LoadHistory {
     }
     found.sort(Comparator.comparing(period -> period.whole().after()));
     return joinedByFailures(found, gap);
+  }
+
+  /**
+   * Requests count when they end. If they hung for long and then succeeded together, their wait
+   * belongs to the harm too.
+   */
+  private Span withWait(Span slow, Latency usual, int gap) {
+    Latency seen = latency.in(slow);
+    if (seen == null || requests.failed(slow.after(), slow.last()) > 0) {
+      return slow;
+    }
+    int sentBy = slow.last() - run.ticksIn((long) (seen.p95Seconds() - usual.p99Seconds()));
+    return sentBy < slow.after() - gap
+        ? new Span(Math.max(run.measured().after(), sentBy), slow.last())
+        : slow;
   }
 
   /** The first failures of a run belong to the harm that follows in the next tick. */

@@ -246,4 +246,23 @@ class StallsAndEndsScenarioTest {
             tuple(Kind.BACKLOG, List.of("billing-dies")));
     assertThat(String.join(" ", answer.sentences())).containsOnlyOnce("`no-lag` was violated");
   }
+
+  /** One replica of three holds its requests from 40 s to 70 s; the others go on. */
+  @Test
+  void requestsThatHangBesideFastOnesAreSlowWhileTheyWait() {
+    Episode episode =
+        only(
+            """
+            duration: 2m
+            topology:
+              - {name: web, model: service, replicas: 3, config: {threads: 10, queue: {capacity: 1000}, endpoints: [{path: /, cpu: 1ms}]}}
+            load: [{name: users, executor: constant-arrival-rate, target: web, path: /, rate: 9/s, timeout: 1m}]
+            method: [{name: stop, at: 40s, action: pause, target: web-1/server, duration: 30s}]
+            """);
+
+    // The slowest 5 % came in the first 2 s, and times are rounded to ticks.
+    assertThat(episode.from()).isBetween(ofSeconds(40), ofSeconds(44));
+    assertThat(episode.to()).isBetween(ofSeconds(70), ofSeconds(71));
+    assertThat(episode.causes()).containsExactly("stop");
+  }
 }
