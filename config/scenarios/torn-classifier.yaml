@@ -207,7 +207,7 @@ spec:
       description: the control; one node dies and every path takes the lock
       set: {configuration.lockReads: true, configuration.deadNode: true}
 
-  expect:   # in one run of ten nobody reads the file at the wrong moment
+  expect:   # in some runs nobody reads the file at the wrong moment
     base:
       no-torn-copy-is-believed: &mostly {violatedIn: [0.7, 1]}
       addresses-stay: *mostly

@@ -74,7 +74,7 @@ enum Aim {
     return values.isEmpty() ? Double.NaN : statistics(values).getAverage();
   }
 
-  private static DoubleSummaryStatistics statistics(List<Double> values) {
+  static DoubleSummaryStatistics statistics(List<Double> values) {
     return values.stream().mapToDouble(Double::doubleValue).summaryStatistics();
   }
 }
