@@ -101,7 +101,11 @@ class ViolatedCheckTest {
     assertThat(run.resolve("messages.svg")).content().containsOnlyOnce("class=\"band\"");
     assertThat(
             cli.call("shrink", run.toString(), folder.resolve("small.yaml").toString(), "-q").out())
-        .contains("replicas: 3 → 2");
+        .contains("replicas: 3 → 2")
+        .doesNotContain("stopped at its limit");
+    String cut = folder.resolve("cut.yaml").toString();
+    assertThat(cli.call("shrink", run.toString(), cut, "--shrink-runs", "1").out())
+        .contains("stopped at its limit");
   }
 
   @Test

@@ -129,6 +129,10 @@ public record ShrunkFile(Path file, String text, Shrinking.Shrunk shrunk) {
                 Figures.count(shrunk.runs(), "run")));
     shrunk.gone().forEach(line -> Wrapping.ofLines("    " + line).forEach(out::println));
     out.println("    violated     at " + DurationText.format(shrunk.violation()));
+    if (shrunk.isCutShort()) {
+      out.println("    It stopped at its limit, so a smaller scenario may fail too.");
+      out.println("    Maybe raise --shrink-runs or --shrink-time?");
+    }
     out.flush();
   }
 
@@ -138,6 +142,7 @@ public record ShrunkFile(Path file, String text, Shrinking.Shrunk shrunk) {
     shrunk.gone().forEach(json.putArray("gone")::add);
     json.put("violation", shrunk.violation().toNanos() / 1e9);
     json.put("runs", shrunk.runs());
+    json.put("isCutShort", shrunk.isCutShort());
     json.put("command", command());
     return json;
   }

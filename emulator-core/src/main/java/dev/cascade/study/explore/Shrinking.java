@@ -55,8 +55,10 @@ public final class Shrinking implements Shrinker.Trial {
    * @param gone descriptions of the removed or reduced parts
    * @param violation when its property is violated
    * @param runs number of runs used
+   * @param isCutShort whether its runs or its time ran out, so that a smaller one may fail too
    */
-  public record Shrunk(String text, List<String> gone, Duration violation, int runs) {}
+  public record Shrunk(
+      String text, List<String> gone, Duration violation, int runs, boolean isCutShort) {}
 
   /**
    * Prepares the search.
@@ -92,13 +94,14 @@ public final class Shrinking implements Shrinker.Trial {
     Shrinker.Failing smallest =
         new Shrinker(property, new Shrinker.Failing(before, violation), this).shrink();
     ReducibleScenario after = smallest.scenario();
-    return new Shrunk(after.text(), after.lessThan(before), smallest.violation(), runs);
+    return new Shrunk(after.text(), after.lessThan(before), smallest.violation(), runs, isOver());
   }
 
   private Shrunk withFewerFaults(Scenario scenario, Duration violation) {
     FaultShrinking shrinking =
         new FaultShrinking(runner, Emulation.of(scenario).run(), property, budget.runs(), progress);
     RunResult smallest = shrinking.shrink();
+    runs = shrinking.runs();
     List<DrawnFault> left = DrawnSteps.of(smallest.scenario());
     List<String> words = new ArrayList<>();
     words.add("faults: %d → %d".formatted(DrawnSteps.of(scenario).size(), left.size()));
@@ -107,7 +110,8 @@ public final class Shrinking implements Shrinker.Trial {
         smallest.scenario().merged(),
         words,
         Objects.requireNonNullElse(smallest.firstViolation(property), violation),
-        shrinking.runs());
+        runs,
+        isOver());
   }
 
   private Scenario read(ReducibleScenario candidate) {
