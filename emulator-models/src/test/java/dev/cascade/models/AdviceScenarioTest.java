@@ -58,6 +58,8 @@ class AdviceScenarioTest {
         .contains(
             "If db hangs, web can serve %s requests/s for /buy: each of 60 threads waits %s."
                 .formatted(rate, wait));
+    assertThat(new ServiceModel().estimates("web", ((ServiceConfig) web).withDeadlines(), 1))
+        .anyMatch(one -> one.startsWith("If db hangs and no deadline ends the wait, web can"));
   }
 
   @ParameterizedTest

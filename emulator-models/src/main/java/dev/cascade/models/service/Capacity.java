@@ -169,9 +169,11 @@ final class Capacity {
       String entry, Endpoint endpoint, Call call, ServiceConfig config, int replicas) {
     int threads = replicas * threads(endpoint, config.server());
     double seconds = Math.min(call.timeout().toNanos(), call.timeLimit().toNanos()) / 1e9;
+    String condition =
+        call.target() + (config.deadlines() ? " hangs and no deadline ends the wait" : " hangs");
     if (seconds >= Timeout.NONE.duration().toSeconds()) {
-      return "If %s hangs, %s stops serving %s: each of %d threads waits forever."
-          .formatted(call.target(), entry, endpoint.route(), threads);
+      return "If %s, %s stops serving %s: each of %d threads waits forever."
+          .formatted(condition, entry, endpoint.route(), threads);
     }
     Retries retries = call.retries();
     if (retries != null && retries.budget() == null && retries.retriesOn(RetryOn.TIMEOUT)) {
@@ -183,8 +185,8 @@ final class Capacity {
     boolean again = call.maxAttempts() > 1 && call.timeLimit().compareTo(call.timeout()) > 0;
     return String.format(
         Locale.ROOT,
-        "If %s hangs, %s can serve %s%.1f requests/s for %s: each of %d threads waits %.1f s%s.",
-        call.target(),
+        "If %s, %s can serve %s%.1f requests/s for %s: each of %d threads waits %.1f s%s.",
+        condition,
         entry,
         again ? "at most " : "", // backoff, hedges and retries within a budget are not counted
         threads / seconds,
