@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   /**
    * About what idle Consul and etcd use; with more they miss no heartbeat
-   * (docs/evidence/validation.md).
+   * (docs/evidence/real-programs.md).
    */
   private static final double STARVED_CORES = 0.01;
 

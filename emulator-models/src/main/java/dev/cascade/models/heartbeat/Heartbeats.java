@@ -11,7 +11,7 @@ public final class Heartbeats {
   /** CPU time to send or answer one: a guess, of the order of a small call to Consul 1.7.3. */
   private static final long WORK_NANOS = 100_000;
 
-  /** Fitted to idle and starved Consul 1.7.3 and etcd 3.4.16 (docs/evidence/validation.md). */
+  /** Fitted to idle and starved Consul 1.7.3 and etcd 3.4.16 (docs/evidence/real-programs.md). */
   private static final long ROUND_NANOS = 1_000_000;
 
   private Heartbeats() {}
