@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -428,8 +429,12 @@ public final class OutageSearch {
             .boxed()
             .toList();
     // The mildest triggers may be too near their edge; the strongest is not.
-    for (Effect member :
-        Stream.concat(telling.stream(), members.stream().limit(2)).distinct().toList()) {
+    Set<Effect> tried = new LinkedHashSet<>(telling);
+    members.stream().limit(2).forEach(tried::add);
+    if (kind == Kind.METASTABLE) { // one that harms all paths may start another loop with each seed
+      tried.add(Collections.min(members, Comparator.comparing(one -> one.harms().size())));
+    }
+    for (Effect member : tried) {
       List<Effect> ladder = shrunk(member, kind);
       Collections.reverse(ladder);
       for (Effect effect : ladder) {
@@ -510,6 +515,8 @@ public final class OutageSearch {
 
   static boolean repeats(Effect first, Effect again, Kind kind) {
     return again.shows(kind)
+        && (kind != Kind.METASTABLE
+            || !Collections.disjoint(victims(first, kind), victims(again, kind)))
         && (kind != Kind.DIRECT || first.killedCaller() == null || again.killedCaller() != null);
   }
 
@@ -586,13 +593,20 @@ public final class OutageSearch {
     return ladder;
   }
 
-  /** The effect of a smaller trigger, if it is of the same kind and has half of the worst share. */
+  /**
+   * The effect of a smaller trigger, if it is of the same kind, has half of the worst share, and
+   * starts no other loop.
+   */
   private Optional<Effect> kept(Experiment smaller, Effect original, Kind kind) {
     return Optional.ofNullable(runner.effect(subject, smaller, runner.seed))
         .map(effect -> seenAs(kind, effect))
         .filter(
             effect ->
                 effect.kind() == kind
-                    && effect.worstShareAs(kind) >= original.worstShareAs(kind) / 2);
+                    && effect.worstShareAs(kind) >= original.worstShareAs(kind) / 2)
+        .filter(
+            effect ->
+                kind != Kind.METASTABLE
+                    || victims(original, kind).containsAll(victims(effect, kind)));
   }
 }
