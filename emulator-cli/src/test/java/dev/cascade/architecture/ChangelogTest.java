@@ -75,6 +75,7 @@ class ChangelogTest {
           "requests of real clients and of",
           "`audit` no longer calls an outage metastable",
           "`audit` calls no outage metastable",
+          "`audit` blames no fault for a burst",
           "`import` places each measured request",
           "`import` applies `.cascade/values.yaml`",
           "`import` reads Resilience4j",

@@ -180,10 +180,7 @@ public record Effect(
       UnchangedRelease control,
       boolean isBystander,
       int length) {
-    Harm harm = Harm.of(counts, usual, isBystander);
-    if (harm != null && isUsualBacklog(harm, usual)) {
-      return null;
-    }
+    Harm harm = unusualHarm(counts, usual, isBystander);
     return switch (experiment.family()) {
       case ROLLOUT -> harm != null ? harm : Harm.ofLosses(counts, usual, isBystander);
       // The drain of one part's nodes hits their other pods too, and only asks whether it ends.
@@ -193,19 +190,30 @@ public record Effect(
               : harm != null ? harm : Harm.ofLosses(counts, usual, false);
       // Harm that passes is that of replacing the replicas, and not of the new version.
       case RELEASE -> {
-        Harm own = Harm.of(control.after(counts, usual), usual, isBystander);
+        Harm own = unusualHarm(control.after(counts, usual), usual, isBystander);
         yield own != null && own.untilSeconds() >= length - Timetable.BUCKET ? own : null;
       }
       case SLOW_START -> harm == null || control.explains(harm, usual) ? null : harm;
-      case FULL_POOLS -> Harm.of(counts, usual, false); // more load hits all paths
+      case FULL_POOLS -> unusualHarm(counts, usual, false); // more load hits all paths
       default -> harm;
     };
   }
 
-  /** A backlog that comes by itself exceeds the undisturbed run's mean in that run too. */
-  private static boolean isUsualBacklog(Harm harm, Observation.Counts usual) {
-    Harm own = isFinding(harm) ? null : Harm.of(usual, usual, false);
-    return own != null && harm.lostSeconds() <= own.lostSeconds() + WORSE_SECONDS;
+  /**
+   * The harm of a flow, unless the undisturbed run has as much: a burst or a backlog that comes by
+   * itself exceeds the mean there too.
+   */
+  private static @Nullable Harm unusualHarm(
+      Observation.Counts counts, Observation.Counts usual, boolean isBystander) {
+    Harm harm = Harm.of(counts, usual, isBystander);
+    Harm own = Harm.of(usual, usual, isBystander);
+    if (harm == null || own == null || (harm.isFailure() && !own.isFailure())) {
+      return harm;
+    }
+    boolean isMore =
+        harm.lostSeconds() > own.lostSeconds() + WORSE_SECONDS
+            || (isFinding(harm) && harm.lostSeconds() > WORSE_FACTOR * own.lostSeconds());
+    return isMore ? harm : null;
   }
 
   /** Whether the restarted part ran out of something, and was not merely away. */

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An audit blames no trigger for a backlog that comes without it (issue 54). */
@@ -97,6 +98,27 @@ class DriftScenarioTest {
 
     assertThat(effect.length()).isGreaterThan(Timetable.LONG_RECOVERY);
     assertThat(effect.harms()).extracting(harm -> harm.flow().path()).containsExactly("/");
+  }
+
+  /** Once in the run, a batch keeps the only thread of feed busy for 6 s. */
+  @ParameterizedTest
+  @CsvSource({"web, 1s, /", "web, 10s, /", "feed, 1s, /feed", "feed, 10s, /feed"})
+  void burstOfTheUndisturbedRunIsNoHarmOfAFault(String part, String timeout, String harmed) {
+    String spec =
+        """
+        topology:
+          - {name: feed, model: service, config: {threads: 1, queue: {capacity: 100}, endpoints: [{path: /feed}, {path: /batch, hold: 6s}]}}
+          - {name: web, model: service, config: {threads: 4, queue: {capacity: 10}, endpoints: [{path: /}]}}
+        load:
+          - {name: users, executor: constant-arrival-rate, target: web, path: /, rate: 5/s, timeout: 5s}
+          - {name: readers, executor: constant-arrival-rate, target: feed, path: /feed, rate: 10/s, timeout: %s}
+          - {name: batch, executor: constant-arrival-rate, arrivals: constant, target: feed, path: /batch, rate: 0.7/m, timeout: 10s}
+        """
+            .formatted(timeout);
+    Effect effect = effectIn(spec, part, Experiment.Family.WHOLE);
+
+    assertThat(effect.harms()).extracting(harm -> harm.flow().path()).containsExactly(harmed);
+    assertThat(effect.kind()).isEqualTo(Kind.DIRECT);
   }
 
   /** With 2 % of spare capacity, the messages of 45 s take over half an hour to clear. */
