@@ -6,6 +6,7 @@ import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.experiment.Trigger;
 import dev.cascade.study.audit.result.AuditReport;
 import dev.cascade.study.audit.result.Finding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -27,13 +28,39 @@ record AuditScore(int rank, int exposedAt) {
         first(report.experiments(), it -> shows(truth, it.kind(), it.faults(), it.harms())));
   }
 
-  /** The ids of all findings that are this weakness; a cascade must be told as one. */
+  /**
+   * The ids of all findings that are this weakness. A loop must keep its own victim down, and a
+   * gray replica be slow. A cascade must be told as one, under any of the finding's triggers: the
+   * other weakness of a pair has callees that fill the same threads.
+   */
   static List<String> ids(Weakness truth, AuditReport report) {
-    return report.findings().stream()
-        .filter(it -> !truth.mechanism().spreads() || it.kind() == Kind.SPREADS)
-        .filter(it -> shows(truth, it.kind(), it.faults(), it.harms()))
-        .map(Finding::id)
-        .toList();
+    Mechanism mechanism = truth.mechanism();
+    List<String> ids = new ArrayList<>();
+    for (Finding finding : report.findings()) {
+      Integer rank = report.findings().indexOf(finding) + 1;
+      List<Harm> harms =
+          finding.harms().stream()
+              .filter(
+                  harm ->
+                      !mechanism.isMetastable() || harm.untilSeconds() >= finding.outlastsSeconds())
+              .toList();
+      boolean isOwn = shows(truth, finding.kind(), finding.faults(), harms);
+      if (mechanism.spreads()) {
+        isOwn |=
+            report.experiments().stream()
+                .anyMatch(
+                    it ->
+                        rank.equals(it.finding())
+                            && shows(truth, it.kind(), it.faults(), it.harms()));
+        isOwn &= finding.kind() == Kind.SPREADS;
+      } else if (mechanism == Mechanism.GRAY_REPLICA) {
+        isOwn &= finding.faults().stream().noneMatch(it -> it.action().equals("crash"));
+      }
+      if (isOwn) {
+        ids.add(finding.id());
+      }
+    }
+    return ids;
   }
 
   boolean isAmongFirstThree() {
