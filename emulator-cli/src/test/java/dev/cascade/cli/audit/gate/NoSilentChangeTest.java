@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("incident")
 class NoSilentChangeTest {
-  private static final boolean IS_FULL = System.getProperty("cascade.full") != null;
+  private static final boolean IS_FULL = Boolean.getBoolean("cascade.full");
   private static final Pattern VALUE =
       Pattern.compile("«(.):(.*?)\\|(.*?)»|(?<=[ ='\"])(?!80\\b)[0-9]+");
 
