@@ -34,6 +34,7 @@ class ManualTest {
           "(\\b(?!docs/)[\\w-]+/[\\w.-]+(?<!\\.md)(?: [\\d.]+)?, )?(?<![\\w/])(docs/[\\w/-]+\\.md)");
 
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+  private static final Pattern TABLE = Pattern.compile("(?m)(?:^\\|.*\\R)++");
   private static final Pattern DIARY =
       Pattern.compile(
           "(?i)\\b(first tr(y|ies)(?! not counted)|the first (version|design)"
@@ -119,6 +120,25 @@ class ManualTest {
 
     assertThat(brokenLinks(Files.writeString(folder.resolve("page.md"), text)))
         .containsExactly("](#comment)", "](gone.md)");
+  }
+
+  @Test
+  void tablesAreWhole() throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (Path page : manual()) {
+      for (MatchResult table : TABLE.matcher(prose(page)).results().toList()) {
+        List<String> rows = table.group().lines().toList();
+        boolean hasHead = rows.size() > 2 && rows.get(1).matches("[-|: ]+");
+        rows.stream()
+            .filter(row -> !hasHead || cells(row) != cells(rows.get(0)))
+            .forEach(row -> broken.add(ROOT.relativize(page) + ": " + row));
+      }
+    }
+    assertThat(broken).isEmpty();
+  }
+
+  private static int cells(String row) {
+    return row.split("(?<!\\\\)\\|", -1).length;
   }
 
   @Test
