@@ -129,10 +129,15 @@ public final class OutageSearch {
     }
   }
 
-  /** A cascade whose own part only gets the backlog joins one in which the same limits run out. */
+  /**
+   * A cascade whose own part only gets the backlog joins one in which the same limits run out, or
+   * without such limits, the same replicas do not serve.
+   */
   private void mergeCascade(Mechanism key, Map<Mechanism, List<Effect>> groups) {
     List<Effect> effects = groups.getOrDefault(key, List.of());
-    List<String> own = limits(key.kind(), effects);
+    ChainLink.Kind sort =
+        limits(key.kind(), effects).isEmpty() ? ChainLink.Kind.REASON : ChainLink.Kind.LIMIT;
+    List<String> own = links(sort, key.kind(), effects);
     if (key.kind() != Kind.SPREADS
         || own.isEmpty()
         || effects.stream().anyMatch(one -> !HiddenWeaknesses.weakLink(key, one).isEmpty())) {
@@ -141,7 +146,7 @@ public final class OutageSearch {
     groups.entrySet().stream()
         .filter(other -> other.getKey().kind() == key.kind() && !other.getKey().equals(key))
         .map(Map.Entry::getValue)
-        .filter(members -> limits(key.kind(), members).containsAll(own))
+        .filter(members -> links(sort, key.kind(), members).containsAll(own))
         .findFirst()
         .ifPresent(
             members -> {
@@ -152,13 +157,17 @@ public final class OutageSearch {
 
   /** The limits that ran out on the victims' paths. */
   private List<String> limits(Kind kind, List<Effect> members) {
+    return links(ChainLink.Kind.LIMIT, kind, members);
+  }
+
+  private List<String> links(ChainLink.Kind sort, Kind kind, List<Effect> members) {
     return members.stream()
         .flatMap(
             one ->
                 one.observation().chain().stream()
                     .filter(
                         link ->
-                            link.limit() != null && usedByVictims(one, kind).contains(link.node())))
+                            link.kind() == sort && usedByVictims(one, kind).contains(link.node())))
         .map(link -> link.node() + " " + link.limit() + " " + link.name())
         .toList();
   }
