@@ -536,7 +536,7 @@ spec:
       out-for-less-than-an-hour: holds
       runbook-helps: holds
       "*": violated
-    # What only waits for something else comes by itself once people have freed the names: after about 25 minutes.
+    # What only waits for something else comes by itself once people have freed the names and written the registry's key.
     patient-units:
       units-stay: holds
       pilot-kills-no-container: holds
