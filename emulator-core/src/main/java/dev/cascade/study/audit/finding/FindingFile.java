@@ -148,7 +148,7 @@ public final class FindingFile {
    *
    * @param countsEachLoss whether one lost request makes the finding, as in a rollout
    */
-  private static String condition(
+  static String condition(
       Observation.Counts counts,
       Observation.Counts usual,
       int start,
@@ -185,11 +185,13 @@ public final class FindingFile {
           Literals.of(counts.requests() + "}"),
           1 - (failed + 2 * usual.failedShare()) / 3);
     }
-    if (slow > 0.5) { // the median decided
+    // Slowness is judged by the bucket, so the median may have decided in only half of a window.
+    if (slow > 0.5 || hasSlowBucket(counts, firstBucket)) {
       return String.format(
           Locale.ROOT,
-          "quantile(0.5, %s, '10s') < %.4f",
+          "quantile(0.5, %s, '%ds') < %.4f",
           Literals.of(counts.durations() + "}"),
+          (slow > 0.5 ? Harm.WINDOW : 1) * Timetable.BUCKET,
           Judge.slowMedianSeconds(usual.usualLatency()));
     }
     return String.format(
@@ -198,6 +200,14 @@ public final class FindingFile {
         1 - (slow + 2 * usual.badShare()) / 3,
         Literals.of(counts.durations() + "}"),
         usual.slowSeconds());
+  }
+
+  private static boolean hasSlowBucket(Observation.Counts counts, int firstBucket) {
+    return IntStream.range(firstBucket, counts.slow().size())
+        .anyMatch(
+            bucket ->
+                counts.slow().get(bucket) >= Judge.REQUESTS_MIN
+                    && 2 * counts.slow().get(bucket) > counts.ended().get(bucket));
   }
 
   private static double worst(Observation.Counts counts, List<Integer> bad, int firstBucket) {
