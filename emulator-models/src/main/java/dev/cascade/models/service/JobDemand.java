@@ -22,7 +22,14 @@ record JobDemand(
     ToDoubleBiFunction<String, String> answers,
     Map<String, LimitConfig> limits) {
   JobDemand(ServerConfig server, int replicas, Surroundings others) {
-    this(server, replicas, others::secondsToAnswer, others.configs(LimitConfig.class));
+    // Finding the limits reads all entries, of which there may be thousands.
+    this(
+        server,
+        replicas,
+        others::secondsToAnswer,
+        server.jobs().stream().allMatch(job -> job.extras().takes().isEmpty())
+            ? Map.of()
+            : others.configs(LimitConfig.class));
   }
 
   /** The runs that are not skipped; none is if their calls fail at once. */
