@@ -203,10 +203,10 @@ public record Effect(
    * The harm of a flow, unless the undisturbed run has as much: a burst or a backlog that comes by
    * itself exceeds the mean there too.
    */
-  private static @Nullable Harm unusualHarm(
+  static @Nullable Harm unusualHarm(
       Observation.Counts counts, Observation.Counts usual, boolean isBystander) {
     Harm harm = Harm.of(counts, usual, isBystander);
-    Harm own = Harm.of(usual, usual, isBystander);
+    Harm own = Harm.of(usual.first(counts.ended().size()), usual, isBystander);
     if (harm == null || own == null || (harm.isFailure() && !own.isFailure())) {
       return harm;
     }

@@ -95,6 +95,20 @@ public record Observation(
       return Math.max(failed.get(bucket), slow.get(bucket)) + missing.get(bucket);
     }
 
+    /** The same for a run that ends after this many buckets at the latest. */
+    Counts first(int buckets) {
+      int end = Math.min(buckets, ended.size());
+      return new Counts(
+          flow,
+          requests,
+          durations,
+          usualLatency,
+          ended.subList(0, end),
+          failed.subList(0, end),
+          slow.subList(0, end),
+          missing.subList(0, end));
+    }
+
     public int total() {
       return ended.stream().mapToInt(count -> count).sum();
     }
