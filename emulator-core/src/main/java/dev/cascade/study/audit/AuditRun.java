@@ -182,6 +182,13 @@ final class AuditRun {
             .toList();
     noteBlindSpots(usual);
     known.wantedFacts().filter(any -> old == null).ifPresent(caveats::add);
+    double usualPercent =
+        100 * usual.flows().stream().mapToDouble(Observation.Counts::badShare).max().orElse(0);
+    if (old == null && usualPercent >= 1) {
+      caveats.add(
+          "Without any fault, %d %% of a path's requests fail or are slow; the findings' shares come on top."
+              .formatted(Math.round(usualPercent)));
+    }
     if (runner.isLarge(subject)) {
       reductions = runner.reduce(subject);
     }

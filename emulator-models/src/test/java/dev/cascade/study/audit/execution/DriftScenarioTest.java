@@ -3,6 +3,7 @@ package dev.cascade.study.audit.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.run.batch.Runner;
+import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.Company;
 import dev.cascade.study.audit.experiment.AuditedSystem;
 import dev.cascade.study.audit.experiment.Experiment;
@@ -131,5 +132,27 @@ class DriftScenarioTest {
             Experiment.Family.WHOLE);
 
     assertThat(effect.kind()).isEqualTo(Kind.METASTABLE);
+  }
+
+  /** Every request takes longer than the impatient users wait. */
+  @Test
+  void auditSaysWhatItsSharesLeaveOut() {
+    String spec =
+        """
+        topology:
+          - {name: web, model: service, config: {threads: 9, queue: {capacity: 9}, endpoints: [{path: /, hold: 100ms}]}}
+        load:
+          - {name: users, executor: constant-arrival-rate, target: web, path: /, rate: 9/s, timeout: 5s}
+          - {name: impatient, executor: constant-arrival-rate, target: web, path: /, rate: 1/s, timeout: 50ms}
+        """;
+    try (Runner runner = Runner.onAllCores()) {
+      assertThat(
+              Audit.of(Company.read(Company.file(spec)))
+                  .budget(10)
+                  .remedies(0)
+                  .run(runner)
+                  .caveats())
+          .anyMatch(one -> one.startsWith("Without any fault, 100 % of a path's requests"));
+    }
   }
 }
