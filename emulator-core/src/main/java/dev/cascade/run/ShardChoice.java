@@ -11,7 +11,7 @@ import java.util.function.IntFunction;
 final class ShardChoice {
   /**
    * The least work of a window. Shards synchronize after each, and wait for the slowest. With this
-   * much, two are about 1.5 times as fast as one (docs/evidence/performance.md).
+   * much, two begin to be faster than one (docs/evidence/performance.md).
    */
   static final long WINDOW_WORK_MIN_NANOS = 50_000;
 
