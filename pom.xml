@@ -25,7 +25,7 @@
   </modules>
 
   <properties>
-    <cascade.version>0.5.0-SNAPSHOT</cascade.version>
+    <cascade.version>0.6.0-SNAPSHOT</cascade.version>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
