@@ -39,7 +39,8 @@ final class ApiListing {
   static final String ABSTRACT = "abstract ";
 
   /** The releases, oldest first. */
-  static final List<String> RELEASES = List.of("b488426", "86c48bbb", "24de5bf0", "ff933897");
+  static final List<String> RELEASES =
+      List.of("b488426", "86c48bbb", "24de5bf0", "ff933897", "5932608a");
 
   private static final String ROOT = "dev.cascade.";
   private static final Pattern OWN_TYPE = Pattern.compile("dev\\.cascade\\.[\\w.$]+");
@@ -192,7 +193,7 @@ final class ApiListing {
         add(used, types);
       }
     }
-    for (String whole : List.of("node", "random", "fault", "testkit")) {
+    for (String whole : List.of("node", "random", "fault", "history", "testkit")) {
       for (Class<?> type : inPackage(whole, Model.class)) {
         add(type, types);
       }
