@@ -17,7 +17,8 @@ final class Released {
   static final String SECOND = "86c48bbb";
   static final String THIRD = "24de5bf0";
   static final String FOURTH = "ff933897";
-  static final List<String> ALL = List.of(FIRST, SECOND, THIRD, FOURTH);
+  static final String FIFTH = "5932608a";
+  static final List<String> ALL = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH);
 
   private Released() {}
 

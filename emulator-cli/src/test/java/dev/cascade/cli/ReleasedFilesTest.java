@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The scenarios of the releases, and folders that they wrote, open unchanged. Each release's {@code
@@ -32,7 +33,8 @@ import org.junit.jupiter.params.provider.FieldSource;
  * that time; {@code other-history} does not, so it differs today once the host is back. The folders
  * {@code imported-…} have their source and two added values; {@code audit} is of {@code
  * imported-traces}. In ff933897 it is of {@code repository}, which has {@code .cascade/}; {@code
- * imported-metrics} has saved metrics and rows of stacks.
+ * imported-metrics} has saved metrics and rows of stacks. In 5932608a the repository has facts, and
+ * gave {@code imported-facts}; {@code explored} and {@code drawn-…} are runs of {@code search}.
  */
 class ReleasedFilesTest {
   private static final String RELEASES = "dev.cascade.cli.Released#ALL";
@@ -54,7 +56,7 @@ class ReleasedFilesTest {
       }
     }
 
-    assertThat(counts).containsExactly(15, 37, 44, 45);
+    assertThat(counts).containsExactly(15, 37, 44, 45, 46);
     assertThat(byText.values()).allSatisfy(file -> call("validate", file.toString()));
   }
 
@@ -88,7 +90,8 @@ class ReleasedFilesTest {
   @CsvSource({
     "86c48bbb, It did not recover in the 5s after the fault had ended.",
     "24de5bf0, It did not recover in the 5s after",
-    "ff933897, It did not recover in the 5s after"
+    "ff933897, It did not recover in the 5s after",
+    "5932608a, It did not recover in the 5s after"
   })
   void reportShowsTheSavedAnswer(String release, String sentence) {
     Path run = Released.unpack(release, "crash", folder);
@@ -104,7 +107,8 @@ class ReleasedFilesTest {
     "b488426, 2d238230c63267e3",
     "86c48bbb, d9ccd95aa8372e01",
     "24de5bf0, d9ccd95aa8372e01",
-    "ff933897, d9ccd95aa8372e01"
+    "ff933897, d9ccd95aa8372e01",
+    "5932608a, d9ccd95aa8372e01"
   })
   void runIsReplayed(String release, String trace) {
     assertThat(call("replay", Released.unpack(release, "crash", folder).toString(), "-q"))
@@ -294,23 +298,66 @@ class ReleasedFilesTest {
     }
   }
 
-  @Test
-  void findingOfARepositoryRepeats() {
-    Path finding = Released.unpack(Released.FOURTH, "audit", folder).resolve("finding-1.yaml");
+  @ParameterizedTest
+  @ValueSource(strings = {Released.FOURTH, Released.FIFTH})
+  void findingOfARepositoryRepeats(String release) {
+    Path finding = Released.unpack(release, "audit", folder).resolve("finding-1.yaml");
 
     assertThat(
             new Cli(folder).keeping("run", finding.toString(), "--no-report", "--no-causes").out())
         .contains("outage reproduced, as expected");
   }
 
+  @Test
+  void factsGiveTheSameSystem() {
+    Path stored = Released.unpack(Released.FIFTH, "imported-facts", folder);
+    Path repository = Released.unpack(Released.FIFTH, "repository", folder);
+    Path again = folder.resolve("imported-facts");
+
+    call("import", repository.toString(), "--out", again.toString());
+
+    assertThat(read(again.resolve("scenario.yaml")).hash())
+        .isEqualTo(read(stored.resolve("scenario.yaml")).hash());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "drawn-crashes, 1, e82987685e2478a8",
+    "drawn-partitions, 1, 6af68a75d0bb7862",
+    "drawn-passing, 0, 52ddf3bc44705877"
+  })
+  void drawnFaultsGiveTheSameHistory(String name, int code, String trace) {
+    Path file = Released.unpack(Released.FIFTH, name, folder).resolve("scenario.yaml");
+
+    Cli.Said said = new Cli(folder).keeping("run", file.toString(), "--no-report", "--no-causes");
+
+    assertThat(said.code()).as(said.toString()).isEqualTo(code);
+    assertThat(said.out()).contains(trace);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"explored", "drawn-crashes"})
+  void runWithDrawnFaultsIsExplained(String name) {
+    assertThat(call("why", Released.unpack(Released.FIFTH, name, folder).toString(), "quick"))
+        .contains("quick was first violated", "drawn-");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"explore, scenario.yaml, quick in 1", "run, shrunk.yaml, ✗ quick"})
+  void searchAndItsCounterexampleStillViolate(String command, String name, String words) {
+    Path file = Released.unpack(Released.FIFTH, "search", folder).resolve(name);
+
+    Cli.Said said = new Cli(folder).keeping(command, file.toString());
+
+    assertThat(said.code()).as(said.toString()).isEqualTo(1);
+    assertThat(said.out()).contains(words);
+  }
+
   /** 24de5bf0 had this method, and ff933897 lacked it. */
   @Test
   void snapshotWritesAFolderThatCanBeQueried() throws IOException {
     RunFolder run = RunFolder.at(Released.unpack(Released.THIRD, "crash", folder));
-    Scenario scenario =
-        new ScenarioReader(Models.catalog())
-            .readToRun(ScenarioSource.file(run.scenarioFile()), Overrides.set())
-            .scenario();
+    Scenario scenario = read(run.scenarioFile());
     Snapshot snapshot =
         new Snapshot(30_000_000_000L, run.series().store(), run.series().infos(), run.journal());
 
@@ -321,6 +368,12 @@ class ReleasedFilesTest {
     assertThat(RunFolder.at(folder).journal()).isEqualTo(run.journal());
     assertThatIOException()
         .isThrownBy(() -> snapshot.write(folder.resolve("missing"), scenario, ""));
+  }
+
+  private static Scenario read(Path file) {
+    return new ScenarioReader(Models.catalog())
+        .readToRun(ScenarioSource.file(file), Overrides.set())
+        .scenario();
   }
 
   private String call(String... arguments) {
