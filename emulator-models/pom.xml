@@ -24,12 +24,6 @@
       <groupId>dev.cascade</groupId>
       <artifactId>emulator-core</artifactId>
     </dependency>
-    <!-- Only for models.agent, whose users have it from AssertJ. -->
-    <dependency>
-      <groupId>net.bytebuddy</groupId>
-      <artifactId>byte-buddy</artifactId>
-      <optional>true</optional>
-    </dependency>
     <!-- Only for the plugins of models.pekko.store, whose users have it. -->
     <dependency>
       <groupId>org.apache.pekko</groupId>

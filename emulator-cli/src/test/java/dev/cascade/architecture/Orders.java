@@ -72,9 +72,9 @@ final class Orders {
     EXCEPTIONS.put("dev.cascade.metrics.Readings", "remembers what was looked up");
     EXCEPTIONS.put("dev.cascade.network.Network", "answers for links by their ends");
     EXCEPTIONS.put("dev.cascade.property.TickView", "remembers what was read at one tick");
-    EXCEPTIONS.put("dev.cascade.models.agent.CallTable", "remembers what was looked up");
+    EXCEPTIONS.put("dev.cascade.engine.agent.CallTable", "remembers what was looked up");
     EXCEPTIONS.put(
-        "dev.cascade.models.agent.Sentry", "answers whether a generator is a copy's own");
+        "dev.cascade.engine.agent.Sentry", "answers whether a generator is a copy's own");
     EXCEPTIONS.put("dev.cascade.models.pekko.jvm.PekkoRedirects", "remembers what was parsed");
     EXCEPTIONS.put(
         "dev.cascade.models.pekko.jvm.StableHashes", "answers for the hash of an object");

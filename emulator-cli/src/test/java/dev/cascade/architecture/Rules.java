@@ -66,9 +66,8 @@ final class Rules {
   private static final String MODELS = "dev.cascade.models..";
   private static final String ENGINE = "dev.cascade.engine..";
 
-  // These run users' code: they give it the JDK's and Pekko's interfaces, and rewrite its classes.
+  // These run users' code: they give it the JDK's and Pekko's interfaces.
   private static final String CODE = "dev.cascade.models.code";
-  private static final String AGENT = "dev.cascade.models.agent";
   private static final String NODES = "dev.cascade.models.pekko";
 
   /** Core is what is no model, and neither the importer nor the command line. */
@@ -95,6 +94,13 @@ final class Rules {
           Map.entry("dev.cascade.engine.remote.Team", "tells what the loss of a JVM cost"),
           Map.entry("dev.cascade.engine.Watchdog", "sees that a turn does not end, in real time"),
           Map.entry(
+              "dev.cascade.engine.PlainProcesses",
+              "a Random for users' code, seeded from the run's"),
+          Map.entry(
+              "dev.cascade.engine.agent.ClockAndChance",
+              "recognizes the real clock, to replace it"),
+          Map.entry("dev.cascade.engine.agent.EarlyReferences", "the same for method references"),
+          Map.entry(
               "dev.cascade.run.WallClock",
               "slows a run to the wall clock and stops one after a limit"),
           Map.entry(
@@ -118,8 +124,6 @@ final class Rules {
           Map.entry(NODES + ".jvm.HeldLocks", "sees that a carrier's lock stops the run"),
           Map.entry(
               NODES + ".jvm.ThreadRedirects", "recognizes real threads and pools, to replace them"),
-          Map.entry(
-              NODES + ".jvm.JdkRedirects", "recognizes the real clock and pool, to replace them"),
           Map.entry(CODE + ".CodeProcess", "a Random for users' code, seeded from the run's"),
           Map.entry("dev.cascade.cluster.ClusterKey", "secrets must be random"));
 
@@ -323,7 +327,7 @@ final class Rules {
             .that()
             .resideInAPackage(MODELS)
             .and()
-            .resideOutsideOfPackages(CODE, AGENT, NODES + "..")
+            .resideOutsideOfPackages(CODE, NODES + "..")
             .should()
             .onlyDependOnClassesThat(
                 describe(

@@ -42,6 +42,15 @@ public final class EntryPlacement {
     }
   }
 
+  /** Places a user's model in a search, where its real calls are emulated or refused. */
+  public void watchingRealCalls(Runnable placing) {
+    if (shard == null) {
+      placing.run();
+    } else {
+      shard.guard().watchRealCalls(placing);
+    }
+  }
+
   /** Returns the placement for a model with this configuration. */
   public <C> Placement<C> with(C config) {
     return new View<>(() -> config);

@@ -1,6 +1,9 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.agent.AskStages;
+import dev.cascade.engine.agent.Instrumenting;
+import dev.cascade.engine.agent.Sentry;
+import dev.cascade.engine.agent.StuckThreads;
 import dev.cascade.time.Moment;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +24,8 @@ public final class Guard {
   private Thread owner = Thread.currentThread();
   private boolean working = true; // construction counts as work
   private @Nullable Moment failedAt; // written before the failure itself
+  private @Nullable PlainProcesses plain; // only in a search with such processes
+  private volatile boolean isStuck;
   private boolean misplaced;
   private volatile @Nullable RunFailure failure; // polled by other threads
 
@@ -38,15 +43,52 @@ public final class Guard {
     owner = Thread.currentThread();
     working = true;
     AskStages.use(shard::execute);
+    if (plain != null) {
+      Sentry.use(plain.sentry());
+    }
   }
 
   /** Marks the owner thread as no longer working on this shard. */
   void leave() {
     working = false;
     AskStages.use(null);
-    if (failure != null && failure.kind() == RunFailure.Kind.STUCK) {
-      Thread.interrupted(); // the watchdog's interruption was for the actor, which has ended
+    if (plain != null) {
+      Sentry.use(null);
     }
+    if (isStuck) {
+      recover();
+    }
+  }
+
+  /** The watchdog's measures were for the turn, which has ended. */
+  private synchronized void recover() {
+    isStuck = false;
+    StuckThreads.release();
+    Thread.interrupted();
+  }
+
+  /** Places a user's model, and from then on emulates or refuses real calls. */
+  void watchRealCalls(Runnable placing) {
+    if (plain == null) {
+      plain = new PlainProcesses(shard);
+    }
+    Sentry.use(plain.sentry()); // sees the generators that the model seeds
+    try {
+      placing.run();
+    } finally {
+      Sentry.use(null);
+    }
+  }
+
+  /** Allows a method's real calls on the current host. */
+  void allow(String method) {
+    if (plain != null) {
+      plain.allow(method);
+    }
+  }
+
+  List<String> unwatchedCalls() {
+    return plain == null ? List.of() : Instrumenting.warnings();
   }
 
   /** A thread that works while another one waits for it; no API. */
@@ -236,15 +278,20 @@ public final class Guard {
   }
 
   /** Fails the run because a turn does not end; called by the watchdog's thread. */
-  void stuck(String actor) {
-    fail(
-        RunFailure.Kind.STUCK,
-        actor,
-        actor
-            + " is stuck in one turn. Maybe it waits for a future, a lock or a sleep? Model"
-            + " waiting time as the hold time of a Cost. If it does not, this machine may have"
-            + " had too little free CPU: repeat the run.",
-        null);
+  synchronized void stuck(String actor) {
+    StuckTurn turn = StuckTurn.of(owner);
+    String message = turn.describe(actor);
+    if (!working) {
+      return;
+    }
+    if (isStuck) {
+      System.err.printf("error: With the seed %d, %s%n", shard.seed(), message);
+      turn.stop();
+      return;
+    }
+    isStuck = true;
+    fail(RunFailure.Kind.STUCK, actor, message, turn.trace());
+    StuckThreads.unwind(turn.thread());
     owner.interrupt();
   }
 

@@ -13,6 +13,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
 import dev.cascade.node.WireMessage;
 import dev.cascade.random.Hash64;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,11 @@ public final class Inspection {
   /** Returns a message or a file's content for its next owner: a copy, if the run makes copies. */
   Object handedOver(Object value) {
     return isStrict && value != null ? frozen(value) : value;
+  }
+
+  /** Warnings about real calls of plain processes that the agent cannot see. */
+  public List<String> unwatchedCalls() {
+    return shard.guard().unwatchedCalls();
   }
 
   public Invariants invariants() {

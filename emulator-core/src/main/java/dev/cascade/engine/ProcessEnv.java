@@ -132,6 +132,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   }
 
   @Override
+  public void allow(String method) {
+    shard.guard().allow(method);
+  }
+
+  @Override
   public RandomStream random(String purpose) {
     if (streams == null) {
       streams = new TreeMap<>();

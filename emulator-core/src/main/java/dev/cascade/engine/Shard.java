@@ -1,6 +1,5 @@
 package dev.cascade.engine;
 
-import dev.cascade.engine.agent.AskStages;
 import dev.cascade.engine.census.Lineage;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.engine.host.Directory;
@@ -63,6 +62,7 @@ public class Shard {
   private long longestDelayNanos;
   private @Nullable HostRuntime currentHost;
   private @Nullable ProcessQueue current;
+  private boolean isInTask; // of an execution context
   private long causeHost;
   private long causeTurn;
   private @Nullable Bill bill;
@@ -283,7 +283,9 @@ public class Shard {
     ready.add(
         () -> {
           enter(host, turn, lineage);
+          isInTask = true;
           runnable.run();
+          isInTask = false;
         });
   }
 
@@ -437,7 +439,14 @@ public class Shard {
   /** Returns the current actor's name, or "the engine" outside any turn. */
   String currentName() {
     ProcessQueue process = current;
-    return process == null ? "the engine" : process.description();
+    HostRuntime host = currentHost;
+    return process != null
+        ? process.description()
+        : host != null && isInTask ? "a task on " + host.name() : "the engine";
+  }
+
+  long seed() {
+    return seed;
   }
 
   long causeHost() {
@@ -692,7 +701,7 @@ public class Shard {
       inspection.close();
       machines.close();
     } finally {
-      AskStages.use(null);
+      leave();
     }
   }
 }

@@ -330,8 +330,9 @@ public final class ShardGroup implements AutoCloseable {
   /** Ends all actors and threads. */
   @Override
   public void close() {
-    watchdog.close();
-    driver.close();
-    shards.forEach(Shard::close);
+    try (watchdog) { // an actor may get stuck as it stops
+      driver.close();
+      shards.forEach(Shard::close);
+    }
   }
 }

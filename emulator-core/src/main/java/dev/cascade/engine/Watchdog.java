@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * Detects turns that do not end. A model that blocks its thread would silently hang the run, so
- * after a timeout it is reported and interrupted. The timeout uses real time, which no result
- * depends on.
+ * after a timeout it is reported, interrupted and thrown out of its loop. The timeout uses real
+ * time, which no result depends on.
  */
 public final class Watchdog implements AutoCloseable {
   /** Time limit for one turn; no model computes for half a minute. */
@@ -49,8 +49,8 @@ public final class Watchdog implements AutoCloseable {
   }
 
   private void look(Shard shard, int index) {
-    long turns = shard.turnsStarted();
-    boolean busy = shard.current() != null;
+    long turns = shard.turnsStarted() + shard.eventCount();
+    boolean busy = shard.current() != null || shard.currentHost() != null; // tasks have no actor
     still[index] = busy && turns == seen[index] ? still[index] + 1 : 0;
     seen[index] = turns;
     if (still[index] >= LOOKS) {

@@ -51,6 +51,14 @@ public interface Env<C> {
   RandomStream random(String purpose);
 
   /**
+   * Lets one method and its lambdas use real threads, waits and sockets on this host, which a
+   * search otherwise refuses. Only for calls that cannot affect the result.
+   *
+   * @param method as a failure names it: {@code com.example.AuditLog.record}
+   */
+  default void allow(String method) {}
+
+  /**
    * Sends a datagram: it may be lost, duplicated, reordered, or dropped by a full mailbox, without
    * notice. On the same host it takes the loopback.
    */

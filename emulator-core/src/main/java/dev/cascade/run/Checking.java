@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Judges the invariants and the history of a run that has ended. */
@@ -35,6 +36,7 @@ final class Checking {
   private final OperationLog operations;
   private final Liveness liveness;
   private final long bytesHash;
+  private final List<String> unwatchedCalls;
 
   Checking(Scenario scenario, Inspection inspection, long quietFromNanos, long endNanos) {
     Timing timing = scenario.timing();
@@ -42,6 +44,7 @@ final class Checking {
     this.invariants = inspection.invariants();
     this.operations = inspection.operations();
     this.bytesHash = inspection.bytesHash();
+    this.unwatchedCalls = inspection.unwatchedCalls();
     this.liveness =
         new Liveness(
             Math.max(quietFromNanos, timing.warmup().toNanos()),
@@ -84,7 +87,7 @@ final class Checking {
       }
     }
     uses.values().removeIf(count -> count > 0);
-    return List.copyOf(uses.keySet());
+    return Stream.concat(unwatchedCalls.stream(), uses.keySet().stream()).toList();
   }
 
   /** The failure of a run with these results: its first violation, or else the given one. */

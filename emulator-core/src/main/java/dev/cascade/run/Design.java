@@ -2,6 +2,7 @@ package dev.cascade.run;
 
 import dev.cascade.engine.EngineSettings;
 import dev.cascade.engine.Entry;
+import dev.cascade.engine.agent.Origins;
 import dev.cascade.engine.census.CensusPlan;
 import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.fault.Fault;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,11 +44,13 @@ public record Design(EngineSettings settings, List<Entry> entries) {
     List<Entry> entries = new ArrayList<>();
     Surroundings others = scenario.surroundings();
     for (TopologyEntry<?> entry : scenario.topology()) {
-      entries.add(withSessions(entry, others));
+      entries.add(watched(withSessions(entry, others), entry, scenario));
     }
     for (MethodStep step : MetricVocabulary.steps(scenario)) {
       if (step.deed() instanceof MethodStep.Configure configure) {
-        entries.add(entry(configure.entry(), others).release(step.name()));
+        entries.add(
+            watched(entry(configure.entry(), others), configure.entry(), scenario)
+                .release(step.name()));
       }
     }
     EngineSettings settings =
@@ -90,6 +94,22 @@ public record Design(EngineSettings settings, List<Entry> entries) {
         placement -> entry.model().place(placement.with(entry.config()), others),
         entry.replicas(),
         Blueprint.zonesOf(entry));
+  }
+
+  /** Only a user's processes in a search need the agent. */
+  private static Entry watched(Entry plain, TopologyEntry<?> entry, Scenario scenario) {
+    if (scenario.faults() == null
+        || Stream.<Object>concat(
+                Stream.of(entry.model()),
+                entry.deployed().stream().map(inside -> inside.workload().model()))
+            .noneMatch(Origins::runsUsersProcesses)) {
+      return plain;
+    }
+    return new Entry(
+        plain.name(),
+        placement -> placement.watchingRealCalls(() -> plain.place().accept(placement)),
+        plain.replicas(),
+        plain.zones());
   }
 
   private static Entry withSessions(TopologyEntry<?> entry, Surroundings others) {

@@ -1,5 +1,6 @@
 package dev.cascade.testkit;
 
+import dev.cascade.engine.agent.Origins;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
@@ -71,7 +72,7 @@ public final class Processes {
 
   private record Single<C>(
       String name, ProcessSpec<C> spec, List<MetricInfo> metrics, List<EventInfo> events)
-      implements Model<NoConfig> {
+      implements Model<NoConfig>, Origins.UsersProcesses {
     @Override
     public String summary() {
       return "A process of a test.";

@@ -1,6 +1,6 @@
 package dev.cascade.models.code;
 
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Sentry;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.node.Env;
 import dev.cascade.node.Metrics;
@@ -21,9 +21,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** The process that runs one copy of a user's code; each of its messages is a step of that code. */
 final class CodeProcess implements Host {
-  /** Later than 1970, since code often takes a time stamp of 0 for "never". */
-  private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-
   /** Work for a turn. */
   record Step(Runnable work) {}
 
@@ -148,7 +145,7 @@ final class CodeProcess implements Host {
 
     @Override
     public Instant instant() {
-      return START.plusNanos(env.nowNanos());
+      return Sentry.Emulator.START.plusNanos(env.nowNanos());
     }
   }
 }

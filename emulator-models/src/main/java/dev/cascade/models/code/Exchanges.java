@@ -1,6 +1,6 @@
 package dev.cascade.models.code;
 
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Sentry;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.Ending;
 import dev.cascade.models.http.Headers;

@@ -1,6 +1,6 @@
 package dev.cascade.models.code;
 
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Sentry;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;

@@ -1,6 +1,6 @@
 package dev.cascade.models.code;
 
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Sentry;
 import java.net.Authenticator;
 import java.net.CookieHandler;
 import java.net.ProxySelector;

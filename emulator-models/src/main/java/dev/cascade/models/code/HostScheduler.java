@@ -1,6 +1,6 @@
 package dev.cascade.models.code;
 
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Sentry;
 import dev.cascade.node.Alarm;
 import dev.cascade.node.Env;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.cascade.models.code;
 
-import dev.cascade.models.agent.Instrumenting;
+import dev.cascade.engine.agent.Instrumenting;
 import dev.cascade.scenario.TopologyEntry;
 import java.util.List;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package dev.cascade.models.pekko;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.cascade.models.agent.Redirect;
+import dev.cascade.engine.agent.Redirect;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.cascade.models.pekko;
 
-import dev.cascade.models.agent.Redirect;
+import dev.cascade.engine.agent.Redirect;
 import dev.cascade.models.pekko.jvm.Jvm;
 import dev.cascade.models.pekko.tcp.Kernel;
 import dev.cascade.node.Address;

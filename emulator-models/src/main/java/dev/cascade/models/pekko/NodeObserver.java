@@ -1,6 +1,6 @@
 package dev.cascade.models.pekko;
 
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Sentry;
 import dev.cascade.models.pekko.jvm.ActorRule;
 import dev.cascade.models.pekko.jvm.Jvm;
 import dev.cascade.models.pekko.jvm.Listeners;

@@ -1,8 +1,8 @@
 package dev.cascade.models.pekko;
 
 import dev.cascade.engine.agent.AskStages;
-import dev.cascade.models.agent.Instrumenting;
-import dev.cascade.models.agent.Redirect;
+import dev.cascade.engine.agent.Instrumenting;
+import dev.cascade.engine.agent.Redirect;
 import dev.cascade.models.pekko.jvm.JdkRedirects;
 import dev.cascade.models.pekko.jvm.PekkoRedirects;
 import dev.cascade.models.pekko.jvm.ThreadRedirects;
@@ -59,7 +59,7 @@ final class Rewrites {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-    Instrumenting.install(ALL);
+    Instrumenting.installForNodes(ALL);
   }
 
   private static void check(Redirect redirect, String type, ClassLoader loader) throws IOException {
@@ -82,7 +82,7 @@ final class Rewrites {
                 "pekko-(actor|stream|cluster|cluster-sharding|persistence|remote|distributed-data|cluster-tools)(-typed)?")
             && !Version.current().equals(version)) {
           throw new IllegalStateException(
-              "The class path has %s %s beside pekko-actor %s. Give all of Pekko's modules one version, as by importing pekko-bom."
+              "The class path has %s %s beside pekko-actor %s. Give all of Pekko's modules one version, by importing pekko-bom; in Gradle, as an enforcedPlatform (docs/reference/test-kit/pekko-nodes.md)."
                   .formatted(module, version, Version.current()));
         }
       }

@@ -12,9 +12,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.agent.Sentry;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
-import dev.cascade.models.agent.Sentry;
 import dev.cascade.node.Disk;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;

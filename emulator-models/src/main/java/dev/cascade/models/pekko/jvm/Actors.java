@@ -1,6 +1,6 @@
 package dev.cascade.models.pekko.jvm;
 
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Sentry;
 import dev.cascade.node.Cost;
 import dev.cascade.node.PathPattern;
 import java.util.LinkedHashMap;

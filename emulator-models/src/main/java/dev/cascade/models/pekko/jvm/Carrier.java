@@ -1,7 +1,7 @@
 package dev.cascade.models.pekko.jvm;
 
 import dev.cascade.engine.Guard;
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Sentry;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;

@@ -4,8 +4,8 @@ import com.typesafe.config.Config;
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.Guard;
 import dev.cascade.engine.agent.AskStages;
-import dev.cascade.models.agent.RealCall;
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.RealCall;
+import dev.cascade.engine.agent.Sentry;
 import dev.cascade.node.Address;
 import dev.cascade.node.Alarm;
 import dev.cascade.node.Cost;
@@ -34,9 +34,6 @@ import org.slf4j.event.Level;
 
 /** One life of a node's JVM. */
 public final class Jvm implements Sentry.Emulator {
-  /** The start of a run; code often takes a time stamp of 0 for "never". */
-  private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
-
   /**
    * Time that a JVM needs to exit after its shutdown hooks; the shortest of five measured with
    * Temurin 17.
@@ -112,7 +109,7 @@ public final class Jvm implements Sentry.Emulator {
     this.commonPool =
         threads.dispatcher(Pool.Shape.fixed(Pool.Kind.FORK_JOIN, Math.max(2, spec.cores() - 1)));
     this.random = new Random(env.random("jvm").nextLong());
-    this.nanoOrigin = random.nextLong(1L << 40, 1L << 50); // differs between machines
+    this.nanoOrigin = Sentry.Emulator.nanoOrigin(random);
     this.caughtUp = env.alarm(new Step(() -> turn(() -> isCatchingUp = false)));
   }
 
@@ -325,6 +322,11 @@ public final class Jvm implements Sentry.Emulator {
   }
 
   @Override
+  public boolean isWholeJvm() {
+    return true;
+  }
+
+  @Override
   public String advice(RealCall.Kind kind, String caller) {
     String cure =
         switch (kind) {
@@ -360,15 +362,21 @@ public final class Jvm implements Sentry.Emulator {
     return !hasExited && !sentry.hasFailed();
   }
 
-  Instant now() {
+  @Override
+  public Instant now() {
+    checkAlive();
     return START.plusNanos(env.nowNanos());
   }
 
-  long nanoTime() {
+  @Override
+  public long nanoTime() {
+    checkAlive();
     return nanoOrigin + env.monotonicNanos();
   }
 
-  Random random() {
+  @Override
+  public Random random() {
+    checkAlive();
     return random;
   }
 

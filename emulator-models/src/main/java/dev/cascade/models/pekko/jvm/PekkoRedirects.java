@@ -1,12 +1,12 @@
 package dev.cascade.models.pekko.jvm;
 
-import static dev.cascade.models.agent.Redirect.everywhere;
-import static dev.cascade.models.agent.Redirect.within;
+import static dev.cascade.engine.agent.Redirect.everywhere;
+import static dev.cascade.engine.agent.Redirect.within;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.cascade.models.agent.Redirect;
-import dev.cascade.models.agent.RedirectedCall;
+import dev.cascade.engine.agent.Redirect;
+import dev.cascade.engine.agent.RedirectedCall;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.cascade.models.pekko.jvm;
 
-import static dev.cascade.models.agent.Redirect.everywhere;
+import static dev.cascade.engine.agent.Redirect.everywhere;
 
-import dev.cascade.models.agent.RealCall;
-import dev.cascade.models.agent.Redirect;
-import dev.cascade.models.agent.RedirectedCall;
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.RealCall;
+import dev.cascade.engine.agent.Redirect;
+import dev.cascade.engine.agent.RedirectedCall;
+import dev.cascade.engine.agent.Sentry;
 import java.lang.invoke.MethodHandles;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.cascade.models.pekko.jvm;
 
-import static dev.cascade.models.agent.Redirect.everywhere;
+import static dev.cascade.engine.agent.Redirect.everywhere;
 
-import dev.cascade.models.agent.Redirect;
-import dev.cascade.models.agent.RedirectedCall;
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Redirect;
+import dev.cascade.engine.agent.RedirectedCall;
+import dev.cascade.engine.agent.Sentry;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.cascade.models.pekko.store;
 
 import com.typesafe.config.Config;
-import dev.cascade.models.agent.Redirect;
-import dev.cascade.models.agent.RedirectedCall;
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Redirect;
+import dev.cascade.engine.agent.RedirectedCall;
+import dev.cascade.engine.agent.Sentry;
 import dev.cascade.models.pekko.jvm.Jvm;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package dev.cascade.models.pekko.tcp;
 
-import static dev.cascade.models.agent.Redirect.everywhere;
-import static dev.cascade.models.agent.Redirect.within;
+import static dev.cascade.engine.agent.Redirect.everywhere;
+import static dev.cascade.engine.agent.Redirect.within;
 
-import dev.cascade.models.agent.Redirect;
+import dev.cascade.engine.agent.Redirect;
 import dev.cascade.models.pekko.jvm.Jvm;
 import dev.cascade.node.Address;
 import java.net.InetAddress;

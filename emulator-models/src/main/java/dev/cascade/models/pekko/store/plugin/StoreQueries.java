@@ -2,7 +2,7 @@ package dev.cascade.models.pekko.store.plugin;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.cascade.models.agent.Sentry;
+import dev.cascade.engine.agent.Sentry;
 import dev.cascade.models.pekko.jvm.Jvm;
 import dev.cascade.models.pekko.store.StoreClient;
 import dev.cascade.models.pekko.store.StoreReply.Ids;

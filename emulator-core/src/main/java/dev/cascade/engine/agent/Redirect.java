@@ -1,4 +1,4 @@
-package dev.cascade.models.agent;
+package dev.cascade.engine.agent;
 
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param within the only class whose calls it concerns, which must have one; null for all classes
  * @param owner matches the type that a call names
  * @param method matches the start of its name and descriptor
+ * @param needsWholeJvm whether only an emulated JVM answers it, and no plain process
  */
-public record Redirect(@Nullable String within, Pattern owner, Pattern method, Answer answer) {
+public record Redirect(
+    @Nullable String within, Pattern owner, Pattern method, Answer answer, boolean needsWholeJvm) {
   /** Stands in for a call. */
   public interface Answer {
     /** Returns the call's result; the values are its receiver, if it has one, and its arguments. */
@@ -19,11 +21,15 @@ public record Redirect(@Nullable String within, Pattern owner, Pattern method, A
   }
 
   public static Redirect everywhere(String owner, String method, Answer answer) {
-    return new Redirect(null, Pattern.compile(owner), Pattern.compile(method), answer);
+    return new Redirect(null, Pattern.compile(owner), Pattern.compile(method), answer, true);
   }
 
   public static Redirect within(String type, String owner, String method, Answer answer) {
-    return new Redirect(type, Pattern.compile(owner), Pattern.compile(method), answer);
+    return new Redirect(type, Pattern.compile(owner), Pattern.compile(method), answer, true);
+  }
+
+  Redirect alsoInPlainProcesses() {
+    return new Redirect(within, owner, method, answer, false);
   }
 
   /** Whether a class file has a call that this rule concerns. */

@@ -1,4 +1,4 @@
-package dev.cascade.models.agent;
+package dev.cascade.engine.agent;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;

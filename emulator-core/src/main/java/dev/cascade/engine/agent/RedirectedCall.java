@@ -1,4 +1,4 @@
-package dev.cascade.models.agent;
+package dev.cascade.engine.agent;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -13,6 +13,7 @@ public final class RedirectedCall {
   private final String call;
   private final String name;
   private final String caller;
+  private final boolean needsWholeJvm;
 
   // Made on first use; threads may race, and make equal ones.
   private @Nullable MethodHandle spread;
@@ -26,6 +27,7 @@ public final class RedirectedCall {
     this.call = call;
     this.name = call.substring(call.lastIndexOf('.') + 1);
     this.caller = caller;
+    this.needsWholeJvm = this.redirect.needsWholeJvm() || Origins.isRuntime(caller);
   }
 
   /** Finds a method that does the work of the called one. */
@@ -85,7 +87,14 @@ public final class RedirectedCall {
         .asSpreader(Object[].class, method.type().parameterCount());
   }
 
+  /** Whether the emulation answers the call on this thread. */
+  boolean isAnswered() {
+    Sentry sentry = Sentry.current();
+    Sentry.Emulator emulator = sentry == null ? null : sentry.emulator();
+    return emulator != null && emulator.isInTurn() && (emulator.isWholeJvm() || !needsWholeJvm);
+  }
+
   @Nullable Object inTurn(Object[] values) throws Throwable {
-    return Hooks.isRedirecting() ? redirect.answer().to(this, values) : proceed(values);
+    return isAnswered() ? redirect.answer().to(this, values) : proceed(values);
   }
 }

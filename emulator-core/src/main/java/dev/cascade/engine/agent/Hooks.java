@@ -1,4 +1,4 @@
-package dev.cascade.models.agent;
+package dev.cascade.engine.agent;
 
 import java.lang.invoke.CallSite;
 import java.lang.invoke.ConstantCallSite;
@@ -57,9 +57,9 @@ public final class Hooks {
     return Sentry.current() != null;
   }
 
-  static boolean isRedirecting() {
-    Sentry sentry = Sentry.current();
-    return sentry != null && sentry.emulator() != null;
+  /** Precedes each backward jump, and the body of each lambda. */
+  public static void looping() {
+    StuckThreads.poll();
   }
 
   /** Follows a call that has seeded a generator. */
@@ -76,6 +76,7 @@ public final class Hooks {
       Class<?> type,
       MethodHandle called,
       int redirect,
+      boolean seedsResult,
       Object[] captured,
       int rule,
       String call,
@@ -95,7 +96,7 @@ public final class Hooks {
           if (Modifier.isAbstract(method.getModifiers())) {
             Object[] values = Arrays.copyOf(captured, captured.length + arguments.length);
             System.arraycopy(arguments, 0, values, captured.length, arguments.length);
-            if (redirected != null && isRedirecting()) {
+            if (redirected != null && redirected.isAnswered()) {
               return redirected.inTurn(values);
             } else if (rule != CallTable.NONE) {
               calling(values, rule, call, caller);
@@ -103,7 +104,11 @@ public final class Hooks {
           }
           try {
             method.trySetAccessible();
-            return method.invoke(function, arguments);
+            Object result = method.invoke(function, arguments);
+            if (seedsResult && result != null) {
+              seeded(result);
+            }
+            return result;
           } catch (InvocationTargetException thrown) {
             throw thrown.getTargetException();
           }

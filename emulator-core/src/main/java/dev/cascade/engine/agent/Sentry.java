@@ -1,7 +1,9 @@
-package dev.cascade.models.agent;
+package dev.cascade.engine.agent;
 
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
@@ -21,8 +23,38 @@ public final class Sentry {
   private final Set<Object> generators = Collections.newSetFromMap(new WeakHashMap<>());
   private volatile @Nullable Throwable failure; // a foreign thread may set it
 
-  /** Marks the state from which {@link Redirect}s answer a copy's calls. */
+  /** The state from which {@link Redirect}s answer a copy's calls. */
   public interface Emulator {
+    /** The start of a run; code often takes a time stamp of 0 for "never". */
+    Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    /** Draws the first value of System.nanoTime, which differs between machines. */
+    static long nanoOrigin(Random random) {
+      return random.nextLong(1L << 40, 1L << 50);
+    }
+
+    Instant now();
+
+    long nanoTime();
+
+    Random random();
+
+    /** Whether it also has threads and a Pekko of its own, unlike a plain process. */
+    boolean isWholeJvm();
+
+    /** Whether a host's code is running, and not the engine's. */
+    default boolean isInTurn() {
+      return true;
+    }
+
+    /** Whether the running code has allowed a method's real calls. */
+    default boolean allows(String caller) {
+      return false;
+    }
+
+    /** Learns of a refusal at once, before any code can swallow it. */
+    default void refused(IllegalStateException refusal) {}
+
     /** Says what to do about a call that no redirect answers, in whole sentences. */
     String advice(RealCall.Kind kind, String caller);
   }
@@ -47,6 +79,11 @@ public final class Sentry {
     return IN_TURN.get();
   }
 
+  /** Sets the sentry of all that this thread runs outside a {@link #turn}. */
+  public static void use(@Nullable Sentry sentry) {
+    IN_TURN.set(sentry);
+  }
+
   public @Nullable Emulator emulator() {
     return emulator;
   }
@@ -57,13 +94,14 @@ public final class Sentry {
 
   /** Runs a turn of the copy, and throws its first failure. */
   public void turn(Runnable work) {
+    Sentry outer = current();
     IN_TURN.set(this);
     try {
       work.run();
     } catch (RuntimeException | AssertionError thrown) {
       fail(thrown);
     } finally {
-      IN_TURN.set(null);
+      IN_TURN.set(outer);
     }
     if (detects) {
       Instrumenting.checkComplete();
@@ -100,6 +138,9 @@ public final class Sentry {
   public IllegalStateException refuse(String message) {
     IllegalStateException refusal = new IllegalStateException(message);
     fail(refusal);
+    if (emulator != null) {
+      emulator.refused(refusal);
+    }
     return refusal;
   }
 
@@ -138,13 +179,12 @@ public final class Sentry {
 
   /** Judges a call that is about to be made. */
   void check(RealCall rule, @Nullable Object[] values, String call, String caller) {
-    boolean isConcerned =
-        emulator != null || !(rule.isStrict() || Instrumenting.isFramework(caller));
     if (!detects
-        || !isConcerned
+        || !isConcerned(rule, caller)
         || !applies(rule, values)
         || allowed.contains(caller)
-        || isInitializingClass()) {
+        || (emulator != null && emulator.allows(caller))
+        || (!rule.concernsInitializers() && isInitializingClass())) {
       return;
     }
     if (emulator != null) {
@@ -162,6 +202,15 @@ public final class Sentry {
     }
   }
 
+  private boolean isConcerned(RealCall rule, String caller) {
+    if (emulator == null) {
+      return !rule.isStrict() && !Origins.isFramework(caller);
+    }
+    // A plain process has its disk from Env, and may write a real trace.
+    return emulator.isWholeJvm()
+        || (emulator.isInTurn() && rule.kind() != RealCall.Kind.FILE && !Origins.isRuntime(caller));
+  }
+
   /** The innermost line of the user's code or of a library in this turn, in brackets; or empty. */
   public static String place() {
     return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
@@ -169,7 +218,7 @@ public final class Sentry {
             frames ->
                 frames
                     .takeWhile(frame -> !isTurn(frame))
-                    .filter(frame -> Instrumenting.isUsers(frame.getDeclaringClass()))
+                    .filter(frame -> Origins.isUsers(frame.getDeclaringClass()))
                     .findFirst()
                     .map(frame -> " (%s:%s)".formatted(frame.getFileName(), frame.getLineNumber()))
                     .orElse(""));
@@ -184,7 +233,7 @@ public final class Sentry {
                 frame.getModuleName() == null
                     && frame.getFileName() != null
                     && !frame.getClassName().startsWith(Sentry.class.getPackageName())
-                    && !Instrumenting.isFramework(frame.getClassName()))
+                    && !Origins.isFramework(frame.getClassName()))
         .findFirst()
         .map(frame -> " (%s:%s)".formatted(frame.getFileName(), frame.getLineNumber()))
         .orElse("");
@@ -210,7 +259,8 @@ public final class Sentry {
   }
 
   private static boolean isTurn(StackWalker.StackFrame frame) {
-    return frame.getClassName().equals(Sentry.class.getName())
-        && frame.getMethodName().equals("turn");
+    return frame.getClassName().equals("dev.cascade.engine.Shard")
+        || (frame.getClassName().equals(Sentry.class.getName())
+            && frame.getMethodName().equals("turn"));
   }
 }

@@ -1,10 +1,10 @@
-package dev.cascade.models.agent;
+package dev.cascade.engine.agent;
 
-import static dev.cascade.models.agent.RealCall.Kind.BLOCKING;
-import static dev.cascade.models.agent.RealCall.Kind.CLOCK;
-import static dev.cascade.models.agent.RealCall.Kind.NETWORK;
-import static dev.cascade.models.agent.RealCall.Kind.RANDOM;
-import static dev.cascade.models.agent.RealCall.Kind.THREAD;
+import static dev.cascade.engine.agent.RealCall.Kind.BLOCKING;
+import static dev.cascade.engine.agent.RealCall.Kind.CLOCK;
+import static dev.cascade.engine.agent.RealCall.Kind.NETWORK;
+import static dev.cascade.engine.agent.RealCall.Kind.RANDOM;
+import static dev.cascade.engine.agent.RealCall.Kind.THREAD;
 
 import java.net.HttpURLConnection;
 import java.net.URL;
@@ -78,6 +78,12 @@ public record RealCall(
       "java.util.(Random|SplittableRandom|concurrent.ThreadLocalRandom|random.RandomGenerator.*)"
           + "|java.security.SecureRandom";
 
+  /** Netty's native transports, under whatever prefix shading has given them. */
+  private static final String NETTY = ".*\\.channel\\.(unix|epoll|kqueue|uring)\\.";
+
+  private static final RealCall NATIVE_SOCKET =
+      always(NETWORK, NETTY + "(Linux|Bsd)Socket", "newSocket");
+
   /** The first rule that matches a call judges it. */
   static final List<RealCall> ALL =
       List.of(
@@ -141,6 +147,12 @@ public record RealCall(
               "connect|get(In|Out)putStream",
               RealCall::isRemote),
           always(NETWORK, "java.net.DatagramSocket", "send"),
+          NATIVE_SOCKET,
+          always(NETWORK, NETTY + "\\w*Socket", "newSocket|connect|bind|send"),
+          always(
+              NETWORK,
+              NETTY + "Native",
+              "epoll(Busy)?Wait|keventWait|ioUringEnter|eventFdWrite|keventTriggerUserEvent"),
           ifFirst(BLOCKING, "java.lang.Thread", "sleep", time -> !isZero(time)),
           ifLast(BLOCKING, "java.util.concurrent.TimeUnit", "sleep", time -> !isZero(time)),
           always(BLOCKING, "java.lang.Object", "wait\\("),
@@ -258,6 +270,11 @@ public record RealCall(
               + "|dev.failsafe.event.ExecutionEvent.get\\w+"
               + "|dev.failsafe.internal.RetryPolicyExecutor.onFailure"
               + "|com.fasterxml.jackson.core.sym.ByteQuadsCanonicalizer.createRoot");
+
+  /** Whether even a static initializer must not make the call; Netty's own probes do not. */
+  boolean concernsInitializers() {
+    return equals(NATIVE_SOCKET);
+  }
 
   static boolean isHarmless(String caller) {
     return HARMLESS.matcher(caller).matches();

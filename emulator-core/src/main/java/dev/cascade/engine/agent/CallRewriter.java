@@ -1,6 +1,6 @@
-package dev.cascade.models.agent;
+package dev.cascade.engine.agent;
 
-import dev.cascade.models.agent.CallTable.Treatment;
+import dev.cascade.engine.agent.CallTable.Treatment;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -235,9 +235,7 @@ final class CallRewriter extends MethodVisitor {
             ? null
             : CallTable.current()
                 .treatment(type, target.getOwner(), target.getName() + target.getDesc());
-    if (target == null
-        || treatment == null
-        || (treatment.rule() == CallTable.NONE && treatment.redirect() == CallTable.NONE)) {
+    if (target == null || treatment == null || treatment.isNone()) {
       super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
       return;
     }
@@ -249,9 +247,11 @@ final class CallRewriter extends MethodVisitor {
     super.visitLdcInsn(function);
     super.visitLdcInsn(target);
     super.visitIntInsn(Opcodes.SIPUSH, treatment.redirect());
+    super.visitInsn(
+        treatment.seedsReceiver() || treatment.seedsResult() ? Opcodes.ICONST_1 : Opcodes.ICONST_0);
     pushSite(captured, treatment.rule(), target.getOwner(), target.getName());
     String hook =
-        "(Ljava/lang/Object;Ljava/lang/Class;Ljava/lang/invoke/MethodHandle;I"
+        "(Ljava/lang/Object;Ljava/lang/Class;Ljava/lang/invoke/MethodHandle;IZ"
             + SITE
             + "Ljava/lang/Object;";
     super.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, "referring", hook, false);

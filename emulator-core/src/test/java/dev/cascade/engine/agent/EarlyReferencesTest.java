@@ -1,4 +1,4 @@
-package dev.cascade.models.agent;
+package dev.cascade.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,15 +11,21 @@ import org.junit.jupiter.api.Test;
 
 class EarlyReferencesTest {
   private static final class Clocks {
-    static final Supplier<Instant> EARLY = Instant::now;
+    static final Supplier<Instant> CLOCK = Instant::now;
+    static final Supplier<Double> EARLY = Math::random;
     static final Supplier<Supplier<UUID>> LATER = () -> UUID::randomUUID;
   }
 
   @Test
   void namesOnlyReferencesThatMayExistAlready() throws IOException {
     try (InputStream file = getClass().getResourceAsStream("EarlyReferencesTest$Clocks.class")) {
-      assertThat(EarlyReferences.in(Clocks.class, file.readAllBytes()))
-          .containsExactly("Instant::now in " + Clocks.class.getName() + ".<clinit>");
+      EarlyReferences early = new EarlyReferences();
+      early.add(Clocks.class, file.readAllBytes());
+      assertThat(early.warnings())
+          .singleElement()
+          .asString()
+          .startsWith("Math::random in " + Clocks.class.getName() + ".<clinit>");
+      assertThat(early.redirects()).hasSize(1);
     }
   }
 }

@@ -1,5 +1,6 @@
-package dev.cascade.models.agent;
+package dev.cascade.engine.agent;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -15,7 +16,7 @@ final class CallTable {
   private static final int METHOD_REF = 10; // constant pool tags, JVMS §4.4
   private static final int INTERFACE_METHOD_REF = 11;
 
-  private static volatile CallTable current = new CallTable(List.of());
+  private static volatile CallTable current = new CallTable(List.of(), false);
 
   /** The hooks of a call; rules are given by their index. */
   record Treatment(int rule, int redirect, boolean seedsReceiver, boolean seedsResult) {
@@ -26,13 +27,29 @@ final class CallTable {
 
   private record Candidates(List<Integer> rules, List<Integer> redirects) {}
 
+  /** By rising priority. It only grows at its end, as rewritten classes hold its indices. */
   private final List<Redirect> redirects;
+
+  private final boolean coversRuntime;
 
   /** Bounded by the types that loaded classes name. */
   private final Map<String, Candidates> byOwner = new ConcurrentHashMap<>();
 
-  CallTable(List<Redirect> redirects) {
+  private CallTable(List<Redirect> redirects, boolean coversRuntime) {
     this.redirects = redirects;
+    this.coversRuntime = coversRuntime;
+  }
+
+  /** Adds redirects that go before the present ones; the first of them that matches counts. */
+  CallTable with(List<Redirect> added) {
+    List<Redirect> all = new ArrayList<>(redirects);
+    added.forEach(one -> all.add(redirects.size(), one));
+    return new CallTable(all, all.stream().anyMatch(Redirect::needsWholeJvm));
+  }
+
+  /** Whether all of Pekko and Scala is rewritten too. */
+  boolean coversRuntime() {
+    return coversRuntime;
   }
 
   static CallTable current() {
@@ -87,8 +104,7 @@ final class CallTable {
     int redirect = NONE;
     for (int index : candidates.redirects()) {
       Redirect one = redirects.get(index);
-      if (redirect == NONE
-          && (one.within() == null || type.equals(one.within()))
+      if ((one.within() == null || type.equals(one.within()))
           && one.method().matcher(method).lookingAt()) {
         redirect = index;
       }

@@ -1,0 +1,184 @@
+package dev.cascade.engine.agent;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.Instrumentation;
+import java.lang.instrument.UnmodifiableClassException;
+import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Rewrites the classes of users and their libraries, both loaded ones and later ones. */
+public final class Instrumenting implements ClassFileTransformer {
+  private static final Instrumenting TRANSFORMER = new Instrumenting();
+
+  private static boolean isTransforming;
+  private static boolean isInstalled;
+  private static @Nullable Throwable failure; // why it cannot be installed
+  private static volatile @Nullable String gap; // a class that could not be rewritten, and why
+
+  private Instrumenting() {}
+
+  /**
+   * Starts the detection, once in a JVM.
+   *
+   * @throws IllegalStateException if that is impossible
+   */
+  public static synchronized void install() {
+    if (!isInstalled) {
+      extend(List.of(), false);
+    }
+  }
+
+  /**
+   * The same with the redirects of nodes, which apply to Pekko and Scala too. The first list stays.
+   */
+  public static synchronized void installForNodes(List<Redirect> redirects) {
+    if (!isInstalled || !CallTable.current().coversRuntime()) {
+      extend(redirects, true);
+    }
+  }
+
+  /** The same with the redirects of clocks and chance; a failure goes to the {@link #warnings}. */
+  public static synchronized void installForPlainProcesses() {
+    if (failure == null && (!isInstalled || !CallTable.current().hasRedirects())) {
+      try {
+        extend(List.of(), true);
+      } catch (IllegalStateException unable) {
+        failure = unable.getCause();
+      }
+    }
+  }
+
+  /** Describes the calls of plain processes that are neither redirected nor detected. */
+  public static synchronized List<String> warnings() {
+    String where = failure == null ? gap : "this JVM (" + failure + ")";
+    return where == null
+        ? List.of()
+        : List.of(
+            undetected(where) + " Until then, a process that makes such calls may pass falsely.");
+  }
+
+  private static void extend(List<Redirect> redirects, boolean emulates) {
+    Agent.use(
+        jvm -> {
+          isInstalled = false; // until the loaded classes are rewritten
+          // Loads what transform() needs.
+          fileOf(Instrumenting.class)
+              .ifPresent(file -> LoopRewriter.rewrite(CallRewriter.rewrite(file)));
+          CallTable table = CallTable.current();
+          Map<Class<?>, byte[]> files = new LinkedHashMap<>();
+          addLoaded(jvm, files);
+          if (emulates && !table.hasRedirects()) {
+            EarlyReferences early = new EarlyReferences();
+            files.forEach(early::add);
+            early.warnings().forEach(warning -> System.err.println("warning: " + warning));
+            table = table.with(early.redirects()).with(ClockAndChance.ALL);
+          }
+          table.with(redirects).makeCurrent();
+          if (!isTransforming) {
+            jvm.addTransformer(TRANSFORMER, true);
+            isTransforming = true;
+          }
+          rewriteLoaded(jvm, files);
+          isInstalled = true;
+        },
+        failed -> unable("this JVM (" + failed + ")", failed));
+  }
+
+  /** To read a class's file is much cheaper than to have the JVM transform the class. */
+  private static void addLoaded(Instrumentation jvm, Map<Class<?>, byte[]> files)
+      throws IOException {
+    for (Class<?> type : jvm.getAllLoadedClasses()) {
+      if (jvm.isModifiableClass(type) && !files.containsKey(type) && Origins.isChecked(type)) {
+        fileOf(type).ifPresent(file -> files.put(type, file));
+      }
+    }
+  }
+
+  private static void rewriteLoaded(Instrumentation jvm, Map<Class<?>, byte[]> files)
+      throws IOException, UnmodifiableClassException {
+    addLoaded(jvm, files); // the new table may cover more, and other threads have gone on loading
+    List<Class<?>> concerned = new ArrayList<>();
+    files.forEach(
+        (type, file) -> {
+          if ((CallTable.current().concerns(type.getName(), file)
+                  || getsPolls(type.getName(), file))
+              && canBeLinked(type)) {
+            concerned.add(type);
+          }
+        });
+    jvm.retransformClasses(concerned.toArray(Class<?>[]::new));
+  }
+
+  private static boolean getsPolls(String type, byte[] file) {
+    return Origins.needsPolls(type) && LoopRewriter.concerns(file);
+  }
+
+  /** A class that lacks a library, as Artery's for Aeron does, can neither run nor be rewritten. */
+  private static boolean canBeLinked(Class<?> type) {
+    try {
+      // Links the class; unlike a list of methods, it seldom loads further ones.
+      var unused = type.getFields();
+      return true;
+    } catch (LinkageError lacking) {
+      return false;
+    }
+  }
+
+  /** Throws if a class could not be rewritten. */
+  static void checkComplete() {
+    String seen = gap;
+    if (seen != null) {
+      throw unable(seen, null);
+    }
+  }
+
+  private static IllegalStateException unable(String where, @Nullable Throwable cause) {
+    return new IllegalStateException(
+        undetected(where) + " JavaCode.withoutDetection() runs without it.", cause);
+  }
+
+  private static String undetected(String where) {
+    return ("Calls to the real clock, randomness and threads cannot be detected in %s. The"
+            + " detection needs net.bytebuddy:byte-buddy, which AssertJ brings, in a version"
+            + " that reads your classes, and a JVM that loads agents"
+            + " (-XX:+EnableDynamicAgentLoading).")
+        .formatted(where);
+  }
+
+  private static Optional<byte[]> fileOf(Class<?> type) throws IOException {
+    try (InputStream file =
+        type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
+      return file == null ? Optional.empty() : Optional.of(file.readAllBytes());
+    }
+  }
+
+  @Override
+  public byte @Nullable [] transform(
+      @Nullable ClassLoader loader,
+      @Nullable String name,
+      @Nullable Class<?> loaded,
+      ProtectionDomain domain,
+      byte[] bytes) {
+    try {
+      String type = name == null ? null : name.replace('/', '.');
+      if (type == null || !Origins.isChecked(loader, type, domain)) {
+        return null;
+      }
+      byte[] hooked =
+          CallTable.current().concerns(type, bytes) ? CallRewriter.rewrite(bytes) : null;
+      return getsPolls(type, bytes)
+          ? LoopRewriter.rewrite(hooked == null ? bytes : hooked)
+          : hooked;
+    } catch (RuntimeException | LinkageError failed) { // the JVM would ignore it
+      gap = "%s (%s)".formatted(name, failed);
+      return null;
+    }
+  }
+}

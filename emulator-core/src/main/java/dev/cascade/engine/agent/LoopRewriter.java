@@ -1,0 +1,94 @@
+package dev.cascade.engine.agent;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import net.bytebuddy.jar.asm.ClassReader;
+import net.bytebuddy.jar.asm.ClassVisitor;
+import net.bytebuddy.jar.asm.ClassWriter;
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodTooLargeException;
+import net.bytebuddy.jar.asm.MethodVisitor;
+import net.bytebuddy.jar.asm.Opcodes;
+import net.bytebuddy.jar.asm.Type;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds {@link Hooks#looping} to a class's loops, and to its lambdas, which loops of the JDK and of
+ * Scala call. It must be there beforehand, since the JVM cannot change a running method.
+ */
+final class LoopRewriter extends ClassVisitor {
+  private boolean hasPolls;
+
+  private LoopRewriter(@Nullable ClassVisitor next) {
+    super(Opcodes.ASM9, next);
+  }
+
+  static boolean concerns(byte[] bytes) {
+    LoopRewriter trial = new LoopRewriter(null);
+    new ClassReader(bytes).accept(trial, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    return trial.hasPolls;
+  }
+
+  static byte[] rewrite(byte[] bytes) {
+    ClassReader reader = new ClassReader(bytes);
+    ClassWriter writer = new ClassWriter(reader, 0);
+    reader.accept(new LoopRewriter(writer), 0);
+    try {
+      return writer.toByteArray();
+    } catch (MethodTooLargeException generated) { // no result depends on the polls
+      return bytes;
+    }
+  }
+
+  @Override
+  public MethodVisitor visitMethod(
+      int access, String name, String descriptor, String signature, String[] thrown) {
+    return new MethodVisitor(
+        Opcodes.ASM9, super.visitMethod(access, name, descriptor, signature, thrown)) {
+      private final List<Label> passed = new ArrayList<>();
+
+      @Override
+      public void visitCode() {
+        super.visitCode();
+        pollIf(name.contains("lambda$") || name.startsWith("$anonfun$"));
+      }
+
+      @Override
+      public void visitLabel(Label label) {
+        passed.add(label);
+        super.visitLabel(label);
+      }
+
+      @Override
+      public void visitJumpInsn(int opcode, Label target) {
+        pollIf(passed.contains(target));
+        super.visitJumpInsn(opcode, target);
+      }
+
+      @Override
+      public void visitTableSwitchInsn(int min, int max, Label otherwise, Label... cases) {
+        pollBeforeSwitch(otherwise, cases);
+        super.visitTableSwitchInsn(min, max, otherwise, cases);
+      }
+
+      @Override
+      public void visitLookupSwitchInsn(Label otherwise, int[] keys, Label[] cases) {
+        pollBeforeSwitch(otherwise, cases);
+        super.visitLookupSwitchInsn(otherwise, keys, cases);
+      }
+
+      private void pollBeforeSwitch(Label otherwise, Label[] cases) {
+        pollIf(passed.contains(otherwise) || Stream.of(cases).anyMatch(passed::contains));
+      }
+
+      private void pollIf(boolean repeats) {
+        if (repeats) {
+          hasPolls = true;
+          super.visitMethodInsn(
+              Opcodes.INVOKESTATIC, Type.getInternalName(Hooks.class), "looping", "()V", false);
+        }
+      }
+    };
+  }
+}
