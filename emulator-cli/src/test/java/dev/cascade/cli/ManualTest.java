@@ -33,6 +33,8 @@ class ManualTest {
       Pattern.compile(
           "(\\b(?!docs/)[\\w-]+/[\\w.-]+(?<!\\.md)(?: [\\d.]+)?, )?(?<![\\w/])(docs/[\\w/-]+\\.md)");
 
+  private static final Pattern NOT_SHIPPED =
+      Pattern.compile("emulator-.*|\\..*|packaging|pom.xml|action.yml|CONTRIBUTING.md");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern TABLE = Pattern.compile("(?m)(?:^\\|.*\\R)++");
   private static final Pattern DIARY =
@@ -55,6 +57,21 @@ class ManualTest {
     pages.addAll(filesIn("examples", ".*\\.md"));
 
     assertThat(pages).allSatisfy(page -> assertThat(brokenLinks(page)).isEmpty());
+  }
+
+  /** DistributionIT checks the zip itself, but only at the end of a build. */
+  @Test
+  void shippedPagesLinkToNoSourceFile() throws IOException {
+    List<Path> pages = new ArrayList<>(filesIn("docs", ".*\\.md"));
+    pages.addAll(filesIn("examples", ".*\\.md"));
+    Stream.of("ARCHITECTURE.md", "CHANGELOG.md").map(ROOT::resolve).forEach(pages::add);
+
+    for (Path page : pages) {
+      assertThat(LINK.matcher(prose(page)).results())
+          .map(link -> ROOT.relativize(page.resolveSibling(link.group(1)).normalize()))
+          .as("links of %s to files that the distribution lacks", ROOT.relativize(page))
+          .noneMatch(file -> NOT_SHIPPED.matcher(file.getName(0).toString()).matches());
+    }
   }
 
   @Test
