@@ -7,13 +7,17 @@ permissions:
   contents: read
 
 jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
   zip:
+    needs: test
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: '17'}
-      - run: mvn -B verify
+      - run: mvn -B package -DskipTests
       - uses: actions/upload-artifact@v4
         with: {name: zip, path: emulator-cli/target/cascade-*.zip, if-no-files-found: error}
 
