@@ -112,14 +112,10 @@ class ArchitectureTest {
   }
 
   private static boolean uses(String name, List<Ban> bans) {
-    JavaClasses thatClass =
-        PRODUCTION.that(
-            DescribedPredicate.describe(
-                name, c -> c.getName().equals(name) || c.getName().startsWith(name + "$")));
-    return ArchRuleDefinition.classes()
-        .should(Ban.useNoneOf(bans))
-        .evaluate(thatClass)
-        .hasViolation();
+    return PRODUCTION.stream()
+        .filter(type -> Ban.isWithin(type, name))
+        .flatMap(type -> type.getAccessesFromSelf().stream())
+        .anyMatch(access -> bans.stream().anyMatch(ban -> ban.uses().test(access)));
   }
 
   @Test

@@ -73,13 +73,20 @@ record Ban(String what, String wayOut, Predicate<JavaAccess<?>> uses) {
     };
   }
 
+  /** Whether a class has this name, or is nested in the class that has it. */
+  static boolean isWithin(JavaClass javaClass, String name) {
+    String own = javaClass.getName();
+    return own.startsWith(name)
+        && (own.length() == name.length() || own.charAt(name.length()) == '$');
+  }
+
   /** Classes that are none of these, nor nested in one. */
   static DescribedPredicate<JavaClass> otherThan(Iterable<String> names) {
     return DescribedPredicate.describe(
         "not among the named exceptions",
         javaClass -> {
           for (String name : names) {
-            if (javaClass.getName().equals(name) || javaClass.getName().startsWith(name + "$")) {
+            if (isWithin(javaClass, name)) {
               return false;
             }
           }

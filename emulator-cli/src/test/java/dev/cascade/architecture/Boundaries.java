@@ -44,7 +44,7 @@ final class Boundaries {
   record Circle(String origin, String target) {
     DescribedPredicate<JavaClass> from() {
       String name = ROOT + origin;
-      return describe(name, c -> c.getName().equals(name) || c.getName().startsWith(name + "$"));
+      return describe(name, c -> Ban.isWithin(c, name));
     }
 
     DescribedPredicate<JavaClass> to() {

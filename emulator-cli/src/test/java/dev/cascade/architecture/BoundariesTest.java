@@ -38,7 +38,8 @@ class BoundariesTest {
   }
 
   private static boolean exists(Circle circle) {
-    return MainClasses.ALL.that(circle.from()).stream()
+    return MainClasses.ALL.stream()
+        .filter(circle.from())
         .flatMap(origin -> origin.getDirectDependenciesFromSelf().stream())
         .anyMatch(use -> circle.to().test(use.getTargetClass()));
   }

@@ -31,15 +31,16 @@ class SchemaFileTest {
       CONFIG.resolve("schema").resolve("scenario-v1alpha1.schema.json");
   private static final String WRITE = "cascade.writeSchema";
 
-  private static String generated() {
-    return ScenarioSchema.of(ModelCatalog.of(RegisteredModels.all()));
-  }
+  private static final String GENERATED =
+      ScenarioSchema.of(ModelCatalog.of(RegisteredModels.all()));
+  private static final Schema SCHEMA =
+      SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12).getSchema(GENERATED);
 
   @Test
   void fileIsWhatTheModelsMakeOfIt() throws IOException {
     if (Boolean.getBoolean(WRITE)) {
       Files.createDirectories(FILE.getParent());
-      Files.writeString(FILE, generated());
+      Files.writeString(FILE, GENERATED);
     }
 
     assertThat(Files.readString(FILE))
@@ -48,7 +49,7 @@ class SchemaFileTest {
                 + " -Dsurefire.failIfNoSpecifiedTests=false -D"
                 + WRITE
                 + "=true")
-        .isEqualTo(generated());
+        .isEqualTo(GENERATED);
   }
 
   @Test
@@ -108,11 +109,8 @@ class SchemaFileTest {
           duration: 1s
           topology: [{name: a, model: service, config: {%s, endpoints: [{name: a, path: /}]}}]
         """;
-    Schema schema =
-        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-            .getSchema(generated());
 
-    assertThat(schema.validate(text.formatted(keys), InputFormat.YAML).isEmpty()).isEqualTo(fits);
+    assertThat(SCHEMA.validate(text.formatted(keys), InputFormat.YAML).isEmpty()).isEqualTo(fits);
   }
 
   static List<Path> scenarios() throws IOException {
@@ -124,14 +122,10 @@ class SchemaFileTest {
   @ParameterizedTest
   @MethodSource("scenarios")
   void everyScenarioFits(Path scenario) throws IOException {
-    Schema schema =
-        SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12)
-            .getSchema(generated());
-
     // With aliases and merge keys resolved, which Jackson's YAML parser does not do.
     Object document = new Yaml().load(Files.readString(scenario));
 
-    assertThat(schema.validate(new ObjectMapper().writeValueAsString(document), InputFormat.JSON))
+    assertThat(SCHEMA.validate(new ObjectMapper().writeValueAsString(document), InputFormat.JSON))
         .isEmpty();
   }
 }

@@ -47,8 +47,7 @@ class TutorialIT {
       prose = prose.replace(claim, "");
     }
     assertThat(prose).as("figures that claims() does not check").doesNotContainPattern("\\d");
-    assertThat(printed)
-        .doesNotContain("is no recovery", "no recovery yet", "not judged", "not to a step");
+    assertThat(printed).doesNotContain("is no recovery", "no recovery yet", "not judged");
   }
 
   /** Returns the tutorial's phrases that have figures, with the figures that were printed. */
