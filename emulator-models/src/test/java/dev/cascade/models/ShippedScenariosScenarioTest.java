@@ -97,15 +97,25 @@ class ShippedScenariosScenarioTest {
   }
 
   static Stream<String> others() throws IOException {
-    return files().stream().filter(file -> !SAMPLE.contains(file));
+    return slice(files().stream().filter(file -> !SAMPLE.contains(file)).toList());
   }
 
   static Stream<Arguments> mitigations() throws IOException {
-    return files().stream()
-        .flatMap(
-            file ->
-                read(FOLDER.resolve(file)).mitigations().stream()
-                    .map(mitigation -> Arguments.of(file, mitigation.name())));
+    return slice(
+        files().stream()
+            .flatMap(
+                file ->
+                    read(FOLDER.resolve(file)).mitigations().stream()
+                        .map(mitigation -> Arguments.of(file, mitigation.name())))
+            .toList());
+  }
+
+  /** With {@code -Dcascade.slice=2/6}, every sixth row from the second. */
+  private static <T> Stream<T> slice(List<T> rows) {
+    String[] slice = System.getProperty("cascade.slice", "1/1").split("/", -1);
+    int step = Integer.parseInt(slice[1]);
+    return Stream.iterate(Integer.parseInt(slice[0]) - 1, i -> i < rows.size(), i -> i + step)
+        .map(rows::get);
   }
 
   @ParameterizedTest
