@@ -31,6 +31,10 @@ class ChangelogTest {
           "setting a value inside `config: $(name)`",
           "an `AssertionError` in an actor",
           "a supervisor with `restartWithBackoff`",
+          "a search whose check could not have failed",
+          "a message that a Pekko node cannot serialize",
+          // fewer faults
+          "for `atOnce`, a Pekko node",
           // the answer, and files
           "`answer.harm`, `trigger`",
           "without harm to users, the episode",

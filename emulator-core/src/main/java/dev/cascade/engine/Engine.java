@@ -115,6 +115,14 @@ public final class Engine implements AutoCloseable {
     return shard().inspection();
   }
 
+  /** Boots the first hosts, if they have waited for a listener of {@link Cues}. */
+  public void boot() {
+    if (settings.scrutiny().bootsLater()) {
+      shard().on(null, shard().machines()::bootFirstHosts);
+      note(team.all(new Order.Reach(0)));
+    }
+  }
+
   /** The top-level processes that run on a host of a run with a single shard, by age. */
   public List<String> processesOn(String host) {
     return Stream.ofNullable(shard().machines().host(host))

@@ -124,7 +124,7 @@ final class HostDisk {
   void enter(Service thread) {
     threads.add(thread);
     countWriters(1);
-    thread.awaitDisk(latencyNanos);
+    thread.awaitDisk(host.diskLatencyNanos());
   }
 
   void leave(Service thread) {
@@ -147,7 +147,7 @@ final class HostDisk {
           "%s has too many syncs under way (%s). Maybe wait for one before starting the next?"
               .formatted(host.name(), SYNCS_MAX));
     }
-    boolean isSlow = latencyNanos > 0;
+    boolean isSlow = host.diskLatencyNanos() > 0;
     if (isSlow) {
       countWriters(1);
     }
@@ -170,7 +170,7 @@ final class HostDisk {
 
     void schedule() {
       if (!waiting.isEmpty()) {
-        long endNanos = waiting.getFirst().startNanos() + SYNC_NANOS + latencyNanos;
+        long endNanos = waiting.getFirst().startNanos() + SYNC_NANOS + host.diskLatencyNanos();
         host.wakeAt(this, Math.max(host.nowNanos(), endNanos));
       }
     }
@@ -216,7 +216,7 @@ final class HostDisk {
     }
 
     void schedule() {
-      host.wakeAt(this, Math.max(host.nowNanos(), startNanos + latencyNanos));
+      host.wakeAt(this, Math.max(host.nowNanos(), startNanos + host.diskLatencyNanos()));
     }
 
     @Override

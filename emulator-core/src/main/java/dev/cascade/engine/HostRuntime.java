@@ -6,6 +6,7 @@ import dev.cascade.engine.host.Disks;
 import dev.cascade.engine.host.FileTable;
 import dev.cascade.engine.host.MemoryAccount;
 import dev.cascade.engine.host.OwnMetrics;
+import dev.cascade.fault.FaultKind;
 import dev.cascade.network.LinkEnd;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
@@ -388,6 +389,19 @@ final class HostRuntime implements Cpu.Clock {
     }
   }
 
+  /** {@linkplain ProcessQueue#halt Halts} a process with its children; all if it is null. */
+  void halt(@Nullable String process) {
+    acts(); // a sync that has returned is complete
+    disks.dropScratch();
+    ProcessQueue root = process == null ? actor : running(process);
+    if (root != null) {
+      root.halt();
+      queues().stream()
+          .filter(queue -> process == null || queue.isWithin(root))
+          .forEach(ProcessQueue::halt);
+    }
+  }
+
   Restarts restarts() {
     if (restarts == null) {
       restarts = new Restarts(this);
@@ -540,11 +554,19 @@ final class HostRuntime implements Cpu.Clock {
     skewNanos = nanos;
   }
 
+  /** The latency that a fault adds to the caller's use of the disk. */
   long diskLatencyNanos() {
-    return disk == null ? 0 : disk.latencyNanos();
+    long nanos = disk == null ? 0 : disk.latencyNanos();
+    if (nanos > 0) {
+      shard.inspection().met(FaultKind.Type.DISK);
+    }
+    return nanos;
   }
 
   long clockNanos() {
+    if (skewNanos != 0) {
+      shard.inspection().met(FaultKind.Type.CLOCK);
+    }
     return monotonicNanos() + skewNanos;
   }
 

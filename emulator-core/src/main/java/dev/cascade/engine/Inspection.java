@@ -1,17 +1,24 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.check.Activity;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.Invariants;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.engine.check.Scrutiny;
+import dev.cascade.engine.check.Swallowed;
+import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.copy.DeepCopy;
 import dev.cascade.engine.copy.UncopyableException;
+import dev.cascade.fault.FaultKind;
 import dev.cascade.history.Invocation;
 import dev.cascade.history.SequentialOperation;
+import dev.cascade.network.LinkEnd;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
+import dev.cascade.node.Observation;
 import dev.cascade.node.WireMessage;
+import dev.cascade.node.World;
 import dev.cascade.random.Hash64;
 import java.util.List;
 import java.util.Objects;
@@ -20,7 +27,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Passes what a shard's processes do to invariants, the history, and the drawing of faults. */
 public final class Inspection {
+  /** The end of a timer that no search follows. */
+  static final Runnable UNCOUNTED = () -> {};
+
   private final Shard shard;
+  private final Scrutiny scrutiny;
+  private final Activity activity = new Activity();
   private final boolean isOnlyShard;
   private final boolean isStrict;
   private final Invariants invariants;
@@ -31,12 +43,12 @@ public final class Inspection {
 
   Inspection(Shard shard, Scrutiny scrutiny, boolean isOnlyShard) {
     this.shard = shard;
+    this.scrutiny = scrutiny;
     this.isOnlyShard = isOnlyShard;
     this.isStrict = scrutiny.isStrict();
     this.invariants =
         new Invariants(
-            scrutiny.invariants(),
-            watch -> shard.guard().violated(watch.violation(), watch.thrown()));
+            scrutiny, watch -> shard.guard().violated(watch.violation(), watch.thrown()));
     this.operations = new OperationLog(shard::nowNanos, this::frozen);
   }
 
@@ -60,6 +72,34 @@ public final class Inspection {
     return shard.guard().unwatchedCalls();
   }
 
+  Scrutiny scrutiny() {
+    return scrutiny;
+  }
+
+  /** What a run with {@code survives} has done so far. */
+  public Activity activity() {
+    return activity;
+  }
+
+  /** The published states, if the run keeps them. */
+  public World world() {
+    return invariants.world(shard.nowNanos());
+  }
+
+  /** Whether a process runs at this address. */
+  public boolean isRunning(Address address) {
+    ProcessQueue process = shard.machines().process(address);
+    return process != null && !process.isDead();
+  }
+
+  /** The hosts that exist, and have no power. */
+  public List<String> downHosts() {
+    return shard.machines().hosts().values().stream()
+        .filter(host -> !host.isUp() && shard.directory().end(host.name()) != null)
+        .map(HostRuntime::name)
+        .toList();
+  }
+
   public Invariants invariants() {
     return invariants;
   }
@@ -77,8 +117,73 @@ public final class Inspection {
     return cues;
   }
 
+  /** Voids all further effects of a process, or if it is null of a host; a crash must follow. */
+  public void halt(String host, @Nullable String process) {
+    Objects.requireNonNull(shard.machines().host(host)).halt(process);
+  }
+
+  /** Keeps all further messages off their links; returns what a paused engine frees them with. */
+  public Runnable holdMessages() {
+    shard.transport().holdBack();
+    return () -> shard.on(null, shard.transport()::release);
+  }
+
+  void beforeSend(HostRuntime host, Address from, Address to, WireMessage message) {
+    if (isStrict) {
+      activity.sent(shard.nowNanos(), from, to);
+    }
+    String label = cues == null || message instanceof Observation ? null : labelOf(message);
+    if (label != null) {
+      LinkEnd far = shard.directory().end(to);
+      before(
+          new TurnEffect(
+              Cues.Kind.SEND, label, host.info(), from, far == null ? null : far.host()));
+    }
+  }
+
+  void beforeDiskUse(HostRuntime host, Address process, Cues.Kind kind, String file) {
+    if (isStrict) {
+      activity.usedDisk();
+    }
+    if (cues != null) {
+      before(new TurnEffect(kind, file, host.info(), process, null));
+    }
+  }
+
+  private void before(TurnEffect effect) {
+    Cues listener = Objects.requireNonNull(cues);
+    listener.before(shard.nowNanos(), effect);
+    shard.pauseAt(listener.pauseAtNanos());
+  }
+
+  void met(FaultKind.Type kind) {
+    if (isStrict) {
+      activity.met(kind);
+    }
+  }
+
+  void started(Address process) {
+    if (isStrict) {
+      activity.started(process);
+    }
+  }
+
+  /** Notes a timer with its message; returns what notes that it has fired. */
+  Runnable timerSet(@Nullable HostRuntime host, @Nullable Object message, long delayNanos) {
+    return isStrict
+            && host != null
+            && message != null
+            && scrutiny.ownEntries().contains(host.info().entry())
+        ? activity.timerSet(host.info().entry(), TimerNames.of(message), delayNanos)
+        : UNCOUNTED;
+  }
+
   void publish(Address process, Object value, BooleanSupplier alive) {
-    if (isTesting()) {
+    if (value instanceof Swallowed defect) {
+      if (isStrict && !isClosed) {
+        shard.guard().unplanned(shard.current(), defect.exception());
+      }
+    } else if (isTesting()) {
       PublishedState state = new PublishedState(shard.nowNanos(), process, frozen(value));
       if (!state.value().equals(value)) {
         shard
@@ -104,6 +209,14 @@ public final class Inspection {
     if (isTesting()) {
       invariants.ended(Objects.requireNonNull(process.address()), shard.nowNanos());
     }
+  }
+
+  /** A process has taken back its states, and given up its open operations. */
+  void withdrawn(ProcessQueue process) {
+    Address address = Objects.requireNonNull(process.address());
+    ended(process);
+    invariants.forget(address);
+    operations.abandon(address);
   }
 
   private boolean isTesting() {
@@ -133,17 +246,21 @@ public final class Inspection {
       bytesHash = hash == 0 ? bytesHash : Hash64.combine(bytesHash, hash);
     }
     if (cues != null && message.from != null && message.payload instanceof WireMessage wire) {
-      Caption caption = wire.caption();
-      if (caption != null && caption.role() == Caption.Role.HIDDEN) {
-        return;
+      String label = labelOf(wire);
+      if (label != null) {
+        cue(Cues.Kind.SEND, label, message.from, message.to());
       }
-      String type = MessageType.nameOf(wire);
-      cue(
-          Cues.Kind.SEND,
-          wire.subject().isEmpty() ? type : type + wire.subject(),
-          message.from,
-          message.to());
     }
+  }
+
+  /** Null for a message that diagrams hide, and that no fault is drawn for. */
+  private static @Nullable String labelOf(WireMessage message) {
+    Caption caption = message.caption();
+    if (caption != null && caption.role() == Caption.Role.HIDDEN) {
+      return null;
+    }
+    String type = MessageType.nameOf(message);
+    return message.subject().isEmpty() ? type : type + message.subject();
   }
 
   void cue(Cues.Kind kind, String label, Address process, @Nullable Address receiver) {

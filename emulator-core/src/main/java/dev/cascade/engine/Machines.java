@@ -28,6 +28,7 @@ final class Machines {
   private final Map<String, HostRuntime> byName = new TreeMap<>(); // for iteration
   private final ProcessTable processes = new ProcessTable();
   private @Nullable ActorTree actors;
+  private List<HostInfo> unbooted = List.of();
   private int systemCreated;
   private @Nullable HostRuntime pendingHost;
   private @Nullable ProcessSpec<?> pendingSpec;
@@ -44,9 +45,18 @@ final class Machines {
     for (HostInfo info : first) {
       shard.directory().add(info);
     }
-    for (HostInfo info : first) {
+    unbooted = first;
+    if (!shard.inspection().scrutiny().bootsLater()) {
+      bootFirstHosts();
+    }
+  }
+
+  /** Boots the initial hosts, unless that is done. */
+  void bootFirstHosts() {
+    for (HostInfo info : unbooted) {
       bootIfOwn(info, Map.of());
     }
+    unbooted = List.of();
   }
 
   /** Launches or terminates a host; every shard applies the same change. */
@@ -290,6 +300,7 @@ final class Machines {
     if (address != null && host != null) {
       processes.put(address.key(), queue);
       shard.processFaults().onStart(host, address);
+      shard.inspection().started(address);
     }
     return queue;
   }

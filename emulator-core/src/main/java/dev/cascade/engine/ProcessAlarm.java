@@ -13,6 +13,7 @@ final class ProcessAlarm extends Event implements Alarm {
   private final Object message;
   private long turn; // the turn that set it
   private @Nullable Lineage lineage;
+  private Runnable fired = Inspection.UNCOUNTED;
 
   ProcessAlarm(HostRuntime host, ProcessQueue process, Object message) {
     this.shard = host.shard();
@@ -30,6 +31,7 @@ final class ProcessAlarm extends Event implements Alarm {
       shard.cancel(this);
     } else if (monotonicNanos > shard.nowNanos()) {
       host.wakeAt(this, monotonicNanos);
+      fired = shard.inspection().timerSet(host, message, monotonicNanos - shard.nowNanos());
     } else {
       shard.cancel(this);
       ring();
@@ -43,6 +45,9 @@ final class ProcessAlarm extends Event implements Alarm {
   @Override
   public void fire() {
     shard.enter(host, turn);
+    if (!process.isDead()) {
+      fired.run();
+    }
     ring();
   }
 

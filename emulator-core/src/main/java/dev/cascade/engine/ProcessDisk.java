@@ -29,39 +29,53 @@ abstract class ProcessDisk {
   abstract void set(String file, @Nullable Object content);
 
   public void write(String file, Object value) {
-    if (isAlive()) {
+    if (begins(Cues.Kind.WRITE, file)) {
       set(file, copy(value));
       changed(file);
     }
   }
 
   public void delete(String file) {
-    if (isAlive()) {
+    if (begins(Cues.Kind.WRITE, file)) {
       set(file, null);
       changed(file);
     }
   }
 
   public <T> Optional<T> read(String file, Class<T> type) {
-    Object content = table.read(file);
+    Object content = visible().read(file);
     return content == null ? Optional.empty() : Optional.of(type.cast(copy(content)));
   }
 
   public List<String> files() {
-    return table.names();
+    return visible().names();
   }
 
   final Object copy(Object value) {
     return host.shard().inspection().handedOver(value);
   }
 
+  final FileTable visible() {
+    return process.isHalted() ? host.disks().scratchOf(table) : table;
+  }
+
   final boolean isAlive() {
+    return !process.isDead() && !process.isHalted() && host.isUp();
+  }
+
+  /** Announces an effect, which may halt the process; false if it has ended before. */
+  final boolean begins(Cues.Kind kind, String file) {
+    if (isAlive()) {
+      host.shard().inspection().beforeDiskUse(host, self, kind, file);
+    }
     return !process.isDead() && host.isUp();
   }
 
   final void changed(String file) {
-    host.acts();
-    cue(Cues.Kind.WRITE, file);
+    if (isAlive()) {
+      host.acts();
+      cue(Cues.Kind.WRITE, file);
+    }
   }
 
   final void cue(Cues.Kind kind, String file) {
@@ -76,7 +90,7 @@ abstract class ProcessDisk {
 
     @Override
     void set(String file, @Nullable Object content) {
-      table.writeSafely(file, content);
+      visible().writeSafely(file, content);
     }
   }
 
@@ -88,28 +102,28 @@ abstract class ProcessDisk {
 
     @Override
     void set(String file, @Nullable Object content) {
-      table.write(file, content);
+      visible().write(file, content);
     }
 
     @Override
     public void append(String file, Object record) {
       Objects.requireNonNull(record, "A record of a log cannot be null.");
-      if (isAlive()) {
-        table.append(file, copy(record));
+      if (begins(Cues.Kind.WRITE, file)) {
+        visible().append(file, copy(record));
         changed(file);
       }
     }
 
     @Override
     public <T> List<T> records(String file, Class<T> type) {
-      return table.records(file).stream().map(this::copy).map(type::cast).toList();
+      return visible().records(file).stream().map(this::copy).map(type::cast).toList();
     }
 
     @Override
     public void sync(C whenSafe) {
       Objects.requireNonNull(whenSafe, "The message of a sync cannot be null.");
       host.shard().guard().checkContact(process, whenSafe);
-      if (isAlive()) {
+      if (begins(Cues.Kind.SYNC, "") && isAlive()) {
         long lastChange = table.changes();
         host.disk()
             .sync(
@@ -124,7 +138,7 @@ abstract class ProcessDisk {
     public void sync() {
       Cost wait = new Cost(0, HostDisk.SYNC_NANOS, host.diskLatencyNanos());
       host.shard().guard().checkContact(process, wait);
-      if (isAlive()) {
+      if (begins(Cues.Kind.SYNC, "") && isAlive()) {
         host.beginInlineSync(table);
         cue(Cues.Kind.SYNC, "");
         process.spend(wait);

@@ -149,14 +149,14 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
 
   @Override
   public void send(Address to, WireMessage message) {
-    if (isAlive()) {
+    if (sends(to, message)) {
       shard.transport().datagram(host, self, to, message);
     }
   }
 
   @Override
   public void sendInOrder(Address to, WireMessage message) {
-    if (isAlive()) {
+    if (sends(to, message)) {
       shard.transport().ordered(host, self, to, message);
     }
   }
@@ -189,11 +189,13 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
       @Nullable Duration connectTimeout,
       Duration timeout,
       BiFunction<Outcome, Boolean, ?> whenDone) {
-    if (isAlive()) {
+    if (!queue.isDead() && host.isUp()) { // a halted process expects its function to be called
       ReplyTo connection = new ReplyTo(self, host.connections().nextNumber());
       // Kept for retransmissions, each of which gets a copy of its own.
       WireRequest kept = (WireRequest) shard.inspection().handedOver(request.apply(connection));
-      new OpenRequest(purpose, host, queue, to, kept, timeout, whenDone).begin(connectTimeout);
+      if (sends(to, kept)) {
+        new OpenRequest(purpose, host, queue, to, kept, timeout, whenDone).begin(connectTimeout);
+      }
     }
   }
 
@@ -239,7 +241,7 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   @Override
   public void reply(ReplyTo to, WireMessage response) {
     Bill bill = bill(to);
-    if (isAlive() && release(to) && bill != null) {
+    if (sends(to.client(), response) && release(to) && bill != null) {
       shard.transport().reply(host, self, to, response, bill.take());
     }
   }
@@ -247,7 +249,7 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   @Override
   public void forward(Address to, WireRequest request) {
     Bill bill = bill(request.replyTo());
-    if (isAlive() && release(request.replyTo()) && bill != null) {
+    if (sends(to, request) && release(request.replyTo()) && bill != null) {
       shard.transport().forward(host, self, to, request, bill.passOn());
     }
   }
@@ -380,7 +382,15 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
    * Whether the process may have effects; a killed one still runs its last turns in that instant.
    */
   private boolean isAlive() {
-    return !queue.isDead() && host.isUp();
+    return !queue.isDead() && !queue.isHalted() && host.isUp();
+  }
+
+  /** Announces a message, which may halt the process; returns whether it is sent. */
+  private boolean sends(Address to, WireMessage message) {
+    if (isAlive()) {
+      shard.inspection().beforeSend(host, self, to, message);
+    }
+    return isAlive();
   }
 
   /** As {@link #isAlive}, for an effect that checks see. */
@@ -636,8 +646,13 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   @Override
   public void withdraw() {
     if (acts()) {
-      shard.inspection().ended(queue);
+      shard.inspection().withdrawn(queue);
     }
+  }
+
+  @Override
+  public boolean isEnding() {
+    return shard.nowNanos() >= shard.inspection().scrutiny().endingNanos();
   }
 
   @Override

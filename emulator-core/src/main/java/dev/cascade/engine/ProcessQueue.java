@@ -73,6 +73,7 @@ final class ProcessQueue
   private boolean paused;
   private boolean stalled; // by its own program
   private boolean dead;
+  private boolean halted;
   private boolean closed;
 
   /** Whether it is in the shard's list of mailboxes that got work in this turn. */
@@ -145,6 +146,7 @@ final class ProcessQueue
     this.paused = process != null && process.paused;
     this.stalled = process != null && process.stalled;
     this.dead = process != null && process.dead;
+    this.halted = parent != null && parent.halted;
     this.identity =
         new ActorNames(host, process == null ? null : process.identity, name, isAddressed);
     this.isProcess = spec != null;
@@ -193,7 +195,9 @@ final class ProcessQueue
     shard.guard().checkContact(this, envelope.message());
     shard.guard().checkRestart(this, envelope.message());
     ProcessQueue teller = shard.current();
-    if (teller != null && teller.dead && !MessageType.isSignal(envelope.message())) {
+    if (teller != null
+        && (teller.dead || (teller.halted && !halted))
+        && !MessageType.isSignal(envelope.message())) {
       return; // discard messages from a killed process
     }
     Message message =
@@ -596,6 +600,18 @@ final class ProcessQueue
     return closed || dead;
   }
 
+  /**
+   * Voids all further effects, as a crash has fallen inside a turn. The code runs on as if they had
+   * happened, until the crash's step stops it one nanosecond later.
+   */
+  void halt() {
+    halted = true;
+  }
+
+  boolean isHalted() {
+    return halted;
+  }
+
   /** Whether it was killed, rather than that it stopped by itself. */
   boolean wasKilled() {
     return dead;
@@ -705,7 +721,7 @@ final class ProcessQueue
       metrics =
           new OwnMetrics(
               shard.metrics(home.name()),
-              this::isDead,
+              () -> isDead() || halted,
               shard.census.watch(home, this::description));
     }
     return metrics;

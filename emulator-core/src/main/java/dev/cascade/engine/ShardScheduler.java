@@ -59,12 +59,30 @@ public final class ShardScheduler extends AbstractScheduler {
   public Cancellable scheduleWithFixedDelay(
       FiniteDuration initialDelay, FiniteDuration delay, Runnable task, ExecutionContext executor) {
     return super.scheduleWithFixedDelay(
-        initialDelay, delay, task, ExecutionContext.fromExecutor(executor::execute));
+        initialDelay,
+        delay,
+        counted(task, initialDelay.toNanos()),
+        ExecutionContext.fromExecutor(executor::execute));
   }
 
   @Override
   public double maxFrequency() {
     return TICKS_PER_SECOND;
+  }
+
+  /** In a search, the task with a note that its timer has fired. */
+  private Runnable counted(Runnable task, long delayNanos) {
+    Shard home = shard;
+    if (home == null || !home.inspection().scrutiny().isStrict()) {
+      return task;
+    }
+    home.guard().checkThread("a timer", task, null);
+    Runnable fired =
+        home.inspection().timerSet(home.currentHost(), TimerNames.messageOf(task), delayNanos);
+    return () -> {
+      fired.run();
+      task.run();
+    };
   }
 
   private Cancellable start(
@@ -74,7 +92,7 @@ public final class ShardScheduler extends AbstractScheduler {
       throw new IllegalStateException("A timer was started before the dispatcher was made.");
     }
     home.guard().checkThread("a timer", task, null);
-    Timer timer = new Timer(home, intervalNanos, task, executor);
+    Timer timer = new Timer(home, intervalNanos, counted(task, delayNanos), executor);
     ProcessQueue starter = home.current();
     if (starter == null || !starter.wasKilled()) { // a killed actor's timers never fire
       home.schedule(timer.host, timer, home.nowNanos() + Math.max(0, delayNanos));

@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.census.Lineage;
 import dev.cascade.engine.census.Sign;
+import dev.cascade.fault.FaultKind;
 import dev.cascade.network.Fate;
 import dev.cascade.network.Hop;
 import dev.cascade.network.LinkEnd;
@@ -20,7 +21,9 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import dev.cascade.time.Event;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -42,6 +45,9 @@ final class Transport {
   private final OrderedStreams streams;
   private final Map<ReplyTo, Consumer<WireMessage>> lateObservers = new LinkedHashMap<>(0);
   private Outputs outputs = Outputs.NONE;
+  private @Nullable List<Departure> heldBack; // those of one instant
+
+  private record Departure(HostRuntime host, Message message) {}
 
   Transport(Shard shard, Network network, boolean checked) {
     this.shard = shard;
@@ -99,9 +105,24 @@ final class Transport {
     streams.linksChanged();
   }
 
-  /** Counts the ordered messages that wait for earlier ones. */
+  /** Counts the messages that are held back, and the ordered ones that wait for earlier ones. */
   long held() {
-    return streams.held();
+    return streams.held() + (heldBack == null ? 0 : heldBack.size());
+  }
+
+  /** Keeps all further messages off their links, until {@link #release}. */
+  void holdBack() {
+    heldBack = heldBack == null ? new ArrayList<>() : heldBack;
+  }
+
+  /** Sends the held messages on, in their order. */
+  void release() {
+    List<Departure> waiting = heldBack == null ? List.of() : heldBack;
+    heldBack = null;
+    for (Departure one : waiting) {
+      one.host().enter();
+      cross(one.host(), one.message());
+    }
   }
 
   // ---- sending
@@ -248,22 +269,32 @@ final class Transport {
 
   /** Sends a message across its link, with the outcome that the network decides. */
   void cross(HostRuntime host, Message message) {
+    if (heldBack != null) {
+      heldBack.add(new Departure(host, message));
+      return;
+    }
     Hop hop = network.impairsProcesses() ? hop(message) : null;
     Fate fate = network.decide(host.linkEnd(), endOf(message.to()), hop, host.networkRandom());
     switch (fate.kind()) {
       case DELIVERED -> {
         carry(host, message, fate.delayNanos());
+        if (fate.isDelayed()) {
+          shard.inspection().met(FaultKind.Type.LATENCY);
+        }
         if (fate.duplicateDelayNanos() >= 0 && message.kind == Message.Kind.DATAGRAM) {
           shard.ledger().duplicated();
+          shard.inspection().met(FaultKind.Type.DUPLICATE);
           Object second = shard.inspection().handedOver(message.payload);
           shard.carry(host, message.copy(second), fate.duplicateDelayNanos());
         }
       }
       case LOST -> {
+        shard.inspection().met(FaultKind.Type.LOSS);
         shard.ledger().dropAtSender(host, message, "lost");
         unanswered(message);
       }
       case CUT -> {
+        shard.inspection().met(FaultKind.Type.PARTITION);
         shard.ledger().dropAtSender(host, message, "cut");
         unanswered(message);
       }

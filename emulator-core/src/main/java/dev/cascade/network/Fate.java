@@ -19,6 +19,7 @@ public final class Fate {
   Kind kind = Kind.DELIVERED;
   long delayNanos;
   long duplicateDelayNanos;
+  boolean isDelayed;
 
   /** Returns the kind of outcome. */
   public Kind kind() {
@@ -28,6 +29,11 @@ public final class Fate {
   /** Time on the link if it is delivered; one way of the round trip if it is rejected. */
   public long delayNanos() {
     return delayNanos;
+  }
+
+  /** Whether a fault has added to its latency. */
+  public boolean isDelayed() {
+    return isDelayed;
   }
 
   /** When a second copy arrives, or a negative number if there is none. */

@@ -182,6 +182,7 @@ public final class Network {
       }
     }
     fate.delayNanos += extraNanos;
+    fate.isDelayed = extraNanos > 0;
     return fate;
   }
 

@@ -55,7 +55,7 @@ public interface BufferedDisk<C> {
    * Syncs inline: all changes so far are safe on return. The rest of this turn is not delayed; the
    * actor's thread is busy for the time of a sync before it takes its next message. A crash in that
    * time interrupts the sync, unless the host has sent, written, published or recorded anything
-   * since the call.
+   * since the call. A search also crashes the host right before the call, whatever follows it.
    */
   void sync();
 }

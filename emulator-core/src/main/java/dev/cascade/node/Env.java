@@ -390,6 +390,15 @@ public interface Env<C> {
   default void withdraw() {}
 
   /**
+   * Whether clients should begin no more work, so that the system comes to rest for {@link
+   * Invariant#atEnd}. It is true for the last third of {@code progressWithin}: by default, in the
+   * last tenth of a run.
+   */
+  default boolean isEnding() {
+    return false;
+  }
+
+  /**
    * Records that this client begins an operation. At the end of the run, all operations are checked
    * for linearizability, and for progress if the scenario has {@code survives}.
    *

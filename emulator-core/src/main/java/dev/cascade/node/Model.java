@@ -185,6 +185,15 @@ public interface Model<C> {
     return false;
   }
 
+  /**
+   * Tells from the published states whether one of its hosts does its share again, for example as a
+   * member of its cluster. Until then a search counts the host as failed, for {@code atOnce}. If
+   * absent, a host has recovered when its fault ends.
+   */
+  default Optional<BiPredicate<HostInfo, World>> readiness() {
+    return Optional.empty();
+  }
+
   /** The events that its processes record. */
   default List<EventInfo> events() {
     return List.of();

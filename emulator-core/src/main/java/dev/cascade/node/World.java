@@ -19,7 +19,10 @@ public interface World {
     return List.copyOf(byProcess(type).values());
   }
 
-  /** All states of this type since the start, oldest first, also those of crashed processes. */
+  /**
+   * Each publish of this type since the start, oldest first: also repeats, and those of crashed
+   * processes.
+   */
   <T> List<T> ever(Class<T> type);
 
   /**
@@ -27,6 +30,14 @@ public interface World {
    * agree(Leader.class, Leader::term)} is one leader a term.
    */
   <T> boolean agree(Class<T> type, Function<? super T, ?> key);
+
+  /**
+   * Whether no key was ever published twice, not even with equal states: {@code
+   * unique(Charged.class, Charged::order)} charges no order again.
+   */
+  default <T> boolean unique(Class<T> type, Function<? super T, ?> key) {
+    return ever(type).stream().map(key).distinct().count() == ever(type).size();
+  }
 
   /**
    * Whether no state of this type was ever published. Unlike an empty {@link #ever}, that counts as

@@ -3,16 +3,21 @@ package dev.cascade.run;
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.check.BlindSpots;
 import dev.cascade.engine.check.InvariantWatch;
 import dev.cascade.engine.check.Invariants;
 import dev.cascade.engine.check.OperationLog;
+import dev.cascade.engine.check.Usage;
+import dev.cascade.engine.check.Usages;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.history.Linearizability;
+import dev.cascade.history.OperationKind;
 import dev.cascade.history.RecordedOperation;
 import dev.cascade.history.RecordedOperation.Status;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
+import dev.cascade.node.Invariant;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.run.Checks.Check;
 import dev.cascade.scenario.DrawnFault;
@@ -24,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
@@ -31,7 +37,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Judges the invariants and the history of a run that has ended. */
 final class Checking {
+  /** The share of time that counts as mere instants; a guess. */
+  private static final double INSTANTS = 0.02;
+
   private final Scenario scenario;
+  private final Inspection inspection;
+  private final Usages usages = new Usages();
   private final Invariants invariants;
   private final OperationLog operations;
   private final Liveness liveness;
@@ -41,6 +52,7 @@ final class Checking {
   Checking(Scenario scenario, Inspection inspection, long quietFromNanos, long endNanos) {
     Timing timing = scenario.timing();
     this.scenario = scenario;
+    this.inspection = inspection;
     this.invariants = inspection.invariants();
     this.operations = inspection.operations();
     this.bytesHash = inspection.bytesHash();
@@ -66,7 +78,8 @@ final class Checking {
             count(history, Status.FAILED),
             count(history, Status.UNKNOWN)),
         isWhole && failure == null ? unused(series) : List.of(),
-        new Checks.Contents(operations.resultsHash(), bytesHash));
+        new Checks.Contents(operations.resultsHash(), bytesHash, invariants.statesHash()),
+        scenario.faults() == null ? List.of() : usages.all());
   }
 
   private List<String> unused(SeriesStore store) {
@@ -129,6 +142,8 @@ final class Checking {
   private List<Check> ofWholeRun() {
     List<Check> all = new ArrayList<>();
     invariants.finish(liveness.endNanos());
+    inspection.activity().addTo(usages);
+    operations.history().forEach(this::count);
     invariants.watches().forEach(watch -> all.add(of(watch)));
     String overflow = operations.overflow();
     List<RecordedOperation> modelled = operations.modelled();
@@ -137,10 +152,7 @@ final class Checking {
           overflow == null ? linearizable(modelled) : Check.unknown(Checks.LINEARIZABLE, overflow));
     }
     if (!operations.isEmpty() && scenario.faults() != null && scenario.faults().progress()) {
-      all.add(
-          overflow == null
-              ? liveness.of(operations.history())
-              : Check.unknown(Checks.PROGRESS, overflow));
+      all.add(overflow == null ? progress() : Check.unknown(Checks.PROGRESS, overflow));
     }
     Map<String, Check> worst = new LinkedHashMap<>(); // entries of one model repeat its invariants
     all.forEach(
@@ -148,6 +160,40 @@ final class Checking {
             worst.merge(
                 check.name(), check, BinaryOperator.maxBy(Comparator.comparing(Check::outcome))));
     return List.copyOf(worst.values());
+  }
+
+  private void count(RecordedOperation one) {
+    OperationKind kind = OperationKind.of(one.operation());
+    usages.add(Usage.of(Usage.Topic.OPERATION, "", kind.name(), one.status() == Status.OK));
+    if (one.status() == Status.FAILED && kind.mayBeRefused()) {
+      usages.add(Usage.of(Usage.Topic.REFUSAL, "", kind.name(), true));
+    }
+  }
+
+  private Check progress() {
+    Check check = liveness.of(operations.history());
+    Stalls.Stall stall =
+        check.outcome() == Checks.Outcome.HOLDS
+            ? new Stalls(liveness, inspection, usages).find().orElse(null)
+            : null;
+    if (stall != null) {
+      operations.stalled(stall.first());
+      check = Check.violated(Checks.PROGRESS, stall.deadlineNanos(), stall.words());
+    }
+    List<String> unknown =
+        usages.of(Usage.Topic.ADDRESS).stream()
+            .filter(one -> one.met() == 0)
+            .map(Usage::subject)
+            .limit(3)
+            .toList();
+    return check.violation() == null || unknown.isEmpty()
+        ? check
+        : new Check(
+            check.name(),
+            check.outcome(),
+            check.violation(),
+            "%s\n  Messages go to %s, where no process ever ran."
+                .formatted(check.reason(), String.join(", ", unknown)));
   }
 
   private Check of(InvariantWatch watch) {
@@ -162,12 +208,43 @@ final class Checking {
           case SOMETIMES ->
               watch.wasTrue() ? Check.holds(name) : Check.untested(name, "It was never true.");
           case EVENTUALLY -> liveness.of(watch);
+          case AT_END -> liveness.atEnd(watch, operations.history());
         };
     return check.outcome() == Checks.Outcome.HOLDS && !(watch.hasReadState() && watch.wasTrue())
         ? Check.untested(
             name,
             "No process published a state that it reads. Maybe env.publish(…) is missing? To forbid a state, use world.neverHad.")
-        : check;
+        : unlessBlind(watch, check);
+  }
+
+  /** Takes back the pass of an invariant that could not have failed. */
+  private Check unlessBlind(InvariantWatch watch, Check check) {
+    Invariant.Mode mode = watch.invariant().mode();
+    if (check.outcome() != Checks.Outcome.HOLDS || mode == Invariant.Mode.SOMETIMES) {
+      return check;
+    }
+    BlindSpots spots = invariants.blindSpots(watch, liveness.endNanos());
+    spots.addTypesTo(usages);
+    if (mode == Invariant.Mode.EVENTUALLY) {
+      double share = liveness.shareTrue(watch);
+      boolean isBrief = share < INSTANTS && watch.openLapse().isPresent();
+      usages.add(Usage.of(Usage.Topic.INSTANTS, check.name(), "", isBrief));
+      usages.add(Usage.of(Usage.Topic.LASTING, check.name(), "", share > 1 - INSTANTS));
+      if (isBrief) {
+        usages.add(Usage.doubt(check.name(), "It ends up true only for instants."));
+      }
+    }
+    return spots
+        .tautology()
+        .map(reason -> Check.untested(check.name(), reason))
+        .or(
+            () ->
+                mode == Invariant.Mode.ALWAYS
+                    ? Optional.empty()
+                    : spots
+                        .silentProcess(inspection::isRunning, usages)
+                        .map(reason -> Check.unknown(check.name(), reason)))
+        .orElse(check);
   }
 
   private static Check linearizable(List<RecordedOperation> history) {

@@ -1,5 +1,6 @@
 package dev.cascade.run;
 
+import dev.cascade.engine.check.Usage;
 import dev.cascade.scenario.DrawnFault;
 import java.time.Duration;
 import java.util.List;
@@ -14,13 +15,15 @@ import org.jspecify.annotations.Nullable;
  * @param drawn the faults that the run has drawn
  * @param operations the outcomes of the recorded operations
  * @param unused a warning for each setting that applied to nothing in a whole run
+ * @param usage what a whole run with {@code survives} has exercised; not API
  */
 public record Checks(
     List<Check> results,
     List<DrawnFault> drawn,
     Operations operations,
     List<String> unused,
-    Contents contents) {
+    Contents contents,
+    List<Usage> usage) {
   /** The check that no actor throws an AssertionError. */
   public static final String ASSERTIONS = "assertions";
 
@@ -92,13 +95,30 @@ public record Checks(
    *
    * @param resultsHash covers the results of the recorded operations
    * @param bytesHash covers the serialized data in messages, if the run has a schedule
+   * @param statesHash covers the published states
    */
-  public record Contents(long resultsHash, long bytesHash) {}
+  public record Contents(long resultsHash, long bytesHash, long statesHash) {
+    /** Of a run without published states. */
+    public Contents(long resultsHash, long bytesHash) {
+      this(resultsHash, bytesHash, 0);
+    }
+  }
+
+  /** Of a run without {@code survives}. */
+  public Checks(
+      List<Check> results,
+      List<DrawnFault> drawn,
+      Operations operations,
+      List<String> unused,
+      Contents contents) {
+    this(results, drawn, operations, unused, contents, List.of());
+  }
 
   public Checks {
     results = List.copyOf(results);
     drawn = List.copyOf(drawn);
     unused = List.copyOf(unused);
+    usage = List.copyOf(usage);
   }
 
   /** The checks that ended in this way. */

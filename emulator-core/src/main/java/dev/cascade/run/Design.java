@@ -6,14 +6,17 @@ import dev.cascade.engine.agent.Origins;
 import dev.cascade.engine.census.CensusPlan;
 import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.fault.Fault;
+import dev.cascade.fault.FaultSpace;
 import dev.cascade.node.SessionLimit;
 import dev.cascade.node.Surroundings;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +44,10 @@ public record Design(EngineSettings settings, List<Entry> entries) {
       throw new UnsupportedScenarioException(
           "Faults are drawn only in virtual time. Maybe --time virtual, or --set survives.draw=false?");
     }
+    if (countsEffects(scenario) && options.isRealTime()) {
+      throw new UnsupportedScenarioException(
+          "A step with afterEffects needs virtual time. Maybe --time virtual?");
+    }
     List<Entry> entries = new ArrayList<>();
     Surroundings others = scenario.surroundings();
     for (TopologyEntry<?> entry : scenario.topology()) {
@@ -61,7 +68,7 @@ public record Design(EngineSettings settings, List<Entry> entries) {
             options.checked(),
             options.clock(),
             scenario.timing().schedule(),
-            new Scrutiny(scenario.faults() != null, scenario.invariants()),
+            scrutiny(scenario),
             CensusPlan.of(
                 scenario.timing().duration(),
                 scenario.timing().sampling(),
@@ -70,10 +77,45 @@ public record Design(EngineSettings settings, List<Entry> entries) {
     return new Design(settings, entries);
   }
 
+  private static Scrutiny scrutiny(Scenario scenario) {
+    FaultSpace space = Objects.requireNonNullElse(scenario.faults(), FaultSpace.of());
+    Duration bound = space.progressBound(scenario.timing().measured());
+    return new Scrutiny(
+        scenario.faults() != null,
+        scenario.invariants(),
+        scenario.faults() == null ? List.of() : ownEntries(scenario),
+        space.drawsAny()
+            && space.atOnce() != null
+            && scenario.topology().stream()
+                .anyMatch(entry -> entry.model().readiness().isPresent()),
+        space.drawsAny() || countsEffects(scenario),
+        scenario.timing().duration().minus(bound.dividedBy(3)).toNanos());
+  }
+
+  /** The entries that run a user's plain processes. */
+  public static List<String> ownEntries(Scenario scenario) {
+    return scenario.topology().stream().filter(Design::isOwn).map(TopologyEntry::name).toList();
+  }
+
+  private static boolean isOwn(TopologyEntry<?> entry) {
+    return Stream.<Object>concat(
+            Stream.of(entry.model()),
+            entry.deployed().stream().map(inside -> inside.workload().model()))
+        .anyMatch(Origins::runsUsersProcesses);
+  }
+
+  private static boolean countsEffects(Scenario scenario) {
+    return MetricVocabulary.steps(scenario).stream()
+        .anyMatch(step -> step.trigger() instanceof MethodStep.At at && at.afterEffects() != null);
+  }
+
   /** Names what needs the events of all hosts in one order; null if nothing does. */
   static @Nullable String needsOneShard(Scenario scenario) {
     if (scenario.drawsFaults() || !scenario.invariants().isEmpty()) {
       return "A run that draws faults or has invariants";
+    }
+    if (countsEffects(scenario)) {
+      return "A step with afterEffects";
     }
     return countsRequests(scenario) ? "A fault with a count" : null;
   }
@@ -98,11 +140,7 @@ public record Design(EngineSettings settings, List<Entry> entries) {
 
   /** Only a user's processes in a search need the agent. */
   private static Entry watched(Entry plain, TopologyEntry<?> entry, Scenario scenario) {
-    if (scenario.faults() == null
-        || Stream.<Object>concat(
-                Stream.of(entry.model()),
-                entry.deployed().stream().map(inside -> inside.workload().model()))
-            .noneMatch(Origins::runsUsersProcesses)) {
+    if (scenario.faults() == null || !isOwn(entry)) {
       return plain;
     }
     return new Entry(

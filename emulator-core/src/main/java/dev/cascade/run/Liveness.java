@@ -48,6 +48,47 @@ record Liveness(long quietFromNanos, long boundNanos, long endNanos) {
     return Check.holds(name);
   }
 
+  /** The share of the last bound in which an invariant was true. */
+  double shareTrue(InvariantWatch watch) {
+    long falseNanos = 0;
+    for (InvariantWatch.Lapse lapse : watch.lapses()) {
+      falseNanos +=
+          Math.max(
+              0,
+              Math.min(lapse.untilNanos(), endNanos)
+                  - Math.max(lapse.fromNanos(), endNanos - boundNanos));
+    }
+    return 1 - (double) falseNanos / boundNanos;
+  }
+
+  /** Judges an invariant that must be true at the end, when the system should be at rest. */
+  Check atEnd(InvariantWatch watch, List<RecordedOperation> history) {
+    String name = watch.invariant().name();
+    InvariantWatch.Lapse lapse = watch.openLapse().orElse(null);
+    if (isTooShort()) {
+      return Check.untested(name, TOO_SHORT);
+    } else if (lapse == null) {
+      return Check.holds(name);
+    } else if (watch.thrown() != null) {
+      return Check.violated(name, endNanos, watch.violation());
+    }
+    long restNanos = endNanos - boundNanos / 6; // half of the time in which Env.isEnding is true
+    String advice = " Maybe let the clients stop when env.isEnding()?";
+    RecordedOperation last = history.isEmpty() ? null : history.get(history.size() - 1);
+    if (last != null && last.invoked().timeNanos() >= restNanos) {
+      return Check.unknown(
+          name,
+          "It is false at the end, but %s has not stopped.".formatted(last.client()) + advice);
+    }
+    boolean isBusy = lapse.evidence().stream().anyMatch(state -> state.timeNanos() >= restNanos);
+    return Check.violated(
+        name,
+        endNanos,
+        lapse.words(
+            "It is false at the end of the run."
+                + (isBusy ? " Its states still change." + advice : "")));
+  }
+
   /**
    * Judges whether some operation succeeds in each span of the bound. A silent client may be stuck,
    * too.
@@ -79,23 +120,22 @@ record Liveness(long quietFromNanos, long boundNanos, long endNanos) {
             .filter(one -> one.invoked().timeNanos() <= fromNanos + boundNanos)
             .reduce((earlier, later) -> later);
     boolean isSilent = last.isEmpty() || last.get().invoked().timeNanos() <= fromNanos;
-    return last.map(
-                one ->
-                    "\n  The last: %s by %s at %s, %s."
-                        .formatted(
-                            one.operation(),
-                            one.client(),
-                            instant(one.invoked().timeNanos()),
-                            one.ended() == null
-                                ? "left open"
-                                : one.status().name().toLowerCase(Locale.ROOT)))
-            .orElse("")
+    return last.map(one -> "\n  The last: " + words(one)).orElse("")
         + (isSilent
             ? "\n  No client invokes any. Maybe they hang, or lack a timeout? If they stop on purpose, raise progressWithin or turn this check off."
             : "");
   }
 
-  private String span(long fromNanos) {
+  static String words(RecordedOperation one) {
+    return "%s by %s at %s, %s."
+        .formatted(
+            one.operation(),
+            one.client(),
+            instant(one.invoked().timeNanos()),
+            one.ended() == null ? "left open" : one.status().name().toLowerCase(Locale.ROOT));
+  }
+
+  String span(long fromNanos) {
     return "for %s from %s, after the last fault."
         .formatted(DurationText.brief(Duration.ofNanos(boundNanos)), instant(fromNanos));
   }

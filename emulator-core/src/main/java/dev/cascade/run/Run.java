@@ -194,8 +194,9 @@ public final class Run implements AutoCloseable {
 
   /** Prepares the run; must be called first. */
   void start() {
-    failure = engine.failure();
     witness.onStart(engine);
+    engine.boot();
+    failure = engine.failure();
   }
 
   /** Whether the run has ended, for any reason. */

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  *     joining host; else 0
  * @param jitterNanos of a link's latency
  * @param isCued whether it follows a send, a write or an event
+ * @param afterEffects as in {@link MethodStep.At}; null if it begins between turns
  */
 @RecordBuilder
 public record DrawnFault(
@@ -46,7 +47,24 @@ public record DrawnFault(
     Direction direction,
     long amount,
     long jitterNanos,
-    boolean isCued) {
+    boolean isCued,
+    @Nullable Integer afterEffects) {
+
+  /** A fault that begins between turns. */
+  public DrawnFault(
+      FaultKind.Type kind,
+      Duration at,
+      Duration length,
+      String entry,
+      List<String> hosts,
+      List<String> against,
+      Direction direction,
+      long amount,
+      long jitterNanos,
+      boolean isCued) {
+    this(kind, at, length, entry, hosts, against, direction, amount, jitterNanos, isCued, null);
+  }
+
   public DrawnFault {
     hosts = List.copyOf(hosts);
     against = List.copyOf(against);
@@ -119,7 +137,7 @@ public record DrawnFault(
 
   private MethodStep injection(String name) {
     return new MethodStep(
-        name, new MethodStep.At(at), new MethodStep.Inject((Fault) content()), true);
+        name, new MethodStep.At(at, afterEffects), new MethodStep.Inject((Fault) content()), true);
   }
 
   /** The drawn fault that a step is; empty if no draw gives this step. */
@@ -155,7 +173,8 @@ public record DrawnFault(
                     fault instanceof Fault.OnLinks links ? links.direction() : Direction.BOTH,
                     amountOf(fault),
                     fault instanceof Fault.Latency latency ? latency.jitter().toNanos() : 0,
-                    false))
+                    false,
+                    at.afterEffects()))
         .filter(drawn -> drawn.injection(step.name()).isSameAs(step))
         .findFirst();
   }
@@ -201,6 +220,9 @@ public record DrawnFault(
   Tree.Mapping keys() {
     Map<String, @Nullable Object> keys = new LinkedHashMap<>();
     keys.put("at", at);
+    if (afterEffects != null) {
+      keys.put("afterEffects", afterEffects);
+    }
     if (kind.isAction()) {
       keys.put("action", kind.toString());
       keys.put("target", entry);
@@ -231,7 +253,8 @@ public record DrawnFault(
     String time = DurationText.brief(Duration.ofNanos(Math.abs(amount) + jitterNanos));
     String what =
         switch (kind) {
-          case PAUSE, CRASH, KILL, JOIN -> kind + " of " + own;
+          case PAUSE, CRASH, KILL, JOIN ->
+              kind + " of " + own + (afterEffects == null ? "" : " inside a turn");
           case ROLLING_RESTART -> "rolling restart of " + own;
           case PARTITION -> "partition " + links;
           case LOSS -> amount + " % loss " + links;

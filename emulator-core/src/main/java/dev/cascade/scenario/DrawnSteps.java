@@ -33,7 +33,8 @@ public final class DrawnSteps {
     return scenario.method().stream().flatMap(step -> drawn(step).stream()).toList();
   }
 
-  private static Optional<DrawnFault> drawn(MethodStep step) {
+  /** The fault of a step; empty if it was not drawn. */
+  public static Optional<DrawnFault> drawn(MethodStep step) {
     return step.name().startsWith(PREFIX) ? DrawnFault.of(step) : Optional.empty();
   }
 

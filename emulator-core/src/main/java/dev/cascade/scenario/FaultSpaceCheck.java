@@ -1,7 +1,9 @@
 package dev.cascade.scenario;
 
+import dev.cascade.fault.Fault;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
+import dev.cascade.fault.Target;
 import dev.cascade.node.Suggestion;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.config.Problems;
@@ -10,9 +12,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
-/** Checks the section {@code survives} against the rest of its scenario. */
+/**
+ * Checks the section {@code survives}, and steps inside turns, against the rest of their scenario.
+ */
 record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems problems) {
   void check(Set<String> entries, Set<String> hosts) {
+    scenario.method().forEach(step -> checkEffects(step, Section.METHOD));
+    scenario.rollbacks().forEach(step -> checkEffects(step, Section.ROLLBACKS));
     FaultSpace space = scenario.faults();
     if (space == null || !space.draw()) {
       return;
@@ -57,6 +63,29 @@ record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems proble
                   .formatted(step.name()));
         }
       }
+    }
+  }
+
+  private void checkEffects(MethodStep step, Section section) {
+    if (!(step.trigger() instanceof MethodStep.At at) || at.afterEffects() == null) {
+      return;
+    }
+    Location place = where.of(section.key, step.name(), "afterEffects");
+    if (!(step.deed() instanceof MethodStep.Inject inject
+        && (inject.fault() instanceof Fault.Crash || inject.fault() instanceof Fault.OnLinks))) {
+      problems.error(
+          place,
+          "Only a crash or a fault of links can begin inside a turn. Maybe leave out afterEffects?");
+      return;
+    }
+    Target target = inject.fault().targets().get(0);
+    if (target.mode() != Target.Mode.ALL
+        || !target.zones().isEmpty()
+        || !target.labels().isEmpty()
+        || (target.process() != null && inject.fault() instanceof Fault.OnLinks)) {
+      problems.error(
+          place,
+          "The afterEffects needs a target that names an entry or hosts, or for a crash also a host/process. Maybe name one host?");
     }
   }
 

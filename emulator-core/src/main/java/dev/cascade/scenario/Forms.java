@@ -113,7 +113,7 @@ public final class Forms {
           action,
           enabled,
           optional,
-          new StepExtras(1, Duration.ZERO));
+          new StepExtras(1, Duration.ZERO, null));
     }
 
     public Step {
@@ -127,6 +127,10 @@ public final class Forms {
             "A step needs either at or when"
                 + (at == null ? "." : ", not both.")
                 + " Maybe at: 1m?");
+      }
+      if (extras.afterEffects() != null && at == null) {
+        throw new IllegalArgumentException(
+            "The afterEffects can only be used with at. Maybe at: 1s in place of when?");
       }
       if (after != null && when == null) {
         throw new IllegalArgumentException(
@@ -144,8 +148,15 @@ public final class Forms {
       @JsonProperty(defaultValue = "0s")
           @JsonPropertyDescription(
               "Time after each run, and after the duration of its fault, in which the condition is ignored.")
-          Duration cooldown) {
+          Duration cooldown,
+      @JsonPropertyDescription(
+              "Lets a crash or a fault of links begin inside a turn: from the time in at, this many of the target's sends, writes and syncs pass first. For links, the messages from and to the target count. The duration still counts from at.")
+          @Nullable Integer afterEffects) {
     StepExtras {
+      if (afterEffects != null && afterEffects < 0) {
+        throw new IllegalArgumentException(
+            "The afterEffects (%d) cannot be negative.".formatted(afterEffects));
+      }
       MethodStep.When.checkRepeats(times, cooldown);
     }
   }

@@ -81,7 +81,7 @@ final class MethodReader {
 
   private static MethodStep.Trigger trigger(Forms.Step form) {
     if (form.at() != null) {
-      return new MethodStep.At(form.at());
+      return new MethodStep.At(form.at(), form.extras().afterEffects());
     }
     return new MethodStep.When(
         String.valueOf(form.when()),

@@ -5,6 +5,7 @@ import dev.cascade.fault.Target;
 import dev.cascade.node.Action;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One step of the method: an action and its trigger. Executing it records an event with the step's
@@ -40,8 +41,15 @@ public record MethodStep(String name, Trigger trigger, Deed deed, boolean option
    * At a time of the run.
    *
    * @param time since its start
+   * @param afterEffects the target's sends, writes and syncs that pass from then on; the fault
+   *     begins before the next one. If null, it begins at once
    */
-  public record At(Duration time) implements Trigger {}
+  public record At(Duration time, @Nullable Integer afterEffects) implements Trigger {
+    /** Creates a trigger that fires between turns. */
+    public At(Duration time) {
+      this(time, null);
+    }
+  }
 
   /**
    * When a condition has become visible and a person has had the time to act on it.

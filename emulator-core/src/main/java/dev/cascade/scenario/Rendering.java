@@ -131,6 +131,9 @@ public final class Rendering {
     values.put("name", step.name());
     if (step.trigger() instanceof At at) {
       values.put("at", at.time());
+      if (at.afterEffects() != null) {
+        values.put("afterEffects", at.afterEffects());
+      }
     } else if (step.trigger() instanceof When when) {
       values.put("when", when.condition());
       values.put("after", when.after());

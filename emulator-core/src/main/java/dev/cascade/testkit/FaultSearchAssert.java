@@ -105,7 +105,7 @@ public final class FaultSearchAssert {
     return this;
   }
 
-  /** Adds a condition that must be true after each change of the published states. */
+  /** Adds a condition that must be true after each publish, and when a process ends. */
   public FaultSearchAssert always(String name, Predicate<World> condition) {
     return add(Invariant.always(name, condition));
   }
@@ -118,6 +118,14 @@ public final class FaultSearchAssert {
   /** Adds a condition that, after the last fault, is false for {@link #progressWithin} at most. */
   public FaultSearchAssert eventually(String name, Predicate<World> condition) {
     return add(Invariant.eventually(name, condition));
+  }
+
+  /**
+   * Adds a condition that must be true at the end of each run. The clients should stop before, when
+   * {@code env.isEnding()}.
+   */
+  public FaultSearchAssert atEnd(String name, Predicate<World> condition) {
+    return add(Invariant.atEnd(name, condition));
   }
 
   private FaultSearchAssert add(Invariant invariant) {
@@ -134,17 +142,25 @@ public final class FaultSearchAssert {
    * have tested each check. Prints what they covered.
    */
   public void holdsIn(int runs) {
+    System.out.println(
+        SearchFailure.covered(
+            Objects.requireNonNullElse(RunningTest.name(), "The search") + " holds",
+            passing(runs)));
+  }
+
+  /** Returns the outcome of a search that holds, or throws. */
+  Search.Outcome passing(int runs) {
     Search search = search();
     Search.Outcome outcome = run(search, runs);
     if (!outcome.tally().hits().isEmpty()) {
       throw SearchFailure.of(shrunk(search, outcome));
     }
+    Look first = outcome.tally().first();
+    if (first != null) {
+      requireRepeat(search, first, search.repeat(first.seed()));
+    }
     requireNoGap(outcome, runs);
-    Look first = Objects.requireNonNull(outcome.tally().first());
-    requireRepeat(search, first, search.repeat(first.seed()));
-    System.out.println(
-        SearchFailure.covered(
-            Objects.requireNonNullElse(RunningTest.name(), "The search") + " holds", outcome));
+    return outcome;
   }
 
   /** Asserts that the search finds a violation in at most this many runs, as for a planted bug. */
@@ -186,6 +202,7 @@ public final class FaultSearchAssert {
     }
     run.findings().properties().forEach(new Warnings()::printNotesOf);
     new Warnings().printAll(run.findings().checks().unused());
+    new Warnings().printDoubtsOf(run);
   }
 
   private Emulation prepared(FaultSpace faults) {

@@ -4,16 +4,17 @@ import dev.cascade.engine.RunFailure;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Checks;
 import dev.cascade.run.RunResult;
-import dev.cascade.scenario.DrawnFault;
-import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.run.diagram.FaultWords;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
+import dev.cascade.study.explore.Coverage;
 import dev.cascade.study.explore.Search;
 import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The messages of a fault search. */
 final class SearchFailure {
@@ -41,7 +42,7 @@ final class SearchFailure {
             : run.scenario().method().isEmpty()
                 ? "It needs no fault."
                 : "It needs no fault beyond the scenario's own steps.");
-    List<String> drawn = DrawnSteps.of(run.scenario()).stream().map(DrawnFault::words).toList();
+    List<String> drawn = FaultWords.ofDrawn(run);
     // holdsWith also takes steps that no search draws
     (drawn.size() < found.faults().size() ? found.faults() : drawn)
         .forEach(fault -> lines.addAll(Wrapping.ofLines("  " + fault)));
@@ -84,9 +85,9 @@ final class SearchFailure {
     List<String> lines =
         new ArrayList<>(
             Wrapping.ofLines("%s in %d runs.".formatted(headline, outcome.tally().runs())));
-    outcome
-        .coverage()
-        .lines()
+    Stream.concat(
+            outcome.coverage().lines().stream(),
+            outcome.coverage().warnings().stream().map(text -> new Coverage.Line("warning", text)))
         .forEach(
             line ->
                 lines.addAll(

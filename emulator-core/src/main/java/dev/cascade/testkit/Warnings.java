@@ -1,5 +1,7 @@
 package dev.cascade.testkit;
 
+import dev.cascade.engine.check.Usage;
+import dev.cascade.random.DurationText;
 import dev.cascade.run.Checks;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
@@ -37,6 +39,22 @@ final class Warnings implements Runner.Listener {
     if (!property.result().notes().isEmpty() && printed.add(property.name())) {
       property.result().notes().forEach(note -> print(test, property.name() + ": " + note));
     }
+  }
+
+  /** For a run with written faults, which stands for a search. */
+  void printDoubtsOf(RunResult run) {
+    run.findings().checks().usage().stream()
+        .filter(one -> one.topic() == Usage.Topic.DOUBT)
+        .forEach(one -> print(test, one.owner() + ": " + one.subject()));
+    run.findings()
+        .missedFaults()
+        .forEach(
+            miss ->
+                print(
+                    test,
+                    "The %s at %s had no effect: %s."
+                        .formatted(
+                            miss.action(), DurationText.instant(miss.time()), miss.reason())));
   }
 
   void printAll(List<String> warnings) {

@@ -78,6 +78,10 @@ class DrawnFaultsScenarioTest {
     assertThat(all)
         .map(DrawnFault::kind)
         .hasSameElementsAs(ALL.kinds().stream().map(FaultKind::kind).toList());
+    assertThat(all)
+        .filteredOn(one -> one.afterEffects() != null)
+        .map(one -> one.kind().isOfLinks())
+        .containsOnly(true, false);
     assertThat(all).map(DrawnFault::isCued).containsOnly(true, false);
     assertThat(all).map(DrawnFault::direction).containsOnly(Direction.values());
   }

@@ -88,6 +88,9 @@ public record SearchAnswer(
     json.set("operations", ResultMapper.tree(coverage.operations()));
     coverage.decided().forEach(json.putObject("checked")::put);
     gaps().forEach(json.putArray("gaps")::add);
+    warnings().forEach(json.putArray("warnings")::add);
+    ObjectNode effects = json.putObject("effects");
+    coverage.effects().forEach((kind, count) -> effects.put(kind.toString(), count));
     json.put("secondsPerRun", tally.secondsPerRun());
     json.put("wallSeconds", wall.toNanos() / 1e9);
     Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
@@ -144,7 +147,7 @@ public record SearchAnswer(
                 perRun(tally.choices(), tally.runs()),
                 perRun(tally.messages(), tally.runs())));
     coverage.lines().forEach(line -> print(line.label(), line.text(), out));
-    coverage.unused().forEach(warning -> print("warning", warning, out));
+    warnings().forEach(warning -> print("warning", warning, out));
     gaps().forEach(gap -> print(tally.hits().isEmpty() ? "inconclusive" : "warning", gap, out));
     if (tally.unjudged() > 0) {
       out.println("    not judged   " + Figures.count(tally.unjudged(), "run"));
@@ -170,6 +173,14 @@ public record SearchAnswer(
   private static void print(String label, String text, PrintWriter out) {
     Wrapping.of("    %-12s %s".formatted(label, text.replace('\n', ' ')), 17, 80)
         .forEach(out::println);
+  }
+
+  private List<String> warnings() {
+    List<String> all = new ArrayList<>(coverage.unused());
+    if (tally.hits().isEmpty()) {
+      all.addAll(coverage.warnings());
+    }
+    return all;
   }
 
   private List<String> gaps() {

@@ -643,9 +643,29 @@ public final class CorrectionTable {
               run ->
                   run.spec()
                       .onlyIf(run.hostsMayFail() && run.mentions("sum\\(\\s*gauge"))
-                      .noSetting()));
+                      .noSetting()),
+          // ---- after 0.5: searches for faults
+          new Row(
+              FIFTH,
+              "faults inside turns",
+              "Drawn faults also begin inside a turn, and meet the first messages.",
+              run -> survives(run).noSetting()),
+          new Row(
+              FIFTH,
+              "progress of each client",
+              "Progress is demanded of each client, key and kind of operation.",
+              run -> survives(run).noSetting()),
+          new Row(
+              FIFTH,
+              "repeated states",
+              "Invariants and ever see a state that repeats the one before.",
+              run -> survives(run).noSetting()));
 
   private CorrectionTable() {}
+
+  private static FileValues survives(RunFacts run) {
+    return run.spec().at("survives").where(Setting::isGiven);
+  }
 
   private static String words(Setting list) {
     return "[" + String.join(",", list.items().stream().map(Setting::text).toList()) + "]";

@@ -3,7 +3,7 @@ package dev.cascade.engine.check;
 import dev.cascade.node.Address;
 import org.jspecify.annotations.Nullable;
 
-/** Learns of the moments right after which a fault may do the most harm. */
+/** Learns of the moments at which a fault may do the most harm. */
 public interface Cues {
   /** What a process has just done. */
   enum Kind {
@@ -20,6 +20,9 @@ public interface Cues {
    * @param receiver null unless it has sent a message
    */
   void on(long nowNanos, Kind kind, String label, Address process, @Nullable Address receiver);
+
+  /** Called before an effect; it may {@code halt} the process or {@code holdMessages}. */
+  void before(long nowNanos, TurnEffect effect);
 
   /** The time at which the engine must pause, at the latest. */
   long pauseAtNanos();

@@ -4,6 +4,7 @@ import dev.cascade.node.Invariant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +12,12 @@ import org.jspecify.annotations.Nullable;
 public final class InvariantWatch {
   private final Invariant invariant;
 
-  /** At most one for each change of the states, which are bounded. */
+  /** At most one for each of the states, which are bounded. */
   private final List<Lapse> lapses = new ArrayList<>();
 
+  private final ReadTypes readTypes = new ReadTypes();
   private boolean wasTrue;
+  private boolean wasFalse;
   private boolean hasReadState;
   private @Nullable Throwable thrown;
 
@@ -45,7 +48,7 @@ public final class InvariantWatch {
     if (wasTrue && invariant.mode() == Invariant.Mode.SOMETIMES) {
       return true;
     }
-    states.beginReading(nowNanos);
+    states.beginReading(nowNanos, readTypes);
     boolean isTrue = false;
     try {
       isTrue = invariant.condition().test(states);
@@ -55,6 +58,7 @@ public final class InvariantWatch {
       thrown = defect;
     }
     wasTrue |= isTrue;
+    wasFalse |= !isTrue;
     hasReadState |= states.hasReadAny();
     int last = lapses.size() - 1;
     Lapse open =
@@ -79,6 +83,19 @@ public final class InvariantWatch {
   /** Whether the condition was true at least once. */
   public boolean wasTrue() {
     return wasTrue;
+  }
+
+  boolean wasFalse() {
+    return wasFalse;
+  }
+
+  ReadTypes readTypes() {
+    return readTypes;
+  }
+
+  /** The period since which it is false; empty if it is true. */
+  public Optional<Lapse> openLapse() {
+    return lapses.stream().filter(lapse -> lapse.untilNanos() == Long.MAX_VALUE).findFirst();
   }
 
   /** Whether the condition ever got a state; if not, it has tested nothing. */

@@ -2,6 +2,7 @@ package dev.cascade.engine.check;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.Invariant;
+import dev.cascade.node.World;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -12,25 +13,46 @@ public final class Invariants {
   private final PublishedStates states = new PublishedStates();
   private final List<InvariantWatch> watches;
   private final Consumer<InvariantWatch> onViolation;
+  private final boolean keepsStates;
   private @Nullable InvariantWatch violated;
 
-  public Invariants(List<Invariant> invariants, Consumer<InvariantWatch> onViolation) {
-    this.watches = invariants.stream().map(InvariantWatch::new).toList();
+  public Invariants(Scrutiny scrutiny, Consumer<InvariantWatch> onViolation) {
+    this.keepsStates = scrutiny.keepsStates();
+    this.watches = scrutiny.invariants().stream().map(InvariantWatch::new).toList();
     this.onViolation = onViolation;
   }
 
   /** Whether states are still tested. */
   public boolean isActive() {
-    return !watches.isEmpty() && violated == null && !states.isFull();
+    return (keepsStates || !watches.isEmpty()) && violated == null && !states.isFull();
   }
 
-  /** Takes a state that nobody changes any more; false if its process has it already. */
+  /** Takes a state that nobody changes any more; false for a repeat that violates nothing. */
   public boolean publish(PublishedState state, BooleanSupplier alive) {
     boolean isNew = states.add(state, alive);
-    if (isNew) {
-      test(state.timeNanos());
-    }
-    return isNew;
+    test(state.timeNanos());
+    return isNew || violated != null;
+  }
+
+  /** Notes that a process has no state on purpose. */
+  public void forget(Address process) {
+    states.forget(process);
+  }
+
+  /** The states, for a reader that is no invariant. */
+  public World world(long nowNanos) {
+    states.beginReading(nowNanos, new ReadTypes());
+    return states;
+  }
+
+  /** What the end of the run shows about the blind spots of an invariant. */
+  public BlindSpots blindSpots(InvariantWatch watch, long nowNanos) {
+    return new BlindSpots(watch, world(nowNanos), states.unreplaced());
+  }
+
+  /** A hash of the values of all states. */
+  public long statesHash() {
+    return states.hash();
   }
 
   /** A process has ended, and its states with it. */
@@ -42,16 +64,17 @@ public final class Invariants {
 
   /** The run is over. A condition that nothing has called may still hold without any state. */
   public void finish(long nowNanos) {
-    if (states.isEmpty()) {
-      watches.stream()
-          .filter(watch -> watch.invariant().mode() == Invariant.Mode.ALWAYS)
-          .forEach(watch -> watch.test(states, nowNanos));
+    for (InvariantWatch watch : watches) {
+      Invariant.Mode mode = watch.invariant().mode();
+      if (mode == Invariant.Mode.AT_END || (mode == Invariant.Mode.ALWAYS && states.isEmpty())) {
+        watch.test(states, nowNanos);
+      }
     }
   }
 
   private void test(long nowNanos) {
     for (InvariantWatch watch : watches) {
-      if (!watch.test(states, nowNanos)) {
+      if (watch.invariant().mode() != Invariant.Mode.AT_END && !watch.test(states, nowNanos)) {
         violated = watch;
         onViolation.accept(watch);
         return;

@@ -9,6 +9,8 @@ import dev.cascade.node.Address;
 import dev.cascade.random.Hash64;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -22,8 +24,10 @@ public final class OperationLog {
   private final List<Open<?>> all = new ArrayList<>();
   private final LongSupplier clock;
   private final UnaryOperator<Object> copy;
+  private final Map<String, Long> abandonedUntil = new TreeMap<>(); // by client, as an order
   private long order;
   private long leftOut;
+  private @Nullable RecordedOperation stalled;
 
   /** An operation without a sequential model. */
   public record Unmodelled(String name) implements SequentialOperation<Object, Object> {
@@ -92,9 +96,35 @@ public final class OperationLog {
     return all.stream().map(open -> open.recorded).toList();
   }
 
+  /** A client's program has ended, although its process goes on. */
+  public void abandon(Address client) {
+    abandonedUntil.put(client.toString(), order);
+  }
+
+  /** For each living client its last operation, if that has no outcome yet. */
+  public List<RecordedOperation> awaited() {
+    Map<String, Open<?>> last = new TreeMap<>();
+    all.forEach(open -> last.put(open.recorded.client(), open));
+    return last.values().stream()
+        .filter(open -> open.recorded.ended() == null && open.alive.getAsBoolean())
+        .map(open -> open.recorded)
+        .filter(one -> one.invoked().order() >= abandonedUntil.getOrDefault(one.client(), 0L))
+        .toList();
+  }
+
   /** Those that have a sequential model. */
   public List<RecordedOperation> modelled() {
     return history().stream().filter(one -> !(one.operation() instanceof Unmodelled)).toList();
+  }
+
+  /** Marks the operation that shows why a client, key or kind makes no progress. */
+  public void stalled(RecordedOperation first) {
+    stalled = first;
+  }
+
+  /** That operation, for a diagram; null if there is none. */
+  public @Nullable RecordedOperation stalled() {
+    return stalled;
   }
 
   /** A hash of the outcomes and results of all operations. */

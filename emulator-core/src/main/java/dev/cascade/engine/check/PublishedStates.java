@@ -2,6 +2,7 @@ package dev.cascade.engine.check;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.World;
+import dev.cascade.random.Hash64;
 import java.time.Duration;
 import java.util.AbstractList;
 import java.util.ArrayList;
@@ -49,6 +50,10 @@ final class PublishedStates implements World {
   private final Map<List<Object>, Agreement> agreements = new LinkedHashMap<>();
   private final List<List<PublishedState>> read = new ArrayList<>();
   private final List<PublishedState> blamed = new ArrayList<>();
+  private final SortedMap<Address, Map<Class<?>, PublishedState>> lost =
+      new TreeMap<>(); // in crashes
+  private ReadTypes asked = new ReadTypes();
+  private long hash;
   private boolean hasReadAny;
   private long nowNanos;
 
@@ -58,10 +63,11 @@ final class PublishedStates implements World {
   private static final class Agreement {
     private final Map<@Nullable Object, PublishedState> firstByKey = new LinkedHashMap<>();
     private int checked;
+    private boolean isWholeKey;
     private List<PublishedState> conflict = List.of();
   }
 
-  /** Adds a state; false if the process has it already. */
+  /** Adds a state; false if it repeats the current one of its process. */
   boolean add(PublishedState state, BooleanSupplier alive) {
     Owner owner =
         owners.computeIfAbsent(state.process(), any -> new Owner(alive, new LinkedHashMap<>()));
@@ -69,21 +75,50 @@ final class PublishedStates implements World {
     PublishedState before = owner.states().remove(slot);
     boolean isNew = before == null || !before.value().equals(state.value());
     owner.states().put(slot, isNew ? state : before);
-    if (isNew) {
-      all.add(state);
-      byType.forEach(
-          (type, states) -> {
-            if (type.isInstance(state.value())) {
-              states.add(state);
-            }
-          });
-    }
+    all.add(state);
+    hash = Hash64.combine(hash, isNew ? ValueHash.of(state.value()) : 0);
+    byType.forEach(
+        (type, states) -> {
+          if (type.isInstance(state.value())) {
+            states.add(state);
+          }
+        });
     return isNew;
   }
 
   /** Forgets the current states of a process that has ended; false if it had none. */
   boolean remove(Address process) {
-    return owners.remove(process) != null;
+    Owner owner = owners.remove(process);
+    if (owner != null) {
+      lost.computeIfAbsent(process, any -> new LinkedHashMap<>()).putAll(owner.states());
+    }
+    return owner != null;
+  }
+
+  /** Notes that a process has no state on purpose. */
+  void forget(Address process) {
+    lost.remove(process);
+  }
+
+  /** The last states of processes that have ended since, and have published none in their place. */
+  List<PublishedState> unreplaced() {
+    List<PublishedState> found = new ArrayList<>();
+    lost.forEach(
+        (process, states) -> {
+          Owner owner = owners.get(process);
+          states.forEach(
+              (slot, state) -> {
+                if (owner == null || !owner.states().containsKey(slot)) {
+                  found.add(state);
+                }
+              });
+        });
+    return found;
+  }
+
+  /** A hash of the values of all states. */
+  long hash() {
+    return hash;
   }
 
   boolean isEmpty() {
@@ -95,7 +130,8 @@ final class PublishedStates implements World {
   }
 
   /** Begins the test of one condition. */
-  void beginReading(long timeNanos) {
+  void beginReading(long timeNanos, ReadTypes into) {
+    asked = into;
     nowNanos = timeNanos;
     read.clear();
     blamed.clear();
@@ -137,6 +173,8 @@ final class PublishedStates implements World {
 
   @Override
   public <T> SortedMap<Address, T> byProcess(Class<T> type) {
+    asked.all().add(type);
+    asked.current().add(type);
     SortedMap<Address, T> values = new TreeMap<>();
     List<PublishedState> states = new ArrayList<>();
     for (Owner owner : owners.values()) {
@@ -156,6 +194,7 @@ final class PublishedStates implements World {
 
   @Override
   public <T> List<T> ever(Class<T> type) {
+    asked.all().add(type);
     List<PublishedState> states = of(type);
     noteRead(states);
     return new AbstractList<>() {
@@ -174,7 +213,8 @@ final class PublishedStates implements World {
   @Override
   public boolean neverHad(Class<?> type) {
     hasReadAny = true;
-    return ever(type).isEmpty();
+    noteRead(of(type));
+    return of(type).isEmpty();
   }
 
   @Override
@@ -197,18 +237,35 @@ final class PublishedStates implements World {
 
   @Override
   public <T> boolean agree(Class<T> type, Function<? super T, ?> key) {
+    return hasNoConflict(type, key, true);
+  }
+
+  @Override
+  public <T> boolean unique(Class<T> type, Function<? super T, ?> key) {
+    return hasNoConflict(type, key, false);
+  }
+
+  private <T> boolean hasNoConflict(Class<T> type, Function<? super T, ?> key, boolean mayRepeat) {
+    asked.all().add(type);
     if (agreements.size() == AGREEMENTS_MAX) {
       agreements.clear();
     }
-    Agreement agreement = agreements.computeIfAbsent(List.of(type, key), any -> new Agreement());
+    Agreement agreement =
+        agreements.computeIfAbsent(List.of(type, key, mayRepeat), any -> new Agreement());
     List<PublishedState> states = of(type);
+    if (mayRepeat && agreement.checked == 0 && !states.isEmpty()) {
+      agreement.isWholeKey = WholeKeys.isWhole(type, type.cast(states.get(0).value()), key);
+    }
     while (agreement.conflict.isEmpty() && agreement.checked < states.size()) {
       PublishedState next = states.get(agreement.checked++);
       PublishedState first =
           agreement.firstByKey.putIfAbsent(key.apply(type.cast(next.value())), next);
-      if (first != null && !first.value().equals(next.value())) {
+      if (first != null && !(mayRepeat && first.value().equals(next.value()))) {
         agreement.conflict = List.of(first, next);
       }
+    }
+    if (agreement.isWholeKey) {
+      asked.wholeKeys().add(type);
     }
     hasReadAny |= !states.isEmpty();
     noteRead(agreement.conflict);

@@ -8,9 +8,25 @@ import java.util.List;
  *
  * @param isStrict whether messages and the values of files are copied, so that a later change of
  *     one does not reach a peer or a disk, and failed assertions pass supervisors
+ * @param ownEntries the entries with a user's own behaviors, whose timers are followed
+ * @param keepsStates whether published states are kept also without invariants
+ * @param bootsLater whether the first hosts wait for {@code Engine.boot}, so that faults can meet
+ *     their first turns
+ * @param endingNanos the time from which {@code Env.isEnding} is true
  */
-public record Scrutiny(boolean isStrict, List<Invariant> invariants) {
+public record Scrutiny(
+    boolean isStrict,
+    List<Invariant> invariants,
+    List<String> ownEntries,
+    boolean keepsStates,
+    boolean bootsLater,
+    long endingNanos) {
   public static final Scrutiny NONE = new Scrutiny(false, List.of());
+
+  /** For a run in which no fault begins inside a turn. */
+  public Scrutiny(boolean isStrict, List<Invariant> invariants) {
+    this(isStrict, invariants, List.of(), false, false, Long.MAX_VALUE);
+  }
 
   public Scrutiny {
     invariants = List.copyOf(invariants);

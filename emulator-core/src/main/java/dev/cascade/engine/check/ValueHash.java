@@ -3,7 +3,6 @@ package dev.cascade.engine.check;
 import dev.cascade.random.Hash64;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
-import java.lang.reflect.RecordComponent;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
@@ -14,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -24,6 +24,21 @@ import scala.jdk.javaapi.CollectionConverters;
 final class ValueHash {
   /** Levels of nesting that count; the limit ends a cycle. */
   private static final int DEPTH_MAX = 8;
+
+  /** The readable fields of a record, in the order of its components. */
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          return Stream.of(type.getRecordComponents())
+              .flatMap(
+                  part ->
+                      Stream.of(type.getDeclaredFields())
+                          .filter(field -> field.getName().equals(part.getName())))
+              .filter(Field::trySetAccessible)
+              .toList();
+        }
+      };
 
   private ValueHash() {}
 
@@ -87,12 +102,12 @@ final class ValueHash {
     return value instanceof Record ? components(value) : List.of();
   }
 
-  private static List<?> components(Object value) {
+  /** The values of a record. */
+  static List<@Nullable Object> components(Object value) {
     List<@Nullable Object> all = new ArrayList<>();
-    for (RecordComponent component : value.getClass().getRecordComponents()) {
+    for (Field field : FIELDS.get(value.getClass())) {
       try {
-        Field field = value.getClass().getDeclaredField(component.getName());
-        all.add(field.trySetAccessible() ? field.get(value) : null);
+        all.add(field.get(value));
       } catch (ReflectiveOperationException impossible) {
         throw new IllegalStateException(impossible);
       }

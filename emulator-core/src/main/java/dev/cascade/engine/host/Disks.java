@@ -3,6 +3,7 @@ package dev.cascade.engine.host;
 import dev.cascade.node.Disk;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -15,6 +16,7 @@ public final class Disks {
   private FileTable machine = new FileTable();
   private Space space = new Space();
   private @Nullable InlineSync inline;
+  private @Nullable Map<FileTable, FileTable> scratch;
 
   private record InlineSync(FileTable table, long lastChange, long endNanos) {}
 
@@ -29,6 +31,19 @@ public final class Disks {
       case MACHINE -> machine;
       case VOLUME -> volume;
     };
+  }
+
+  /** A copy of some files for halted processes, which must still read what they write. */
+  public FileTable scratchOf(FileTable table) {
+    if (scratch == null) {
+      scratch = new LinkedHashMap<>();
+    }
+    return scratch.computeIfAbsent(table, FileTable::copy);
+  }
+
+  /** Forgets the writes of the processes that were halted before. */
+  public void dropScratch() {
+    scratch = null;
   }
 
   /** The space of the machine's own disk. */

@@ -96,6 +96,13 @@ public final class FileTable {
     return new ArrayList<>(names);
   }
 
+  /** The same contents, all safe. */
+  FileTable copy() {
+    FileTable copy = new FileTable();
+    copy.files.putAll(files);
+    return copy;
+  }
+
   /** The number of the latest change. */
   public long changes() {
     return changes;

@@ -88,7 +88,13 @@ final class Bands {
                         || names.contains(Labels.host(process))
                         || fault.targets().stream().anyMatch(target -> covers(target, process)))
             .toList();
-    return new Band(label, from, from + length.toNanos(), affected, fault instanceof Fault.OnLinks);
+    long start = step.trigger() instanceof MethodStep.At timed ? timed.time().toNanos() : from;
+    return new Band(
+        label + FaultWords.place(entry),
+        from,
+        start + length.toNanos(),
+        affected,
+        fault instanceof Fault.OnLinks);
   }
 
   /**

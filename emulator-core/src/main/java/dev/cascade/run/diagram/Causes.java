@@ -157,7 +157,8 @@ final class Causes {
           Linearizability.check(inspection.operations().modelled(), Linearizability.STEP_LIMIT);
       judgement.unexplained().forEach(one -> ofOperation(one, one.equals(judgement.culprit())));
     } else if (name.equals(Checks.PROGRESS)) {
-      ofStandstill(inspection.operations().history());
+      RecordedOperation stalled = inspection.operations().stalled();
+      ofStandstill(stalled == null ? inspection.operations().history() : List.of(stalled));
     } else {
       ofThrown(name, failure);
     }
@@ -173,7 +174,9 @@ final class Causes {
   }
 
   private void ofInvariant(InvariantWatch watch) {
-    isStandstill = watch.invariant().mode() == Invariant.Mode.EVENTUALLY;
+    isStandstill =
+        watch.invariant().mode() == Invariant.Mode.EVENTUALLY
+            || watch.invariant().mode() == Invariant.Mode.AT_END;
     List<PublishedState> read =
         watch.lapses().stream()
             .filter(lapse -> lapse.fromNanos() <= timeNanos)

@@ -1,5 +1,6 @@
 package dev.cascade.run.method;
 
+import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Direction;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
@@ -10,6 +11,7 @@ import dev.cascade.node.Reference;
 import dev.cascade.random.RandomStream;
 import dev.cascade.scenario.DrawableActions;
 import dev.cascade.scenario.DrawnFault;
+import dev.cascade.scenario.DrawnFaultCopy;
 import dev.cascade.scenario.Scenario;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -24,6 +26,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,9 +40,13 @@ final class FaultChoice {
   /** Joins in one run: two can race, and more only make it slower. */
   private static final int JOINS_MAX = 2;
 
+  /** The length of a fault that is meant for one message and those right behind it. */
+  private static final long BRIEF_NANOS = 1_000_000;
+
   private final FaultSpace space;
   private final DrawableActions actions;
   private final Calm calm;
+  private final Recoveries recoveries;
   private final long periodNanos;
   private final long untilNanos;
   private final List<FaultKind> kinds = new ArrayList<>();
@@ -53,11 +60,17 @@ final class FaultChoice {
    * 2012).
    */
   FaultChoice(
-      Scenario scenario, RandomStream random, Calm calm, long periodNanos, long untilNanos) {
+      Scenario scenario,
+      RandomStream random,
+      Calm calm,
+      Recoveries recoveries,
+      long periodNanos,
+      long untilNanos) {
     this.space = Objects.requireNonNull(scenario.faults());
     this.actions = new DrawableActions(scenario);
     this.random = random;
     this.calm = calm;
+    this.recoveries = recoveries;
     this.periodNanos = periodNanos;
     this.untilNanos = untilNanos;
     kinds.addAll(some(space.kinds(), 1 + random.nextInt(space.kinds().size())));
@@ -87,14 +100,8 @@ final class FaultChoice {
     FaultKind kind = random.pick(kinds);
     long length = length(kind, nowNanos);
     FaultKind.Type type = kind.kind();
-    Set<String> failed =
-        hostsOf(
-            fault ->
-                fault.kind().failsHosts() && !fault.kind().isAction() && endOf(fault) >= nowNanos);
-    int room =
-        space.atOnce() == null || !type.failsHosts()
-            ? hosts.size()
-            : space.atOnce() - failed.size() - rolling(nowNanos).size();
+    Set<String> failed = failed(nowNanos);
+    int room = room(type, nowNanos, failed, hosts);
     if (type.isAction()) {
       DrawnFault action = room > 0 ? action(kind, nowNanos, hosts, suspects) : null;
       if (action != null) {
@@ -103,9 +110,7 @@ final class FaultChoice {
       return action;
     }
     List<HostInfo> free =
-        free(kind, nowNanos, hosts).stream()
-            .filter(host -> room > 0 || failed.contains(host.name()))
-            .toList();
+        free(kind, nowNanos, hosts).stream().filter(host -> fits(host, room, failed)).toList();
     if (free.isEmpty() || (type.isOfLinks() && hosts.size() < 2)) {
       return null;
     }
@@ -121,12 +126,9 @@ final class FaultChoice {
       }
       names = List.of(first.name() + "/" + random.pick(running));
     }
-    long amount = amount(kind);
-    if (type == FaultKind.Type.LATENCY) { // its messages must arrive within the period, too
-      amount = Math.min(amount, untilNanos - calm.drainedAfter(nowNanos + length));
-      if (amount <= 0) {
-        return null;
-      }
+    long amount = amount(kind, nowNanos + length);
+    if (type == FaultKind.Type.LATENCY && amount <= 0) {
+      return null;
     }
     long jitter = type == FaultKind.Type.LATENCY && random.chance(0.5) ? amount / 2 : 0;
     boolean isOneWay = type.isOfLinks() && random.chance(0.35);
@@ -144,6 +146,102 @@ final class FaultChoice {
             !suspects.isEmpty());
     drawn.add(fault);
     return fault;
+  }
+
+  /**
+   * Draws a crash or kill that prevents an effect, or a fault of links that is sure to meet it;
+   * null if the limits allow none.
+   *
+   * @param passed counts the effects that its step must let pass
+   */
+  @Nullable DrawnFault inside(
+      RandomStream choices,
+      long nowNanos,
+      List<HostInfo> hosts,
+      TurnEffect effect,
+      ToIntFunction<DrawnFault> passed) {
+    List<FaultKind> fitting =
+        kinds.stream()
+            .filter(kind -> endsOf(effect, kind).stream().anyMatch(kind::mayHit))
+            .toList();
+    if (nowNanos >= untilNanos || drawn.size() == space.perRun() || fitting.isEmpty()) {
+      return null;
+    }
+    random = choices;
+    FaultKind kind = random.pick(fitting);
+    FaultKind.Type type = kind.kind();
+    Set<String> failed = failed(nowNanos);
+    int room = room(type, nowNanos, failed, hosts);
+    List<HostInfo> ends = endsOf(effect, kind);
+    List<HostInfo> free =
+        free(kind, nowNanos, ends).stream().filter(host -> fits(host, room, failed)).toList();
+    boolean isShare = type == FaultKind.Type.LOSS || type == FaultKind.Type.DUPLICATE;
+    boolean isBrief = isShare || (type.isOfLinks() && random.chance(0.5));
+    long length = Math.min(length(kind, nowNanos), isBrief ? BRIEF_NANOS : Long.MAX_VALUE);
+    long amount = isShare ? 100 : amount(kind, nowNanos + length);
+    if (free.isEmpty() || (type == FaultKind.Type.LATENCY && amount <= 0)) {
+      return null;
+    }
+    HostInfo target = random.pick(free);
+    String process =
+        type == FaultKind.Type.KILL ? "/" + effect.process().process().split("/", 2)[0] : "";
+    Direction way = target.equals(effect.host()) ? Direction.FROM : Direction.TO;
+    DrawnFault fault =
+        new DrawnFault(
+            type,
+            Duration.ofNanos(nowNanos),
+            Duration.ofNanos(length),
+            "",
+            List.of(target.name() + process),
+            random.chance(0.5)
+                ? List.of()
+                : names(ends.stream().filter(end -> !end.equals(target)).toList()),
+            isBrief ? way : Direction.BOTH,
+            amount,
+            0,
+            true);
+    drawn.add(DrawnFaultCopy.of(fault).afterEffects(passed.applyAsInt(fault)).build());
+    return drawn.get(drawn.size() - 1);
+  }
+
+  /** The hosts at which a kind of fault can meet an effect. */
+  private static List<HostInfo> endsOf(TurnEffect effect, FaultKind kind) {
+    if (kind.kind().isOfLinks() && effect.crossesLink()) {
+      return List.of(effect.host(), Objects.requireNonNull(effect.receiver()));
+    }
+    return restarts(kind) ? List.of(effect.host()) : List.of();
+  }
+
+  private static boolean restarts(FaultKind kind) {
+    return kind.kind() == FaultKind.Type.CRASH || kind.kind() == FaultKind.Type.KILL;
+  }
+
+  /** The hosts that count for {@code atOnce}, beside one for each rolling restart. */
+  private Set<String> failed(long nowNanos) {
+    Set<String> failed =
+        hostsOf(
+            fault ->
+                fault.kind().failsHosts() && !fault.kind().isAction() && endOf(fault) >= nowNanos);
+    if (space.atOnce() != null) {
+      List<String> rolling = new ArrayList<>(rolling(nowNanos));
+      for (HostInfo host : recoveries.unready(hostsOf(fault -> fault.kind().failsHosts()))) {
+        if (!failed.contains(host.name()) && !rolling.remove(host.entry())) {
+          failed.add(host.name());
+        }
+      }
+    }
+    return failed;
+  }
+
+  /** The number of further hosts that a fault may hit; negative if too many have failed. */
+  private int room(FaultKind.Type type, long nowNanos, Set<String> failed, List<HostInfo> hosts) {
+    return space.atOnce() == null || !type.failsHosts()
+        ? hosts.size()
+        : space.atOnce() - failed.size() - rolling(nowNanos).size();
+  }
+
+  private static boolean fits(HostInfo host, int room, Set<String> failed) {
+    return room > 0 || (room == 0 && failed.contains(host.name()));
   }
 
   private @Nullable DrawnFault action(
@@ -213,11 +311,16 @@ final class FaultChoice {
     }
     FaultKind kind = random.pick(lasting);
     List<HostInfo> free = hosts.stream().filter(kind::mayHit).toList();
-    int count =
-        Math.min(
-            kind.staysDown(),
-            Math.min(free.size(), Objects.requireNonNullElse(space.atOnce(), free.size())));
-    if (count == 0) {
+    Set<String> failed = failed(untilNanos + 1);
+    List<HostInfo> down = new ArrayList<>();
+    for (HostInfo host : some(free, free.size())) {
+      if (down.size() < kind.staysDown()
+          && fits(host, room(kind.kind(), untilNanos + 1, failed, hosts), failed)) {
+        down.add(host);
+        failed.add(host.name());
+      }
+    }
+    if (down.isEmpty()) {
       return null;
     }
     drawn.add(
@@ -226,7 +329,7 @@ final class FaultChoice {
             Duration.ofNanos(untilNanos + 1),
             rest,
             "",
-            names(some(free, count)),
+            names(down),
             List.of(),
             Direction.BOTH,
             0,
@@ -309,17 +412,18 @@ final class FaultChoice {
         Math.min(
             periodNanos, kind.longest() == null ? periodNanos * 2 / 3 : kind.longest().toNanos());
     // A host that is back before its peers notice meets their old messages.
-    boolean restarts = kind.kind() == FaultKind.Type.CRASH || kind.kind() == FaultKind.Type.KILL;
-    return Math.min(untilNanos - nowNanos, time(random, most, restarts ? 0.5 : 0.15));
+    return Math.min(untilNanos - nowNanos, time(random, most, restarts(kind) ? 0.5 : 0.15));
   }
 
-  private long amount(FaultKind kind) {
+  private long amount(FaultKind kind, long endNanos) {
     long most = kind.upTo() == null ? periodNanos / 2 : kind.upTo().toNanos();
     return switch (kind.kind()) {
       case PAUSE, CRASH, KILL, PARTITION, ROLLING_RESTART, JOIN -> 0;
       case LOSS -> random.pick(List.of(5, 20, 50, 80));
       case DUPLICATE -> random.pick(List.of(20, 50, 100));
-      case LATENCY, DISK -> time(random, most, 0.25);
+      case DISK -> time(random, most, 0.25);
+      // Its messages must arrive within the period, too.
+      case LATENCY -> Math.min(time(random, most, 0.25), untilNanos - calm.drainedAfter(endNanos));
       case CLOCK -> (random.nextBoolean() ? 1 : -1) * time(random, most, 0.1);
     };
   }

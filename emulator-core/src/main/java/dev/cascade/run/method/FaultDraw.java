@@ -2,33 +2,40 @@ package dev.cascade.run.method;
 
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.check.TurnEffect;
+import dev.cascade.engine.check.UsersWrites;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.node.Address;
 import dev.cascade.property.SteadyState;
 import dev.cascade.property.SteadyStateCheck;
 import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
+import dev.cascade.run.Design;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Timing;
-import dev.cascade.study.audit.experiment.Kind;
+import dev.cascade.scenario.TopologyEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws a run's faults while it goes on: at uniform times, right after cues, and soon after the
- * start or end of another fault. Each is done as a step at its time, so the scenario with these
- * steps has the same history. The weights are guesses, as in {@link FaultChoice}.
+ * Draws a run's faults while it goes on: at uniform times, right after cues, inside turns, and soon
+ * after the start or end of another fault. Each is done as a step at its time, so the scenario with
+ * these steps has the same history. The weights are guesses, as in {@link FaultChoice}.
  */
-final class FaultDraw implements Cues {
+final class FaultDraw {
   /** Sorts of cues that are counted apart; a power of two. */
   private static final int SORTS = 1024;
+
+  /** Draws follow the steps of their instant, also those that were drawn inside the turn before. */
+  private static final int FIRST_PLACE = 1 << 29;
 
   private final Scenario scenario;
   private final Engine engine;
@@ -36,6 +43,8 @@ final class FaultDraw implements Cues {
   private final Consumer<MethodStep> perform;
   private final RandomStream random;
   private final FaultChoice choice;
+  private final EffectLottery lottery;
+  private final List<String> transactional;
   private final long periodNanos;
   private final long untilNanos;
   private final long cuesFromNanos;
@@ -46,7 +55,8 @@ final class FaultDraw implements Cues {
   private final long[] silentUntilNanos = new long[SORTS];
   private final double repeatChance;
   private int cuesLeft;
-  private int place;
+  private int place = FIRST_PLACE;
+  private long interruptedNanos = -1;
 
   FaultDraw(
       Scenario scenario, Engine engine, Agenda agenda, Calm calm, Consumer<MethodStep> perform) {
@@ -60,9 +70,17 @@ final class FaultDraw implements Cues {
     this.random = engine.random("drawn faults");
     this.untilNanos = timing.warmup().plus(space.period(timing.measured())).toNanos();
     this.periodNanos = Math.max(1_000_000, untilNanos - fromNanos); // an empty period draws nothing
-    this.choice = new FaultChoice(scenario, random, calm, periodNanos, untilNanos);
-    this.place = scenario.method().size();
+    this.choice =
+        new FaultChoice(
+            scenario, random, calm, new Recoveries(scenario, engine), periodNanos, untilNanos);
+    this.lottery = new EffectLottery(engine.random("drawn effects"), fromNanos, periodNanos);
     this.salt = random.nextLong();
+    List<String> own = Design.ownEntries(scenario);
+    this.transactional =
+        scenario.topology().stream()
+            .filter(entry -> !own.contains(entry.name()) && !(entry.model() instanceof UsersWrites))
+            .map(TopologyEntry::name)
+            .toList();
     this.cuesFromNanos = fromNanos + (random.chance(0.3) ? 0 : random.nextLong(periodNanos / 2));
     this.cueChance = random.pick(List.of(0.0, 0.1, 0.3, 0.9));
     this.followChance = random.pick(List.of(0.0, 0.2, 0.45));
@@ -99,9 +117,44 @@ final class FaultDraw implements Cues {
     return choice.drawn();
   }
 
-  @Override
-  public void on(
-      long nowNanos, Kind kind, String label, Address process, @Nullable Address receiver) {
+  /**
+   * Draws a fault that begins before an effect, at most one in an instant; null for none.
+   *
+   * @param earlier the effects of this instant
+   * @param passed counts those of them that a fault's step must let pass
+   */
+  @Nullable MethodStep before(
+      long nowNanos,
+      TurnEffect effect,
+      List<TurnEffect> earlier,
+      ToIntFunction<DrawnFault> passed) {
+    if (nowNanos == interruptedNanos
+        || splitsTransaction(effect, earlier)
+        || !lottery.picks(nowNanos, effect, earlier)) {
+      return null;
+    }
+    DrawnFault fault = choice.inside(lottery.random(), nowNanos, engine.hosts(), effect, passed);
+    if (fault == null) {
+      return null;
+    }
+    interruptedNanos = nowNanos;
+    lottery.spend();
+    planFollowers(fault);
+    return fault.step(DrawnSteps.name(drawn().size() - 1), scenario);
+  }
+
+  /** See {@link UsersWrites}. */
+  private boolean splitsTransaction(TurnEffect effect, List<TurnEffect> earlier) {
+    return effect.kind() == Cues.Kind.WRITE
+        && transactional.contains(effect.host().entry())
+        && earlier.stream()
+            .anyMatch(
+                one -> one.kind() == Cues.Kind.WRITE && one.process().equals(effect.process()));
+  }
+
+  /** May plan a fault for right after a cue. */
+  void after(
+      long nowNanos, Cues.Kind kind, String label, Address process, @Nullable Address receiver) {
     if (cuesLeft == 0 || nowNanos >= untilNanos) {
       return;
     }
@@ -136,11 +189,6 @@ final class FaultDraw implements Cues {
     return random.fork(sort + " " + random.nextInt(2));
   }
 
-  @Override
-  public long pauseAtNanos() {
-    return agenda.nextTimeNanos();
-  }
-
   private void plan(long timeNanos, List<Address> suspects, RandomStream choices) {
     if (timeNanos < untilNanos) {
       agenda.addStep(timeNanos, place++, () -> draw(timeNanos, suspects, choices));
@@ -154,7 +202,11 @@ final class FaultDraw implements Cues {
       return;
     }
     inject(fault);
-    for (long edgeNanos : new long[] {nowNanos, FaultChoice.endOf(fault)}) {
+    planFollowers(fault);
+  }
+
+  private void planFollowers(DrawnFault fault) {
+    for (long edgeNanos : new long[] {fault.at().toNanos(), FaultChoice.endOf(fault)}) {
       if (random.chance(followChance)) {
         plan(edgeNanos + FaultChoice.time(random, periodNanos / 8, 0.4), List.of(), random);
       }

@@ -1,6 +1,7 @@
 package dev.cascade.run.method;
 
 import dev.cascade.engine.Engine;
+import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
 import dev.cascade.metrics.Readings;
@@ -49,6 +50,9 @@ public final class Method {
   /** The field of a step that reached nothing. */
   private static final String NOTE = "note";
 
+  /** The field of a step that began inside a turn: the effect that it came before. */
+  public static final String BEFORE = "before";
+
   private static final int ROLLBACKS = 1 << 30;
 
   private Scenario scenario;
@@ -67,6 +71,7 @@ public final class Method {
   private final PropertyWatch visible;
   private final @Nullable FaultDraw draw;
   private final Calm calm;
+  private final Interruptions interruptions;
   private final Set<String> seen = new TreeSet<>();
   private final Map<String, Integer> runs = new TreeMap<>(); // of steps with a condition
 
@@ -83,6 +88,7 @@ public final class Method {
     this.scenario = scenario;
     this.engine = engine;
     this.calm = new Calm(scenario);
+    this.interruptions = new Interruptions(scenario, engine.inspection(), agenda, this::perform);
     FaultReach reach = new FaultReach(scenario);
     this.stoppages = new Stoppages(engine);
     this.misses = new Misses(reach);
@@ -109,7 +115,7 @@ public final class Method {
             ? new FaultDraw(scenario, engine, agenda, calm, this::perform)
             : null;
     if (draw != null) {
-      engine.inspection().listen(draw);
+      interruptions.drawWith(draw);
     }
   }
 
@@ -132,7 +138,9 @@ public final class Method {
   }
 
   private void schedule(MethodStep step, int place) {
-    if (step.trigger() instanceof MethodStep.At at) {
+    if (step.trigger() instanceof MethodStep.At at && at.afterEffects() != null) {
+      interruptions.await(step, place, at);
+    } else if (step.trigger() instanceof MethodStep.At at) {
       agenda.addStep(at.time().toNanos(), place, () -> perform(step));
     }
   }
@@ -174,6 +182,7 @@ public final class Method {
   /** The engine has the configurations of {@code configure} steps from its start on only. */
   private boolean canStillBeDone(MethodStep step, long nowNanos) {
     return step.trigger() instanceof MethodStep.At at
+        && at.afterEffects() == null
         && at.time().toNanos() >= nowNanos
         && !agenda.hasTakenFrom(at.time().toNanos())
         && !(step.deed() instanceof MethodStep.Configure);
@@ -241,6 +250,7 @@ public final class Method {
    * Ends the method: returns the faults that have reached nothing, and marks them in the journal.
    */
   public List<MissedFault> finish() {
+    interruptions.unmet(engine.nowNanos()).forEach(misses::foundNoEffect);
     List<MissedFault> missed = misses.all();
     missed.forEach(
         fault ->
@@ -285,9 +295,15 @@ public final class Method {
         .toList();
   }
 
+  /** Does a step that began inside a turn, and journals before which effect. */
+  private void perform(MethodStep step, TurnEffect before) {
+    perform(step);
+    journal.amend(step.name(), engine.nowNanos(), BEFORE, before.words());
+  }
+
   private void perform(MethodStep step) {
     long now = engine.nowNanos();
-    calm.add(step, now);
+    calm.add(step, startNanos(step));
     engine.beginStep(step.name());
     if (step.deed() instanceof MethodStep.Inject inject) {
       inject(now, step, inject.fault());
@@ -298,6 +314,13 @@ public final class Method {
       noteStep(now, step, MethodStep.Configure.ACTION, configured, null, List.of());
     }
     events.accept(new Occurrence(now, step.name(), new TreeMap<>(), ""));
+  }
+
+  /** The time from which the duration of the present step counts. */
+  private long startNanos(MethodStep step) {
+    return step.trigger() instanceof MethodStep.At at && at.afterEffects() != null
+        ? at.time().toNanos()
+        : engine.nowNanos();
   }
 
   /** All hosts at once, so that the moment of the change is one. */
@@ -360,7 +383,7 @@ public final class Method {
         injection.footprint().controlPlanes());
     Duration duration = fault.duration();
     if (duration != null) {
-      long over = now + duration.toNanos();
+      long over = startNanos(step) + duration.toNanos();
       agenda.add(
           over,
           () -> {

@@ -38,6 +38,11 @@ final class Misses {
           "its target began no request, query or job that it is aimed at",
           "Maybe check its `path`, and the time of the step?");
 
+  private static final Miss NO_EFFECT =
+      new Miss(
+          "its target had no further send, write or sync within its duration",
+          "Maybe a lower `afterEffects`, or a longer `duration`?");
+
   /** The event by which a model says that an action changed nothing; its field is the reason. */
   private static final String SKIPPED = "operation-skipped";
 
@@ -107,6 +112,14 @@ final class Misses {
   /** Records a {@code configure} step that selected no host. */
   void foundNoHost(long nowNanos, MethodStep step, Target target) {
     add(nowNanos, step, MethodStep.Configure.ACTION, nothingMatched(target));
+  }
+
+  /** Records a step with {@code afterEffects} that never began. */
+  void foundNoEffect(MethodStep step) {
+    if (step.trigger() instanceof MethodStep.At at
+        && step.deed() instanceof MethodStep.Inject inject) {
+      add(at.time().toNanos(), step, inject.fault().action(), NO_EFFECT);
+    }
   }
 
   /** Notes an action, whose model may report that it changed nothing. */

@@ -1,5 +1,7 @@
 package dev.cascade.study.explore;
 
+import dev.cascade.engine.check.Usage;
+import dev.cascade.engine.check.Usages;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.node.Invariant;
 import dev.cascade.property.Conclusion.Match;
@@ -17,7 +19,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +34,10 @@ public final class Coverage {
   private final Map<String, Judged> checks = new LinkedHashMap<>();
   private Checks.Operations operations = Checks.NONE.operations();
   private @Nullable List<String> unused; // null before the first whole run
+  private final Usages usages = new Usages();
+  private final Map<String, Doubt> doubts = new LinkedHashMap<>(); // by check
   private int cued;
+  private int inside;
   private int runs;
   private int unsteady;
 
@@ -39,6 +47,9 @@ public final class Coverage {
     private int tooLarge;
     private String reason = "";
   }
+
+  /** The first doubt about a check, and the number of runs that had one. */
+  private record Doubt(long seed, String sentence, int runs) {}
 
   /** One line of the report. */
   public record Line(String label, String text) {}
@@ -65,8 +76,10 @@ public final class Coverage {
     operations = operations.plus(own.operations());
     for (DrawnFault fault : own.drawn()) {
       faults.merge(fault.kind(), 1, Integer::sum);
-      cued += fault.isCued() ? 1 : 0;
+      cued += fault.isCued() && fault.afterEffects() == null ? 1 : 0;
+      inside += fault.afterEffects() == null ? 0 : 1;
     }
+    add(own.usage(), run.scenario().timing().seed());
     for (Checks.Check check : own.results()) {
       if (List.of(Checks.ASSERTIONS, Checks.EXCEPTIONS).contains(check.name())) {
         continue; // every run checks these, but lists them only if they fail
@@ -90,6 +103,20 @@ public final class Coverage {
             property.name(),
             isDecided ? Checks.Outcome.HOLDS : Checks.Outcome.UNTESTED,
             Objects.requireNonNullElse(result.reason(), "It was never true."));
+      }
+    }
+  }
+
+  private void add(List<Usage> ofRun, long seed) {
+    Set<String> doubted = new TreeSet<>();
+    for (Usage one : ofRun) {
+      if (one.topic() != Usage.Topic.DOUBT) {
+        usages.add(one);
+      } else if (doubted.add(one.owner())) {
+        doubts.merge(
+            one.owner(),
+            new Doubt(seed, one.subject(), 1),
+            (first, next) -> new Doubt(first.seed, first.sentence, first.runs + 1));
       }
     }
   }
@@ -121,6 +148,36 @@ public final class Coverage {
   /** A warning for each setting that no whole run has used. */
   public List<String> unused() {
     return unused == null ? List.of() : unused;
+  }
+
+  /** What a pass leaves untested, perhaps on purpose. */
+  public List<String> warnings() {
+    List<String> all = new ArrayList<>(untested().map(Untested::warnings).orElse(List.of()));
+    doubts.forEach(
+        (check, doubt) ->
+            all.add(
+                "\"%s\" is doubtful in %d of %d runs. With seed %d: %s"
+                    .formatted(check, doubt.runs, runs, doubt.seed, doubt.sentence)));
+    return all;
+  }
+
+  /** Empty without a whole run of a scenario with {@code survives}. */
+  private Optional<Untested> untested() {
+    boolean hasChecks = !checks.isEmpty() || !scenario.thresholds().isEmpty();
+    return usages.of(Usage.Topic.EFFECTS).isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Untested(usages, faults, hasChecks));
+  }
+
+  /** For each named kind that can miss, the messages, disk waits or clock readings that it met. */
+  public Map<FaultKind.Type, Long> effects() {
+    Map<FaultKind.Type, Long> counts = new TreeMap<>();
+    for (FaultKind.Type kind : faults.keySet()) {
+      if (Untested.subjectOf(kind) != null) {
+        counts.put(kind, usages.met(Usage.Topic.FAULT, "", kind.toString()));
+      }
+    }
+    return counts;
   }
 
   /** For each check, the number of runs that decided it. */
@@ -166,6 +223,7 @@ public final class Coverage {
                             : judged.reason));
           }
         });
+    untested().map(Untested::gaps).ifPresent(gaps::addAll);
     return gaps;
   }
 
@@ -184,7 +242,18 @@ public final class Coverage {
                     + (scenario.faults() != null && !scenario.faults().draw()
                         ? "survives.draw is false"
                         : "no kinds are named (docs/guide/protocols.md)")
-                : "%s; %d right after a send, write or event".formatted(kinds, cued)));
+                : "%s; %d right after a send, write or event, %d inside a turn"
+                    .formatted(kinds, cued, inside)));
+    List<String> met = new ArrayList<>();
+    effects()
+        .forEach(
+            (kind, count) ->
+                met.add(
+                    "%s met %d %s%s"
+                        .formatted(kind, count, Untested.subjectOf(kind), count == 1 ? "" : "s")));
+    if (!met.isEmpty() && untested().isPresent()) {
+      lines.add(new Line("effects", String.join(", ", met)));
+    }
     if (operations.total() > 0) {
       lines.add(
           new Line(
@@ -213,7 +282,10 @@ public final class Coverage {
 
   private boolean checksProgress() {
     return (operations.total() > 0 && Objects.requireNonNull(scenario.faults()).progress())
-        || scenario.invariants().stream().anyMatch(one -> one.mode() == Invariant.Mode.EVENTUALLY)
+        || scenario.invariants().stream()
+            .anyMatch(
+                one ->
+                    one.mode() == Invariant.Mode.EVENTUALLY || one.mode() == Invariant.Mode.AT_END)
         || scenario.properties().stream().anyMatch(one -> one.eventually() != null);
   }
 }

@@ -42,6 +42,9 @@ public final class Repeatability {
     if (contents.resultsHash() != first.contents().resultsHash()) {
       return Optional.of("its operations had other results the second time");
     }
+    if (contents.statesHash() != first.contents().statesHash()) {
+      return Optional.of("it published other states the second time");
+    }
     if (contents.bytesHash() != first.contents().bytesHash()
         && bytesKeepChanging(search, first.seed())) {
       return Optional.of("the bytes that it sends or stores differ each time");

@@ -1,5 +1,6 @@
 package dev.cascade.models.pekko;
 
+import dev.cascade.node.HostInfo;
 import dev.cascade.node.World;
 import java.util.List;
 import java.util.SortedMap;
@@ -25,6 +26,35 @@ public record MembershipView(
     SortedMap<String, String> all = new TreeMap<>();
     views.forEach(view -> all.put(view.node, MemberStatus.up().toString()));
     return views.stream().allMatch(view -> view.members.equals(all) && view.unreachable.isEmpty());
+  }
+
+  /** Published by a node that should be no member: it has left for good, or has no cluster. */
+  enum Outsider {
+    INSTANCE
+  }
+
+  /** Whether a node is Up and reachable, for itself and for most of the members that run. */
+  static boolean isMember(HostInfo host, World world) {
+    if (world.byProcess(Outsider.class).keySet().stream()
+        .anyMatch(one -> one.host().equals(host.name()))) {
+      return true;
+    }
+    List<MembershipView> members =
+        world.current(MembershipView.class).stream()
+            .filter(view -> view.seesUp(view.node))
+            .toList();
+    for (MembershipView own : members) {
+      if (own.node.equals(host.name())) {
+        List<MembershipView> peers =
+            members.stream().filter(view -> view.cluster.equals(own.cluster)).toList();
+        return 2 * peers.stream().filter(view -> view.seesUp(own.node)).count() > peers.size();
+      }
+    }
+    return false;
+  }
+
+  private boolean seesUp(String host) {
+    return MemberStatus.up().toString().equals(members.get(host)) && !unreachable.contains(host);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.cascade.models.pekko;
 
 import dev.cascade.engine.agent.Sentry;
+import dev.cascade.engine.check.Swallowed;
 import dev.cascade.models.pekko.jvm.ActorRule;
 import dev.cascade.models.pekko.jvm.Jvm;
 import dev.cascade.models.pekko.jvm.Listeners;
@@ -25,6 +26,7 @@ import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.UniqueAddress;
+import org.apache.pekko.remote.OversizedPayloadException;
 import org.apache.pekko.remote.artery.QuarantinedEvent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
@@ -37,6 +39,11 @@ final class NodeObserver implements Jvm.Observer {
   private static final String ERRORS = "pekko_errors_total";
   private static final String RULE_ACTORS = "pekko_rule_actors_total";
   private static final String MEMBERS_UP = "pekko_members_up";
+
+  /**
+   * The logger of the stage that drops a message which it cannot serialize (Artery's Codecs.scala).
+   */
+  private static final String ENCODER = "org.apache.pekko.remote.artery.Encoder";
 
   static final List<MetricInfo> METRICS =
       List.of(
@@ -142,6 +149,7 @@ final class NodeObserver implements Jvm.Observer {
           LiveInstances.none(deployment.cluster() + "/" + Cluster.get(system).selfDataCenter());
       publishView();
     } else {
+      env.publish(MembershipView.Outsider.INSTANCE);
       lifecycle.ready();
     }
   }
@@ -242,6 +250,14 @@ final class NodeObserver implements Jvm.Observer {
   public void logged(Level level, String logger, Supplier<String> text, @Nullable Throwable cause) {
     if (level == Level.ERROR) {
       errors.increment();
+      if (cause != null
+          && logger.contains(ENCODER)
+          && !(cause instanceof OversizedPayloadException)) {
+        env.publish(
+            new Swallowed(
+                new IllegalStateException(
+                    "%s %s".formatted(text.get(), cause.getMessage()), cause)));
+      }
     }
     Level lowest = deployment.config().log();
     if (lowest == null

@@ -156,6 +156,8 @@ final class NodeProcess implements NodeObserver.Lifecycle {
   private void start() {
     willStart = false;
     if (hasLeft()) {
+      env.withdraw();
+      env.publish(MembershipView.Outsider.INSTANCE);
       return;
     }
     Application application = deployment.application();
@@ -293,6 +295,9 @@ final class NodeProcess implements NodeObserver.Lifecycle {
     jvm = null;
     joining = null;
     kernel.closeAll();
+    if (hasLeft()) {
+      env.publish(MembershipView.Outsider.INSTANCE);
+    }
     if (isRestartOrdered || config.restarts()) {
       startAfter(config.restartAfter());
     }

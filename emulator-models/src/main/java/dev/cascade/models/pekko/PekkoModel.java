@@ -1,9 +1,11 @@
 package dev.cascade.models.pekko;
 
+import dev.cascade.engine.check.UsersWrites;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.Facility;
+import dev.cascade.node.HostInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.Invariant;
 import dev.cascade.node.MetricInfo;
@@ -12,11 +14,14 @@ import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
+import dev.cascade.node.World;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * Nodes of a real Pekko application. A file names its code; an entry of {@link PekkoNodes} holds
  * it.
  */
-public final class PekkoModel implements Model<PekkoConfig> {
+public final class PekkoModel implements Model<PekkoConfig>, UsersWrites {
   static final String TEMPLATE = "node";
 
   private final String name;
@@ -190,6 +195,11 @@ public final class PekkoModel implements Model<PekkoConfig> {
   @Override
   public List<EventInfo> events() {
     return NodeObserver.EVENTS;
+  }
+
+  @Override
+  public Optional<BiPredicate<HostInfo, World>> readiness() {
+    return Optional.of(MembershipView::isMember);
   }
 
   @Override

@@ -52,6 +52,11 @@ public interface PekkoNode {
   /** See {@link Env#publish}. */
   void publish(Object state);
 
+  /** Whether clients should begin no more work; see {@code Env.isEnding}. */
+  default boolean isEnding() {
+    return false;
+  }
+
   /** See {@link Env#invoke(SequentialOperation)}. */
   <R> Invocation<R> invoke(SequentialOperation<?, R> operation);
 

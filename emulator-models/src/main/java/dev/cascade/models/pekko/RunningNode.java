@@ -68,6 +68,11 @@ record RunningNode(Jvm jvm, String cluster) implements PekkoNode {
   }
 
   @Override
+  public boolean isEnding() {
+    return env().isEnding();
+  }
+
+  @Override
   public void publish(Object state) {
     env().publish(state);
   }

@@ -1,0 +1,85 @@
+package dev.cascade.engine.check;
+
+import dev.cascade.node.Address;
+import dev.cascade.node.Invariant;
+import dev.cascade.node.World;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds why an invariant that held may have been unable to fail. Whether a missing state matters is
+ * tried, by testing the condition with such a state added.
+ */
+public final class BlindSpots {
+  private static final Address NOBODY = Address.of("any", "any");
+
+  private final InvariantWatch watch;
+  private final Invariant invariant;
+  private final World world;
+  private final List<PublishedState> unreplaced;
+
+  BlindSpots(InvariantWatch watch, World world, List<PublishedState> unreplaced) {
+    this.watch = watch;
+    this.invariant = watch.invariant();
+    this.world = world;
+    this.unreplaced = unreplaced;
+  }
+
+  /** Notes which of the types that it reads exist. One that it forbids need not. */
+  public void addTypesTo(Usages usages) {
+    usages.add(Usage.of(Usage.Topic.LAPSE, invariant.name(), "", watch.wasFalse()));
+    for (Class<?> type : watch.readTypes().all()) {
+      boolean isTested =
+          !world.neverHad(type) || (watch.openLapse().isEmpty() && isFalseWith(NOBODY, type, null));
+      usages.add(Usage.of(Usage.Topic.STATE, invariant.name(), type.getSimpleName(), isTested));
+    }
+  }
+
+  /** Describes a use of {@code agree} that is true for any states. */
+  public Optional<String> tautology() {
+    return watch.readTypes().wholeKeys().stream()
+        .findFirst()
+        .map(
+            type ->
+                "Its agree(%s.class, …) can never be false, as the key is the whole state. Maybe add what must agree, such as the host, or use world.unique?"
+                    .formatted(type.getSimpleName()));
+  }
+
+  /**
+   * Describes a restarted process that the condition overlooks, and whose last state would make it
+   * false; other overlooked ones are doubts. A missing state that has a meaning, as with a count of
+   * leaders, is none of these.
+   */
+  public Optional<String> silentProcess(Predicate<Address> isRunning, Usages doubts) {
+    for (PublishedState last : unreplaced) {
+      Address process = last.process();
+      for (Class<?> type : watch.readTypes().current()) {
+        if (!type.isInstance(last.value())
+            || !isRunning.test(process)
+            || world.byProcess(type).containsKey(process)) {
+          continue;
+        }
+        List<?> others = world.current(type);
+        boolean isTrue = watch.openLapse().isEmpty();
+        if (isTrue && isFalseWith(process, type, others.isEmpty() ? null : others.get(0))) {
+          continue;
+        }
+        String words =
+            "%s runs, but has published no %s since its restart, so the condition overlooks it."
+                .formatted(process, type.getSimpleName());
+        String advice = " Maybe publish at the start, or call env.withdraw() there?";
+        if (isTrue && isFalseWith(process, type, last.value())) {
+          return Optional.of(words + " With its last state the condition is false." + advice);
+        }
+        doubts.add(Usage.doubt(invariant.name(), words + advice));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isFalseWith(Address process, Class<?> type, @Nullable Object state) {
+    return new SupposedWorld(world, process, type, state).refutes(invariant);
+  }
+}

@@ -1,0 +1,31 @@
+package dev.cascade.engine.check;
+
+import dev.cascade.node.Address;
+import dev.cascade.node.HostInfo;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A send, write or sync that a process is about to make; a fault can begin right before it. A
+ * published state is none: it observes the effect before it, and no crash separates the two.
+ *
+ * @param label the type of a message, or the name of a file
+ * @param receiver the host to which a message goes; null for the other kinds, and if there is none
+ */
+public record TurnEffect(
+    Cues.Kind kind, String label, HostInfo host, Address process, @Nullable HostInfo receiver) {
+
+  /** Whether it is a message that a fault of links can meet. */
+  public boolean crossesLink() {
+    return receiver != null && !receiver.name().equals(host.name());
+  }
+
+  /** For people: {@code a-1 sends Commit to b-2}. */
+  public String words() {
+    return host.name()
+        + switch (kind) {
+          case SEND -> " sends " + label + (receiver == null ? "" : " to " + receiver.name());
+          case WRITE -> " writes " + label;
+          default -> " syncs";
+        };
+  }
+}

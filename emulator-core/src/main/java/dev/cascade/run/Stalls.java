@@ -1,0 +1,288 @@
+package dev.cascade.run;
+
+import dev.cascade.engine.Inspection;
+import dev.cascade.engine.check.OperationLog;
+import dev.cascade.engine.check.Usage;
+import dev.cascade.engine.check.Usages;
+import dev.cascade.history.OperationKind;
+import dev.cascade.history.RecordedOperation;
+import dev.cascade.history.RecordedOperation.Status;
+import dev.cascade.node.Address;
+import dev.cascade.node.Reference;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds a client, key or kind of operation, or a combination of them, that makes no progress while
+ * others do. Such a group is stalled if it is tried without success for longer than the bound, also
+ * after that bound, and too often for chance. What only may be a stall is noted as a doubt.
+ */
+final class Stalls {
+  /** Fewer attempts say nothing about a rare key. */
+  private static final int ATTEMPTS_MIN = 3;
+
+  /** The accepted chance of a false alarm for one group: a long search judges some 100,000. */
+  private static final double CHANCE_MAX = 1e-6;
+
+  private static final int KIND = 1;
+  private static final int CLIENT = 2;
+  private static final int KEY = 4;
+
+  /** The ways to group operations, broadest first. */
+  private static final List<Integer> FACETS =
+      List.of(KIND, CLIENT, KEY, KIND | CLIENT, KIND | KEY, CLIENT | KEY, KIND | CLIENT | KEY);
+
+  private final Liveness time;
+  private final Inspection inspection;
+  private final Usages doubts;
+  private final List<String> downHosts;
+  private final List<Attempt> attempts = new ArrayList<>();
+  private @Nullable String doubt;
+
+  /** A group without progress, and the first operation that shows it. */
+  record Stall(long deadlineNanos, String words, RecordedOperation first) {}
+
+  private record Attempt(RecordedOperation recorded, OperationKind kind) {
+    boolean isOk() {
+      return recorded.status() == Status.OK;
+    }
+
+    long beginNanos() {
+      return recorded.invoked().timeNanos();
+    }
+
+    long endNanos() {
+      RecordedOperation.Point ended = recorded.ended();
+      return ended == null ? Long.MAX_VALUE : ended.timeNanos();
+    }
+  }
+
+  /** The unsuccessful attempts of a group between two times without a success. */
+  private record Gap(boolean hasWorked, long fromNanos, long untilNanos, List<Attempt> failed) {}
+
+  Stalls(Liveness time, Inspection inspection, Usages doubts) {
+    this.time = time;
+    this.inspection = inspection;
+    this.doubts = doubts;
+    this.downHosts = inspection.downHosts();
+  }
+
+  /** The stall of the broadest group; empty if there is none. */
+  Optional<Stall> find() {
+    List<RecordedOperation> history = inspection.operations().history();
+    Set<String> excused = clientsOfDownHosts(history);
+    for (RecordedOperation one : history) {
+      if (!excused.contains(one.client())) {
+        attempts.add(new Attempt(one, OperationKind.of(one.operation())));
+      }
+    }
+    dropThoseUnderWay();
+    Optional<Stall> found =
+        FACETS.stream()
+            .flatMap(facet -> find(facet).stream())
+            .findFirst()
+            .or(() -> hanging(excused));
+    if (doubt != null) {
+      doubts.add(Usage.doubt(Checks.PROGRESS, doubt));
+    }
+    return found;
+  }
+
+  /**
+   * Clients without a success in the last bound, whose last operation went to a host that is down.
+   */
+  private Set<String> clientsOfDownHosts(List<RecordedOperation> history) {
+    Set<String> excused = new TreeSet<>();
+    if (downHosts.isEmpty()) {
+      return excused;
+    }
+    Map<String, RecordedOperation> last = new TreeMap<>();
+    history.forEach(one -> last.put(one.client(), one));
+    for (RecordedOperation one : history) {
+      if (one.status() == Status.OK
+          && one.invoked().timeNanos() > time.endNanos() - time.boundNanos()) {
+        last.remove(one.client());
+      }
+    }
+    last.forEach(
+        (client, one) -> {
+          long from = Math.min(one.invoked().timeNanos(), time.endNanos() - time.boundNanos() / 3);
+          List<String> asked =
+              inspection.activity().receivers(Reference.owner(client), from).stream()
+                  .map(Address::host)
+                  .toList();
+          if (asked.stream().anyMatch(downHosts::contains)) {
+            excused.add(client);
+          }
+        });
+    return excused;
+  }
+
+  /** An open operation has not failed while a slower one has succeeded. */
+  private void dropThoseUnderWay() {
+    long slowest =
+        attempts.stream()
+            .filter(
+                one -> one.isOk() && one.beginNanos() >= time.endNanos() - time.boundNanos() / 2)
+            .mapToLong(one -> one.endNanos() - one.beginNanos())
+            .max()
+            .orElse(time.boundNanos() / 4);
+    attempts.removeIf(
+        one -> one.recorded.ended() == null && time.endNanos() - one.beginNanos() <= 2 * slowest);
+  }
+
+  private Optional<Stall> find(int facet) {
+    Map<List<Object>, List<Attempt>> groups = new LinkedHashMap<>();
+    for (Attempt one : attempts) {
+      List<Object> name =
+          List.of(
+              (facet & KIND) == 0 ? "" : one.kind.name(),
+              (facet & CLIENT) == 0 ? "" : one.recorded.client(),
+              (facet & KEY) == 0
+                  ? ""
+                  : Objects.requireNonNullElse(one.recorded.operation().object(), ""));
+      groups.computeIfAbsent(name, any -> new ArrayList<>()).add(one);
+    }
+    List<Gap> gaps = new ArrayList<>();
+    List<Attempt> others = new ArrayList<>();
+    for (List<Attempt> group : groups.values()) {
+      List<Gap> own = gapsOf(group);
+      gaps.addAll(own);
+      others.addAll(own.isEmpty() ? group : List.of());
+    }
+    for (Gap gap : gaps) {
+      List<Attempt> wrong =
+          gap.failed.stream().filter(one -> !mayBeRight(one, gap, facet)).toList();
+      String name = name(gap.failed.get(0), facet);
+      if (isLong(gap, wrong) && isBeyondChance(gap, wrong, others)) {
+        return Optional.of(stall(name, gap));
+      } else if (doubt == null && wrong.size() < gap.failed.size()) {
+        doubt =
+            "No %s succeeds after the last fault, but refusing it may be right. If it is not, record that as unknown()."
+                .formatted(name);
+      } else if (doubt == null) {
+        doubt =
+            "No %s succeeds after the last fault, but it is tried too rarely to tell. Maybe fewer keys, or a longer progressWithin?"
+                .formatted(name);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<Gap> gapsOf(List<Attempt> group) {
+    LongStream successes = group.stream().filter(Attempt::isOk).mapToLong(Attempt::endNanos);
+    List<Gap> gaps = new ArrayList<>();
+    long last = time.quietFromNanos();
+    for (long next :
+        LongStream.concat(successes, LongStream.of(time.endNanos())).sorted().toArray()) {
+      long from = last;
+      if (next > from + time.boundNanos()) {
+        Gap gap =
+            new Gap(
+                group.stream().anyMatch(one -> one.isOk() && one.endNanos() <= from),
+                from,
+                next,
+                group.stream()
+                    .filter(
+                        one -> !one.isOk() && one.beginNanos() >= from && one.beginNanos() < next)
+                    .toList());
+        if (isLong(gap, gap.failed)) {
+          gaps.add(gap);
+        }
+      }
+      last = Math.max(last, next);
+    }
+    return gaps;
+  }
+
+  /**
+   * Whether the first attempt has waited for the bound, and the last one came after the deadline.
+   */
+  private boolean isLong(Gap gap, List<Attempt> failed) {
+    return failed.size() > 1
+        && failed.get(0).beginNanos() + time.boundNanos() < gap.untilNanos
+        && failed.get(failed.size() - 1).beginNanos() >= gap.fromNanos + time.boundNanos();
+  }
+
+  /**
+   * A lock may stay held, a follower may refuse its client, and a key may be read-only. But no
+   * model explains why all clients are refused a plain read or write that has worked before.
+   */
+  private static boolean mayBeRight(Attempt attempt, Gap gap, int facet) {
+    if (attempt.recorded.status() != Status.FAILED) {
+      return attempt.kind.mayWait();
+    }
+    return attempt.kind.mayBeRefused() || (facet & CLIENT) != 0 || !gap.hasWorked;
+  }
+
+  /** Compares the attempts with those of the other groups, from their first success in the gap. */
+  private boolean isBeyondChance(Gap gap, List<Attempt> wrong, List<Attempt> others) {
+    List<Attempt> meanwhile =
+        others.stream().filter(one -> one.beginNanos() >= gap.fromNanos).toList();
+    long from =
+        meanwhile.stream()
+            .filter(Attempt::isOk)
+            .mapToLong(Attempt::beginNanos)
+            .min()
+            .orElse(Long.MAX_VALUE);
+    boolean hasRefusals = wrong.stream().anyMatch(one -> one.recorded.status() == Status.FAILED);
+    List<Attempt> sample = meanwhile.stream().filter(one -> one.beginNanos() >= from).toList();
+    long failures =
+        sample.stream()
+            .filter(one -> hasRefusals ? !one.isOk() : one.recorded.status() == Status.UNKNOWN)
+            .count();
+    boolean isAloneSilent =
+        failures == 0 && sample.size() >= ATTEMPTS_MIN && !hasRefusals && downHosts.isEmpty();
+    double share = (failures + 1.0) / (sample.size() + 2); // Laplace's rule of succession
+    return wrong.size() >= ATTEMPTS_MIN
+        && (isAloneSilent || StrictMath.pow(share, wrong.size()) < CHANCE_MAX);
+  }
+
+  private Stall stall(String name, Gap gap) {
+    return new Stall(
+        gap.fromNanos + time.boundNanos(),
+        "No %s succeeds %s Others do.\n  The last of %d attempts: %s"
+            .formatted(
+                name,
+                time.span(gap.fromNanos),
+                gap.failed.size(),
+                Liveness.words(gap.failed.get(gap.failed.size() - 1).recorded)),
+        gap.failed.get(0).recorded);
+  }
+
+  /** A living client that waits for its last operation for longer than the bound. */
+  private Optional<Stall> hanging(Set<String> excused) {
+    for (RecordedOperation one : inspection.operations().awaited()) {
+      long from = Math.max(time.quietFromNanos(), one.invoked().timeNanos());
+      if (from + time.boundNanos() < time.endNanos()
+          && !excused.contains(one.client())
+          && !OperationKind.of(one.operation()).mayWait()) {
+        return Optional.of(
+            new Stall(
+                from + time.boundNanos(),
+                "No operation of %s succeeds %s Others do.\n  The last: %s\n  Maybe it hangs, or lacks a timeout? If it gives up, call unknown()."
+                    .formatted(one.client(), time.span(from), Liveness.words(one)),
+                one));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String name(Attempt one, int facet) {
+    Object key = one.recorded.operation().object();
+    String what = (facet & KIND) == 0 ? "operation" : '"' + one.kind.name() + '"';
+    if ((facet & KEY) != 0) {
+      what = key instanceof OperationLog.Unmodelled ? "\"" + key + '"' : what + " on " + key;
+    }
+    return what + ((facet & CLIENT) == 0 ? "" : " of " + one.recorded.client());
+  }
+}
