@@ -35,6 +35,7 @@ class ChangelogTest {
           "a message that a Pekko node cannot serialize",
           // fewer faults
           "for `atOnce`, a Pekko node",
+          "Netty's native transports",
           // the answer, and files
           "`answer.harm`, `trigger`",
           "without harm to users, the episode",

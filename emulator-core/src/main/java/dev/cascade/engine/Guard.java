@@ -277,7 +277,10 @@ public final class Guard {
     failedWith(cause, RunFailure.Kind.INTERNAL, shard.currentName());
   }
 
-  /** Fails the run because a turn does not end; called by the watchdog's thread. */
+  /**
+   * Fails the run because a turn does not end; called by the watchdog's thread, and again if the
+   * turn goes on.
+   */
   synchronized void stuck(String actor) {
     StuckTurn turn = StuckTurn.of(owner);
     String message = turn.describe(actor);

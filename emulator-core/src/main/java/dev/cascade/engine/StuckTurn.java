@@ -20,9 +20,10 @@ record StuckTurn(Thread thread, List<StackTraceElement> stack) {
 
   String describe(String actor) {
     return actor
-        + " is stuck in one turn. Maybe a loop never ends, or waits for a clock, which stands still"
-        + " in a turn? Replace a wait by a timer, or by the hold time of a Cost. If the code below"
-        + " does neither, this machine may have had too little free CPU: repeat the run."
+        + " is stuck in one turn."
+        + "\n  Maybe a loop never ends, or waits for a clock, which stands still in a turn?"
+        + "\n  Replace a wait by a timer, or by the hold time of a Cost. If this code"
+        + "\n  neither loops nor waits, the machine had too little CPU: repeat the run."
         + stack.stream()
             .filter(
                 frame ->

@@ -55,7 +55,7 @@ public final class Watchdog implements AutoCloseable {
     seen[index] = turns;
     if (still[index] >= LOOKS) {
       shard.guard().stuck(shard.currentName());
-      still[index] = 0;
+      still[index] = LOOKS - (int) (PATIENCE.toMillis() / lookMillis); // its time to unwind
     }
   }
 

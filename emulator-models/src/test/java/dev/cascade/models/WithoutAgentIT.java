@@ -1,36 +1,60 @@
 package dev.cascade.models;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.engine.agent.Instrumenting;
+import dev.cascade.models.cache.CacheConfig;
+import dev.cascade.models.cache.CacheModel;
 import dev.cascade.run.Emulation;
-import java.nio.charset.StandardCharsets;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.Settings;
+import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.testkit.Processes;
+import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** Built-in models and their timers run in a JVM that cannot load an agent. */
+/** Runs of a search in a JVM without Byte Buddy, where each attempt to use the agent shows. */
 class WithoutAgentIT {
-  public static void main(String[] args) {
-    try (Emulation run =
-        Scenarios.start(
-            "duration: 30s\ntopology: [{name: x, model: kubernetes, config: {deployments: [{name: web, replicas: 1, server: {threads: 1, queue: {capacity: 1}, endpoints: [{path: /}]}}]}}]")) {
-      System.out.println("failure: " + run.runToEnd().end().failure());
-    }
-  }
-
   @Test
-  void timersWithAFixedDelayNeedNoAgent() throws Exception {
-    Process child =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+DisableAttachMechanism",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                WithoutAgentIT.class.getName())
+  void onlyAUsersProcessNeedsTheAgentAndWarnsWithoutIt() throws IOException, InterruptedException {
+    String classPath =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(jar -> !jar.contains("byte-buddy"))
+            .collect(Collectors.joining(File.pathSeparator));
+    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+
+    Process jvm =
+        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classPath, getClass().getName())
             .redirectErrorStream(true)
             .start();
 
-    assertThat(new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
-        .contains("failure: null");
+    assertThat(new String(jvm.getInputStream().readAllBytes(), UTF_8))
+        .contains("cache: []", "attempts: 0", "own: [Calls to the real clock", "may pass falsely");
+    assertThat(jvm.waitFor()).isZero();
+  }
+
+  public static void main(String[] arguments) {
+    CacheConfig config = Settings.of(CacheConfig.class, "{maxMemory: 1Gi}");
+    printWarnings(new TopologyEntry<>("cache", new CacheModel(), config, 1, List.of(), Map.of()));
+    System.out.println("attempts: " + Instrumenting.warnings().size());
+    printWarnings(Processes.process("own", env -> Behaviors.ignore()));
+  }
+
+  private static void printWarnings(TopologyEntry<?> entry) {
+    try (Emulation one =
+        Emulation.of(Scenario.named("agent").duration(ofSeconds(2)).entry(entry))
+            .with(ScenarioPatch.EMPTY.set("survives", Map.of("draw", false)))) {
+      System.out.println(entry.name() + ": " + one.run().findings().checks().unused());
+    }
   }
 }

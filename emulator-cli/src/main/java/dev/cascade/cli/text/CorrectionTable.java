@@ -652,6 +652,11 @@ public final class CorrectionTable {
               run -> survives(run).noSetting()),
           new Row(
               FIFTH,
+              "JDK calls in a search",
+              "In a search, a plain process's JDK clocks and random numbers follow the emulation.",
+              run -> survives(run).onlyIf(run.hasOwnModel()).noSetting()),
+          new Row(
+              FIFTH,
               "progress of each client",
               "Progress is demanded of each client, key and kind of operation.",
               run -> survives(run).noSetting()),

@@ -1,5 +1,6 @@
 package dev.cascade.cli.text;
 
+import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Checks;
@@ -40,7 +41,10 @@ public final class FailureReport {
 
   private static String kind(RunFailure failure) {
     return switch (failure.kind()) {
-      case MODEL -> "an unsupervised exception";
+      case MODEL ->
+          failure.cause() instanceof CannotEmulateException
+              ? "code cannot be emulated"
+              : "an unsupervised exception";
       case CONTACT -> "hosts interacted outside the emulated network";
       case LIVELOCK -> "too many turns in one instant";
       case FOREIGN_THREAD -> "a foreign thread";

@@ -1,5 +1,6 @@
 package dev.cascade.cli.text;
 
+import dev.cascade.engine.agent.Origins;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.graph.Setting;
@@ -117,6 +118,11 @@ final class RunFacts {
   /** Whether hosts may have stopped answering. */
   boolean hostsMayFail() {
     return !scenario.method().isEmpty() || !dropReasons.isEmpty();
+  }
+
+  boolean hasOwnModel() {
+    return scenario.topology().stream()
+        .anyMatch(entry -> Origins.runsUsersProcesses(entry.model()));
   }
 
   boolean mentions(String regex) {
