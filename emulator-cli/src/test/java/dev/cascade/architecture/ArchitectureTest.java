@@ -15,12 +15,14 @@ import dev.cascade.node.Env;
 import dev.cascade.node.Model;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the dependency rules across all modules, and that each rule can fail. */
+@Tag("incident")
 class ArchitectureTest {
   private static final JavaClasses PRODUCTION = MainClasses.ALL;
 

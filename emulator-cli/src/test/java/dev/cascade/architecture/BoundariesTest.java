@@ -8,6 +8,7 @@ import dev.cascade.architecture.Boundaries.Circle;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -29,6 +30,7 @@ class BoundariesTest {
         .isFalse();
   }
 
+  @Tag("incident")
   @Test
   void everyExceptionIsStillNeeded() {
     assertThat(Boundaries.CIRCLES)

@@ -18,9 +18,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Java code gets the defaults that scenario files get. */
+@Tag("incident")
 class DefaultsTest {
   private static final List<JavaClass> RECORDS =
       MainClasses.ALL.stream()

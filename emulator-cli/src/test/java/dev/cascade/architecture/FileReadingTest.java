@@ -19,10 +19,12 @@ import java.util.Map;
 import java.util.Scanner;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Import and the gate open a repository's files through {@code FileView}. */
+@Tag("incident")
 class FileReadingTest {
   private static final String WAY_OUT = "use the FileView of the import";
   private static final String ROOT = "dev.cascade.";

@@ -28,9 +28,11 @@ import java.util.Formatter;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Files are written by {@code WholeFiles}, so that each appears whole or not at all. */
+@Tag("incident")
 class FileWritingTest {
   private static final String WAY_OUT = "use WholeFiles";
 

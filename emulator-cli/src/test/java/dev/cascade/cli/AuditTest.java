@@ -100,6 +100,7 @@ class AuditTest {
     assertThat(said.out()).contains("The baseline cannot be compared");
   }
 
+  @Tag("incident")
   @Test
   void cacheServesTheNextAuditAndDropsWhatThatDoesNotUse() throws IOException {
     Path cache = folder.resolve("cache/runs");
@@ -134,6 +135,7 @@ class AuditTest {
         .hasSize(1 + OutputOptions.parse(other.out()).at("/runs").asInt());
   }
 
+  @Tag("incident")
   @Test
   void aChangeIsNotJudgedByTheFaultsOfOnlySomeParts() {
     String old = new Cli(folder).file("old.yaml", SYSTEM);

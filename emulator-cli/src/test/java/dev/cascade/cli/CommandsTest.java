@@ -91,6 +91,7 @@ class CommandsTest {
     assertThat(page).content().containsPattern("href=\"queue/\\d{8}T\\d{6}-s42/results.json\"");
   }
 
+  @Tag("incident")
   @Test
   void reportsOfTheSameRunDifferInTheWallClockAndTheirFolderAlone() throws IOException {
     List<String> pages = new ArrayList<>();
@@ -319,6 +320,7 @@ class CommandsTest {
     assertThat(plan.out()).contains("shop", "service", "power-cut", "20s", "Plan: 2 hosts, 1 step");
   }
 
+  @Tag("incident")
   @Test
   void compareSetsVariantsSideBySide() throws IOException {
     Cli.Said said = cli.keeping("compare", cli.queue(), "--seeds", "1..2", "-q");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ class DeadSystemScenarioTest {
   @TempDir private Path folder;
 
   /** Replies are under way at the pause. With a long timeout, the first window has nothing else. */
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

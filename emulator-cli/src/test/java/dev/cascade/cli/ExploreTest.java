@@ -94,6 +94,7 @@ class ExploreTest {
    * Reordering only the tellers' messages finds the race in a few runs; the saved run reproduces
    * it.
    */
+  @Tag("incident")
   @Test
   void plantedRaceIsFoundAndItsCommandRepeatsIt() throws IOException {
     Cli.Said said =
@@ -129,6 +130,7 @@ class ExploreTest {
     assertThat(said.out()).contains("No run finished").doesNotContain("jitter");
   }
 
+  @Tag("incident")
   @Test
   void jsonHasTheCountOfMessagesAndThePathOfTheirDiagram() throws IOException {
     JsonNode found =
@@ -141,6 +143,7 @@ class ExploreTest {
   }
 
   /** However many cores there are, runs count in the order of their seeds. */
+  @Tag("incident")
   @Test
   void rateIsThatOfTheFirstSeeds() throws IOException {
     JsonNode found =

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The gate objects to a limit that gets tighter, and not to the same change the other way. */
+@Tag("incident")
 class GateScenarioTest {
   private static final String MANIFESTS =
       """
@@ -173,7 +174,6 @@ class GateScenarioTest {
     }
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @MethodSource("changes")
   void objectsToATighterLimit(Tighter change) {

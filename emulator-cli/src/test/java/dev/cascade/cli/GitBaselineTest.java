@@ -18,6 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An audit imports a folder, and the same folder of a git revision. */
+@Tag("incident")
 class GitBaselineTest {
   private static final String COMPOSE =
       """
@@ -118,7 +119,6 @@ class GitBaselineTest {
     assertThat(audit(repository, "HEAD", 0).at("/comparison/changes")).isEmpty();
   }
 
-  @Tag("incident")
   @Test
   void ignoredFileBelongsToBothSides() throws Exception {
     write(
@@ -142,7 +142,6 @@ class GitBaselineTest {
     assertThat(Path.of(report.at("/markdown").asText())).isEmptyFile();
   }
 
-  @Tag("incident")
   @Test
   void settingThatMovesOutsideIsNeitherQuotedNorJudged() throws IOException {
     write("../outside.env", "NOTE=MARK-outside\nWEB_CONCURRENCY=2\n");
@@ -179,7 +178,6 @@ class GitBaselineTest {
     assertThat(said.err()).contains("A link leads");
   }
 
-  @Tag("incident")
   @Test
   void adviceOnABrokenBaselineNamesRealPaths() throws Exception {
     write("prod/kustomization.yaml", "resources: ['https://example.invalid/base']");
@@ -217,7 +215,6 @@ class GitBaselineTest {
         .doesNotContain("cascade-audit");
   }
 
-  @Tag("incident")
   @Test
   void judgesAFileWithALatin1Comment() throws IOException {
     Files.writeString(
@@ -229,7 +226,6 @@ class GitBaselineTest {
         .isEqualTo("shorter-timeout/nginx");
   }
 
-  @Tag("incident")
   @Test
   void allFindingsListsTheKnownOnesWithoutAChange() {
     Cli.Said said =
@@ -311,7 +307,6 @@ class GitBaselineTest {
             "examples/70.yaml: not part of the imported deployment. Maybe choose another with --deployment?");
   }
 
-  @Tag("incident")
   @Test
   void judgesAManifestThatItsRivalReplaces() throws IOException {
     String one =

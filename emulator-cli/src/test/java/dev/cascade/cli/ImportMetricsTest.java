@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Imports from metrics whose true system is known. Names and labels are as their makers document.
  */
+@Tag("incident")
 class ImportMetricsTest {
   private static final String SERVER = "http_server_request_duration_seconds";
   private static final String CLIENT = "http_client_request_duration_seconds";

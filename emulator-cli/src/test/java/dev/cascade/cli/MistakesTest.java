@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,7 @@ class MistakesTest {
         Row.of("replay queue", "There is no run (queue)", "Maybe see: ./cascade list runs"));
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("mistakes")
   void isToldAndLeavesNoFolder(Row row) {
@@ -118,6 +120,7 @@ class MistakesTest {
             .getBytes(java.nio.charset.StandardCharsets.UTF_8));
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("files")
   void filesThatAreNoScenariosAreRefused(byte[] bytes) throws IOException {

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +139,7 @@ class PlanAgreesWithRunTest {
         arguments("✓ web: load 40/s, capacity 50/s, 80 % of its ports for up", ports(500)));
   }
 
+  @Tag("incident")
   @ParameterizedTest(name = "{0}")
   @MethodSource("systems")
   void planPredictsWhetherRequestsFail(String expected, String scenario) {

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,7 @@ class AssumptionsTest {
     assertThat(plan.loads().get(0).perSecond()).isLessThan(0.3 / 0.1);
   }
 
+  @Tag("incident")
   @Test
   void hourlyJobRunsOnce() throws IOException {
     ScenarioFile file =
@@ -138,6 +140,7 @@ class AssumptionsTest {
     assertThat(file.text()).contains("poolMode: transaction");
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({"-Q mail -c 8, false", "-Q video, true"})
   void workerStandsInOnlyOnItsOwnQueue(String flags, boolean backsUp) throws IOException {
@@ -196,6 +199,7 @@ class AssumptionsTest {
     }
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({
     "apache/kafka, 9092, KAFKA_GROUP_ID",

@@ -29,6 +29,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -186,6 +187,7 @@ class FactsTest {
             "waitDurationInOpenState: 10s");
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -225,6 +227,7 @@ class FactsTest {
     assertThat(timeout.origin().place()).endsWith(place);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -305,6 +308,7 @@ class FactsTest {
     assertThat(callees("web")).isEqualTo("orders");
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(strings = {"", "\uFEFF# none\r\n", "---\n", "services:\n", "services:\n  web:\n"})
   void emptyFileChangesNothing(String facts) throws IOException {
@@ -328,6 +332,7 @@ class FactsTest {
     assertThat(plan.merge().draft().notes).noneMatch(one -> one.kind() == Draft.Note.Kind.CHOICE);
   }
 
+  @Tag("incident")
   @Test
   void secondImportRenewsTheStarterAndNamesAMovedGuess() throws IOException {
     String web =
@@ -349,6 +354,7 @@ class FactsTest {
     assertThat(Starter.isUnedited("# mine\n" + starter)).isFalse();
   }
 
+  @Tag("incident")
   @Test
   void firstImportSaysWhatAnAmbiguousGuessSets() throws IOException {
     Path source =
@@ -556,6 +562,7 @@ class FactsTest {
     assertThat(loads()).hasSize(2).contains("web/a 7.0");
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void generatedFactsGiveAValidScenarioOrAnErrorWithALine(boolean isTraced) throws IOException {

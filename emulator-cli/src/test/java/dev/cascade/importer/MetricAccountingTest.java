@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -127,6 +128,7 @@ class MetricAccountingTest {
         .collect(Collectors.joining("\n"));
   }
 
+  @Tag("incident")
   @Test
   void measuredIsPlacedPlusDropped() throws IOException {
     StackTable twoRows =

@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -197,6 +198,7 @@ class RouteLimitsTest {
             "outlier_detection of edge");
   }
 
+  @Tag("incident")
   @Test
   void anyValueGivesAValidScenario() throws IOException {
     Random random = new Random(67);

@@ -196,6 +196,7 @@ class StackLimitsTest {
     assertThat(result.file().warnings()).isEmpty();
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -217,6 +218,7 @@ class StackLimitsTest {
     assertThat(changed.settings()).contains(expected);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
+import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.Specs;
 import dev.cascade.run.Emulation;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,7 @@ class AdviceScenarioTest {
         .anyMatch(one -> one.startsWith("If db hangs and no deadline ends the wait, web can"));
   }
 
+  @Slow
   @ParameterizedTest
   @CsvSource({"'', '', 0", "{path=\"/buy\"}, {path=\"/buy\"}, 0", "{path=\"/by\"}, '', 1"})
   void shareOfZeroGetsANoteOnlyIfALabelMayBeWrong(String part, String whole, int notes) {

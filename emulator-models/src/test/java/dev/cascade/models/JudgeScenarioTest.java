@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Episode;
@@ -83,6 +84,7 @@ class JudgeScenarioTest {
     return Ranking.of(variants);
   }
 
+  @Slow
   @Test
   void agreesThatTwiceTheUsualDurationIsHarm() {
     RunResult slow = run(shop("{path: /cart}", delay(160)));
@@ -147,6 +149,7 @@ class JudgeScenarioTest {
         .endsWith("(0 % failed since the previous incident).");
   }
 
+  @Slow
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.analysis.MissedFaults;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.MissedFault;
@@ -51,6 +52,7 @@ class MissedFaultsScenarioTest {
       """;
   private static final String DISK = "action: disk, target: db, latency: 1h";
 
+  @Slow
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

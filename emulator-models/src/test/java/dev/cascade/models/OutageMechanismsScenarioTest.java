@@ -116,6 +116,7 @@ class OutageMechanismsScenarioTest {
   }
 
   /** The fault of stolen-cpu takes 1.5 of 2 cores, and requests want more than the rest. */
+  @Slow
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
@@ -169,6 +170,7 @@ class OutageMechanismsScenarioTest {
     assertThat(ResultMapper.read(older, Episode.class).chain()).isEmpty();
   }
 
+  @Slow
   @Test
   void chainDoesNotDependOnShards() throws IOException {
     Scenario scenario = read("mechanisms/retries");

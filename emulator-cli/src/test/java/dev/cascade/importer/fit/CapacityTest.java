@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("incident")
 class CapacityTest {
   private static final HiddenWaiting NONE_HIDDEN =
       new HiddenWaiting(new Traces(List.of(), 1, new Draft()), service -> null);
@@ -88,7 +89,6 @@ class CapacityTest {
             .toList());
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @ValueSource(doubles = {1, 0.3, 0.05})
   void findsTheThreadsOfACalledServer(double share) {
@@ -121,7 +121,6 @@ class CapacityTest {
         .containsExactly("middle 4 threads");
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @ValueSource(doubles = {1, 0.3, 0.1})
   void predictsTheValidatedChainWhoseCallersBoundEachQueue(double share) {
@@ -143,7 +142,6 @@ class CapacityTest {
     assertThat(traced(1, 0.1, 1000, rate -> List.of(BACK)).limits()).isEmpty();
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 4})
   void findsCoresWhereOwnTimeGrows(int cores) {
@@ -183,7 +181,6 @@ class CapacityTest {
     }
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @ValueSource(doubles = {1, 0.1, 0.02})
   void takesASlowerNetworkForNoQueue(double share) {

@@ -17,10 +17,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A patch is confirmed only if the patched files end the finding. */
+@Tag("incident")
 class ConfirmedPatchScenarioTest {
   private static final String WEB = "topology.cluster.deployments.web.";
   private static final String MANIFESTS =

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,6 +230,7 @@ class NginxTest {
     return tree;
   }
 
+  @Tag("incident")
   @Test
   void boundsFilesThatIncludeThemselvesAndEndlessRoutes() {
     String many = "location /a { proxy_pass http://web; } ".repeat(300);

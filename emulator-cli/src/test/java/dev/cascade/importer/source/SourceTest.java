@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +81,7 @@ class SourceTest {
     return new StackReader(StackTable.BUNDLED, draft.service("web"), draft.notes);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -237,6 +239,7 @@ class SourceTest {
             links.equals("-") ? List.of() : List.of("The source folders are: " + links + "."));
   }
 
+  @Tag("incident")
   @Test
   void generatedFilesNeitherFailNorShowAPassword() {
     List<String> pieces =

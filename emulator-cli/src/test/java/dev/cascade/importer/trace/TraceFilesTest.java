@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All formats give the same visits, and damaged files give a message. */
@@ -182,6 +183,7 @@ class TraceFilesTest {
     }
   }
 
+  @Tag("incident")
   @Test
   void readsOrRefusesDamagedFiles() {
     List<String> values =

@@ -10,6 +10,7 @@ import dev.cascade.importer.stack.StackTable;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -359,6 +360,7 @@ class VisitsTest {
     assertThat(traces.requests().get(0).sampledShare()).isEqualTo(share);
   }
 
+  @Tag("incident")
   @Test
   void makesValidVisitsOfRandomSpans() {
     List<String> kinds = List.of("", "SERVER", "CLIENT", "PRODUCER", "CONSUMER", "INTERNAL");

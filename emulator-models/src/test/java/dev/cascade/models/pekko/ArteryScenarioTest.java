@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import dev.cascade.fault.Fault;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.ScenarioBuilder;
@@ -35,6 +36,7 @@ import org.slf4j.event.Level;
 import scala.reflect.ClassTag;
 
 /** Classic actors on the real Artery, over the emulated TCP. */
+@Slow
 class ArteryScenarioTest {
   private final List<Object> received = new ArrayList<>();
   private final List<Duration> arrivals = new ArrayList<>();

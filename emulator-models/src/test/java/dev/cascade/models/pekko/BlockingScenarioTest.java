@@ -15,6 +15,7 @@ import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
+import dev.cascade.models.world.Slow;
 import dev.cascade.node.Disk;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
@@ -59,6 +60,7 @@ import scala.concurrent.duration.FiniteDuration;
 
 /** Threads, executors and blocking calls of a node follow the emulation. */
 @SuppressWarnings("FutureReturnValueIgnored") // the notes show what has happened
+@Slow
 class BlockingScenarioTest {
   private static final Config LOCAL = config("pekko.actor.provider = local");
   private static final ExecutorService SHARED = Executors.newSingleThreadExecutor();

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.fault.FaultKind;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.diagram.MessageLines;
@@ -42,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The ready-made invariants find what Pekko does wrong, and nothing else. */
+@Slow
 class ClusterCheckScenarioTest {
   private static final int RUNS = Integer.getInteger("cascade.clusterRuns", 4);
   private static final String OLDEST_FIRST =
@@ -161,7 +163,6 @@ class ClusterCheckScenarioTest {
   }
 
   @ParameterizedTest
-  @Tag("incident")
   @ValueSource(strings = {"classic", "remembered"})
   void entityOnAPausedNodeLivesTwice(String style) {
     assertThatThrownBy(
@@ -177,7 +178,6 @@ class ClusterCheckScenarioTest {
    * removal margin. The new node-1 confirms a hand-over that node-2 has not made.
    */
   @Test
-  @Tag("incident")
   void quickRollingRestartStartsASecondSingleton() {
     Emulation quick =
         checking(30, typed(""), ONE_INSTANCE).with(DrawnSteps.adding(List.of(OLDEST_FIRST)));
@@ -210,7 +210,6 @@ class ClusterCheckScenarioTest {
   }
 
   @Test
-  @Tag("incident")
   void withoutDowningALostNodeStaysAMember() {
     String crash = "{at: 10s, action: crash, target: node-3, duration: 50s}";
     Consumer<String> check =
@@ -226,7 +225,6 @@ class ClusterCheckScenarioTest {
   }
 
   @Test
-  @Tag("incident")
   void firstSeedNodeThatRestartsWhileCutOffFormsASecondCluster() {
     Consumer<String> check =
         settings ->

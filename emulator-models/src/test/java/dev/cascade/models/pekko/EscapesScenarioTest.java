@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.models.pekko.TestCluster.Ping;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.testkit.EmulationAssertions;
 import java.io.IOException;
@@ -73,6 +74,7 @@ import scala.concurrent.ExecutionContext;
 import scala.jdk.javaapi.FutureConverters;
 
 /** Each call that would leave a node either follows the emulation, or fails the run. */
+@Slow
 class EscapesScenarioTest {
   private static final Random SHARED = new Random(7);
   private static final Clock SYSTEM = Clock.systemUTC();

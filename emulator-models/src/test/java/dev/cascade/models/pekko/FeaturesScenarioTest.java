@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
 import dev.cascade.models.pekko.TestCluster.Ping;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Settings;
@@ -54,6 +55,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.event.Level;
 
 /** Pekko's own features, unchanged, in emulated time. */
+@Slow
 class FeaturesScenarioTest {
   private final List<String> seen = new ArrayList<>();
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,7 @@ class AcceptedFileTest {
         .hasMessageContainingAll("a.yaml:1:1", "- {id: ");
   }
 
+  @Tag("incident")
   @Test
   void damagedFileIsReadWholeOrRejectedWithALine() {
     Random random = new Random(50);

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -90,6 +91,7 @@ class OldTreeTest {
         .hasMessageContaining("does not have");
   }
 
+  @Tag("incident")
   @Test
   void submoduleIsPutBackOrNamed() throws Exception {
     WorkTree base = folder("base").write("a", "1").commit();

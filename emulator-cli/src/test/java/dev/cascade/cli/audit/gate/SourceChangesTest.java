@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each side has its own facts and values, and these hide no change (issue 68). */
+@Tag("incident")
 class SourceChangesTest {
   private static final String FACTS = "== .cascade/system.yaml\n";
   private static final String VALUES = "== .cascade/values.yaml\n";

@@ -19,6 +19,7 @@ import dev.cascade.fault.FaultKind;
 import dev.cascade.models.pekko.PekkoNode;
 import dev.cascade.models.pekko.PekkoNodes;
 import dev.cascade.models.pekko.TestCluster;
+import dev.cascade.models.world.Slow;
 import dev.cascade.random.DurationDistribution;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
@@ -27,7 +28,6 @@ import dev.cascade.testkit.EmulationAssertions;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
 /** The journal keeps what it has committed, and tells two writers from a late write. */
+@Slow
 class JournalScenarioTest {
   private static final String SHORT_TIMEOUT = "jdbc-journal.circuit-breaker.call-timeout = 2s";
 
@@ -156,7 +157,6 @@ class JournalScenarioTest {
   }
 
   @Test
-  @Tag("incident")
   void underAnyFaultsOneWriterIsNotTakenForTwoAndLosesNoConfirmedEvent() {
     PekkoNodes nodes =
         ledgers(

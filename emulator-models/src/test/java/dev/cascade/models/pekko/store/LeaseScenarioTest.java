@@ -17,6 +17,7 @@ import dev.cascade.fault.Target;
 import dev.cascade.models.pekko.PekkoNode;
 import dev.cascade.models.pekko.PekkoNodes;
 import dev.cascade.models.pekko.TestCluster;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import java.time.Duration;
@@ -27,7 +28,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.coordination.lease.LeaseTimeoutException;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * By default a heartbeat follows after 12 s and fails after 2 s, and others take a lease that is
  * older than 120 s less two heartbeats.
  */
+@Slow
 class LeaseScenarioTest {
   private static final String KUBERNETES = "pekko.coordination.lease.kubernetes";
 
@@ -118,7 +119,6 @@ class LeaseScenarioTest {
   }
 
   @Test
-  @Tag("incident")
   void theMinorityThatReachesTheLeaseSurvivesAndTakesOverSingletonAndShards() {
     String settings =
         """

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.models.pekko.PekkoNodes;
 import dev.cascade.models.pekko.TestCluster;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import java.util.List;
 import java.util.Locale;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store serves whichever plugins an application names. */
+@Slow
 class PluginScenarioTest {
   private static final String IN_MEMORY =
       """

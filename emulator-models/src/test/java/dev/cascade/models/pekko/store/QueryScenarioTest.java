@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.models.pekko.PekkoNode;
 import dev.cascade.models.pekko.PekkoNodes;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Test;
 
 /** The read journal gives each event once, in the order of the commits. */
+@Slow
 class QueryScenarioTest {
   private static <Q extends ReadJournal> Q queries(PekkoNode node, Class<Q> type) {
     return PersistenceQuery.get(node.system()).getReadJournalFor(type, "jdbc-read-journal");

@@ -7,6 +7,7 @@ import dev.cascade.fault.FaultKind;
 import dev.cascade.models.pekko.PekkoNode;
 import dev.cascade.models.pekko.PekkoNodes;
 import dev.cascade.models.pekko.TestCluster;
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import java.time.Duration;
 import java.util.UUID;
@@ -17,6 +18,7 @@ import org.apache.pekko.actor.ActorRef;
 import org.junit.jupiter.api.Test;
 
 /** A search notices state that outlives a run, even if it leaves the trace hash alone. */
+@Slow
 class SharedStateScenarioTest {
   /** Stands for a library's static field. All its values have the same length. */
   private final AtomicInteger shared = new AtomicInteger(1000);

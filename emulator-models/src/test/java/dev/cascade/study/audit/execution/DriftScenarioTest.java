@@ -2,6 +2,7 @@ package dev.cascade.study.audit.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.Company;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An audit blames no trigger for a backlog that comes without it (issue 54). */
+@Slow
 class DriftScenarioTest {
   private static final String CRASH_LOOP =
       "resources: {limits: {cpu: 10m}}, liveness: {type: exec, failureThreshold: 5}, config: {queue: mail, threads: 4}";

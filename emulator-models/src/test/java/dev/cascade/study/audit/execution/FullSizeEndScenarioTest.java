@@ -2,6 +2,7 @@ package dev.cascade.study.audit.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.study.audit.Company;
 import dev.cascade.study.audit.execution.ExperimentRunner.Trial;
@@ -52,6 +53,7 @@ class FullSizeEndScenarioTest {
     }
   }
 
+  @Slow
   @Test
   void shortRunWithoutControlGivesTheSameResult() {
     Repeat whole = drain(2, false);

@@ -2,6 +2,7 @@ package dev.cascade.study.audit.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Slow;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.batch.ResultLog;
 import dev.cascade.run.batch.Runner;
@@ -109,6 +110,7 @@ class RunStoreScenarioTest {
         });
   }
 
+  @Slow
   @Test
   void runsAreReusedOnlyWhereNoChangedSettingHasActed() {
     ExperimentRunner experiments = experiments(Runner.inCallingThread());
@@ -200,6 +202,7 @@ class RunStoreScenarioTest {
     }
   }
 
+  @Slow
   @Test
   void logGivesEveryStageOfAContinuedRun(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("runs");
