@@ -8,6 +8,7 @@ import dev.cascade.engine.check.PublishedState;
 import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.engine.check.Swallowed;
 import dev.cascade.engine.check.TurnEffect;
+import dev.cascade.engine.check.VoidStates;
 import dev.cascade.engine.copy.DeepCopy;
 import dev.cascade.engine.copy.UncopyableException;
 import dev.cascade.fault.FaultKind;
@@ -33,12 +34,14 @@ public final class Inspection {
   private final Shard shard;
   private final Scrutiny scrutiny;
   private final Activity activity = new Activity();
+  private final VoidStates voidStates = new VoidStates();
   private final boolean isOnlyShard;
   private final boolean isStrict;
   private final Invariants invariants;
   private final OperationLog operations;
   private @Nullable Cues cues;
   private boolean isClosed;
+  private boolean isObserved;
   private long bytesHash;
 
   Inspection(Shard shard, Scrutiny scrutiny, boolean isOnlyShard) {
@@ -86,10 +89,13 @@ public final class Inspection {
     return invariants.world(shard.nowNanos());
   }
 
-  /** Whether a process runs at this address. */
-  public boolean isRunning(Address address) {
-    ProcessQueue process = shard.machines().process(address);
-    return process != null && !process.isDead();
+  /** The addresses of the processes that run. */
+  public List<Address> running() {
+    return shard.machines().hosts().values().stream()
+        .flatMap(host -> host.queues().stream())
+        .filter(queue -> queue.isProcess() && !queue.isDead())
+        .map(queue -> Objects.requireNonNull(queue.address()))
+        .toList();
   }
 
   /** The hosts that exist, and have no power. */
@@ -137,7 +143,12 @@ public final class Inspection {
       LinkEnd far = shard.directory().end(to);
       before(
           new TurnEffect(
-              Cues.Kind.SEND, label, host.info(), from, far == null ? null : far.host()));
+              Cues.Kind.SEND,
+              label,
+              host.info(),
+              from,
+              far == null ? null : far.host(),
+              isObserved));
     }
   }
 
@@ -146,14 +157,24 @@ public final class Inspection {
       activity.usedDisk();
     }
     if (cues != null) {
-      before(new TurnEffect(kind, file, host.info(), process, null));
+      before(new TurnEffect(kind, file, host.info(), process, null, isObserved));
     }
   }
 
   private void before(TurnEffect effect) {
+    isObserved = false;
     Cues listener = Objects.requireNonNull(cues);
     listener.before(shard.nowNanos(), effect);
     shard.pauseAt(listener.pauseAtNanos());
+  }
+
+  /** A process records a state, an event or an outcome. */
+  void observed() {
+    isObserved = true;
+  }
+
+  public VoidStates voidStates() {
+    return voidStates;
   }
 
   void met(FaultKind.Type kind) {
@@ -165,6 +186,7 @@ public final class Inspection {
   void started(Address process) {
     if (isStrict) {
       activity.started(process);
+      voidStates.started(shard.nowNanos(), process);
     }
   }
 
@@ -184,6 +206,7 @@ public final class Inspection {
         shard.guard().unplanned(shard.current(), defect.exception());
       }
     } else if (isTesting()) {
+      voidStates.published(shard.nowNanos(), process, value);
       PublishedState state = new PublishedState(shard.nowNanos(), process, frozen(value));
       if (!state.value().equals(value)) {
         shard
@@ -265,6 +288,9 @@ public final class Inspection {
 
   void cue(Cues.Kind kind, String label, Address process, @Nullable Address receiver) {
     if (cues != null) {
+      if (kind == Cues.Kind.WRITE) {
+        voidStates.wrote(shard.nowNanos(), process);
+      }
       cues.on(shard.nowNanos(), kind, label, process, receiver);
       shard.pauseAt(cues.pauseAtNanos());
     }

@@ -396,6 +396,7 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
   /** As {@link #isAlive}, for an effect that checks see. */
   private boolean acts() {
     host.acts();
+    shard.inspection().observed();
     return isAlive();
   }
 
@@ -640,6 +641,8 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
     Objects.requireNonNull(state, "A published state cannot be null.");
     if (acts()) {
       shard.inspection().publish(self, state, this::isAlive);
+    } else if (queue.isHalted() && !queue.isDead()) {
+      shard.inspection().voidStates().voided(shard.nowNanos(), self, state);
     }
   }
 

@@ -17,6 +17,7 @@ import dev.cascade.history.RecordedOperation.Status;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
+import dev.cascade.node.Address;
 import dev.cascade.node.Invariant;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.run.Checks.Check;
@@ -136,7 +137,8 @@ final class Checking {
     } else {
       return List.of();
     }
-    return List.of(Check.violated(name, failure.timeNanos(), failure.message()));
+    Check check = Check.violated(name, failure.timeNanos(), failure.message());
+    return List.of(watch == null ? check : withVoidStates(watch, check));
   }
 
   private List<Check> ofWholeRun() {
@@ -144,7 +146,7 @@ final class Checking {
     invariants.finish(liveness.endNanos());
     inspection.activity().addTo(usages);
     operations.history().forEach(this::count);
-    invariants.watches().forEach(watch -> all.add(of(watch)));
+    invariants.watches().forEach(watch -> all.add(withVoidStates(watch, of(watch))));
     String overflow = operations.overflow();
     List<RecordedOperation> modelled = operations.modelled();
     if (!modelled.isEmpty()) {
@@ -188,12 +190,9 @@ final class Checking {
             .toList();
     return check.violation() == null || unknown.isEmpty()
         ? check
-        : new Check(
-            check.name(),
-            check.outcome(),
-            check.violation(),
-            "%s\n  Messages go to %s, where no process ever ran."
-                .formatted(check.reason(), String.join(", ", unknown)));
+        : withLine(
+            check,
+            "Messages go to %s, where no process ever ran.".formatted(String.join(", ", unknown)));
   }
 
   private Check of(InvariantWatch watch) {
@@ -210,11 +209,27 @@ final class Checking {
           case EVENTUALLY -> liveness.of(watch);
           case AT_END -> liveness.atEnd(watch, operations.history());
         };
+    check = unlessBlind(watch, check);
     return check.outcome() == Checks.Outcome.HOLDS && !(watch.hasReadState() && watch.wasTrue())
         ? Check.untested(
             name,
             "No process published a state that it reads. Maybe env.publish(…) is missing? To forbid a state, use world.neverHad.")
-        : unlessBlind(watch, check);
+        : check;
+  }
+
+  /** A state that a crash has voided may explain a violation, and casts doubt on a pass. */
+  private Check withVoidStates(InvariantWatch watch, Check check) {
+    String missed = inspection.voidStates().missedBy(watch).orElse(null);
+    if (missed == null || watch.invariant().mode() == Invariant.Mode.SOMETIMES) {
+      return check;
+    }
+    usages.add(Usage.doubt(check.name(), missed));
+    return check.violation() == null ? check : withLine(check, missed);
+  }
+
+  private static Check withLine(Check check, String line) {
+    return new Check(
+        check.name(), check.outcome(), check.violation(), check.reason() + "\n" + line);
   }
 
   /** Takes back the pass of an invariant that could not have failed. */
@@ -224,7 +239,13 @@ final class Checking {
       return check;
     }
     BlindSpots spots = invariants.blindSpots(watch, liveness.endNanos());
-    spots.addTypesTo(usages);
+    if (watch.hasReadState()) {
+      spots.addTypesTo(usages);
+    }
+    List<Address> running = inspection.running();
+    if (mode != Invariant.Mode.ALWAYS) {
+      spots.addMuteReplicas(running, usages);
+    }
     if (mode == Invariant.Mode.EVENTUALLY) {
       double share = liveness.shareTrue(watch);
       boolean isBrief = share < INSTANTS && watch.openLapse().isPresent();
@@ -242,7 +263,7 @@ final class Checking {
                 mode == Invariant.Mode.ALWAYS
                     ? Optional.empty()
                     : spots
-                        .silentProcess(inspection::isRunning, usages)
+                        .silentProcess(running::contains, usages)
                         .map(reason -> Check.unknown(check.name(), reason)))
         .orElse(check);
   }

@@ -10,6 +10,7 @@ import dev.cascade.history.RecordedOperation.Status;
 import dev.cascade.node.Address;
 import dev.cascade.node.Reference;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +58,10 @@ final class Stalls {
       return recorded.status() == Status.OK;
     }
 
+    boolean isUnanswered() {
+      return recorded.status() == Status.UNKNOWN && !kind.mayWait();
+    }
+
     long beginNanos() {
       return recorded.invoked().timeNanos();
     }
@@ -90,7 +96,8 @@ final class Stalls {
         FACETS.stream()
             .flatMap(facet -> find(facet).stream())
             .findFirst()
-            .or(() -> hanging(excused));
+            .or(() -> hanging(excused))
+            .or(this::unansweredShare);
     if (doubt != null) {
       doubts.add(Usage.doubt(Checks.PROGRESS, doubt));
     }
@@ -116,15 +123,33 @@ final class Stalls {
     last.forEach(
         (client, one) -> {
           long from = Math.min(one.invoked().timeNanos(), time.endNanos() - time.boundNanos() / 3);
-          List<String> asked =
-              inspection.activity().receivers(Reference.owner(client), from).stream()
-                  .map(Address::host)
-                  .toList();
-          if (asked.stream().anyMatch(downHosts::contains)) {
+          List<Address> asked = inspection.activity().receivers(Reference.owner(client), from);
+          if (asksOnlyDownReplicas(asked)) {
             excused.add(client);
+          } else if (asked.size() == 1 && passesOnToDownHost(asked.get(0), from)) {
+            excused.add(client);
+            doubt =
+                "No operation of %s succeeds, but %s may pass them on to a host that stays down."
+                    .formatted(client, asked.get(0));
           }
         });
     return excused;
+  }
+
+  /** Whether, of the receivers with one process name, none is up. */
+  private boolean asksOnlyDownReplicas(List<Address> asked) {
+    return asked.stream()
+        .anyMatch(
+            one ->
+                asked.stream()
+                    .filter(peer -> peer.process().equals(one.process()))
+                    .allMatch(peer -> downHosts.contains(peer.host())));
+  }
+
+  private boolean passesOnToDownHost(Address proxy, long fromNanos) {
+    return inspection.activity().receivers(proxy.host(), fromNanos).stream()
+        .anyMatch(
+            next -> downHosts.contains(next.host()) && !next.process().equals(proxy.process()));
   }
 
   /** An open operation has not failed while a slower one has succeeded. */
@@ -259,22 +284,78 @@ final class Stalls {
         gap.failed.get(0).recorded);
   }
 
-  /** A living client that waits for its last operation for longer than the bound. */
+  /**
+   * A living client that waits for its last operation for longer than the bound. The last one of a
+   * key is only a doubt, as its client may have given it up.
+   */
   private Optional<Stall> hanging(Set<String> excused) {
-    for (RecordedOperation one : inspection.operations().awaited()) {
-      long from = Math.max(time.quietFromNanos(), one.invoked().timeNanos());
-      if (from + time.boundNanos() < time.endNanos()
-          && !excused.contains(one.client())
-          && !OperationKind.of(one.operation()).mayWait()) {
-        return Optional.of(
-            new Stall(
-                from + time.boundNanos(),
-                "No operation of %s succeeds %s Others do.\n  The last: %s\n  Maybe it hangs, or lacks a timeout? If it gives up, call unknown()."
-                    .formatted(one.client(), time.span(from), Liveness.words(one)),
-                one));
-      }
+    if (doubt == null) {
+      doubt =
+          overdue(one -> Arrays.asList(one.client(), one.operation().object()), excused)
+              .map(
+                  one ->
+                      "%s by %s never ends, and its key is not tried again. If the client gives it up, call unknown()."
+                          .formatted(one.operation(), one.client()))
+              .orElse(null);
     }
-    return Optional.empty();
+    return overdue(RecordedOperation::client, excused)
+        .map(
+            one ->
+                new Stall(
+                    waitsFromNanos(one) + time.boundNanos(),
+                    "No operation of %s succeeds %s Others do.\n  The last: %s\n  Maybe it hangs, or lacks a timeout? If it gives up, call unknown()."
+                        .formatted(
+                            one.client(), time.span(waitsFromNanos(one)), Liveness.words(one)),
+                    one));
+  }
+
+  private Optional<RecordedOperation> overdue(
+      Function<RecordedOperation, ?> group, Set<String> excused) {
+    return inspection.operations().awaited(group).stream()
+        .filter(one -> waitsFromNanos(one) + time.boundNanos() < time.endNanos())
+        .filter(
+            one -> !excused.contains(one.client()) && !OperationKind.of(one.operation()).mayWait())
+        .findFirst();
+  }
+
+  private long waitsFromNanos(RecordedOperation one) {
+    return Math.max(time.quietFromNanos(), one.invoked().timeNanos());
+  }
+
+  /**
+   * Where no key repeats, a dead shard shows only as a share of operations without an answer. That
+   * is a stall if all had one at first. While a host is down, clients may still pick it.
+   */
+  private Optional<Stall> unansweredShare() {
+    long deadline = time.quietFromNanos() + time.boundNanos();
+    List<Attempt> late = attempts.stream().filter(one -> one.beginNanos() >= deadline).toList();
+    List<Attempt> silent = late.stream().filter(Attempt::isUnanswered).toList();
+    if (silent.size() < ATTEMPTS_MIN) {
+      return Optional.empty();
+    }
+    long healthy =
+        attempts.stream()
+            .dropWhile(one -> !one.isOk())
+            .takeWhile(one -> !one.isUnanswered() && one.beginNanos() < time.quietFromNanos())
+            .count();
+    String words =
+        "%d of %d operations get no answer, although progressWithin has passed since the last fault."
+            .formatted(silent.size(), late.size());
+    double chance = 1; // that all of them are among the late ones, as in Fisher's exact test
+    for (int i = 0; i < silent.size(); i++) {
+      chance *= (double) (late.size() - i) / (healthy + late.size() - i);
+    }
+    if (chance >= CHANCE_MAX || !downHosts.isEmpty()) {
+      doubt = words;
+      return Optional.empty();
+    }
+    RecordedOperation first = silent.get(0).recorded;
+    return Optional.of(
+        new Stall(
+            silent.get(silent.size() - 1).beginNanos(),
+            "%s Earlier, %d in a row got one.\n  The first: %s"
+                .formatted(words, healthy, Liveness.words(first)),
+            first));
   }
 
   private static String name(Attempt one, int facet) {

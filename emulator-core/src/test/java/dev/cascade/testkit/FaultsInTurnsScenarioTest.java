@@ -102,6 +102,41 @@ class FaultsInTurnsScenarioTest {
         .holdsIn(RUNS);
   }
 
+  private static FaultSearchAssert publishesEachSerial(String steps) {
+    return serials(steps)
+        .always(
+            "no gap",
+            world ->
+                world.current(Integer.class).stream()
+                    .allMatch(last -> last == world.ever(Integer.class).size()));
+  }
+
+  @Test
+  void singleSyncedWriteStaysWithItsState() {
+    assertThat(Peer.warningsOf(publishesEachSerial("write sync publish reply"), RUNS)).isEmpty();
+  }
+
+  @Test
+  void namesAStateThatACrashPartedFromItsWrite() {
+    String steps = "write sync log publish reply";
+    String words = "crashed between a write and its publish";
+
+    assertThatThrownBy(
+            () ->
+                publishesEachSerial(steps)
+                    .holdsWith(
+                        1,
+                        "{at: 1s, afterEffects: 2, action: crash, target: server, duration: 1s}"))
+        .message()
+        .containsIgnoringWhitespaces(words);
+    assertThat(
+            Peer.warningsOf(
+                serials(steps)
+                    .always("once", world -> world.unique(Integer.class, serial -> serial)),
+                20))
+        .contains(words);
+  }
+
   private static FaultSearchAssert transfers() {
     return assertThat(
             system(

@@ -109,6 +109,55 @@ class ProgressScenarioTest {
   }
 
   @Test
+  void findsADeadShardAlthoughNoKeyRepeats() {
+    assertThatThrownBy(
+            () -> store(".*[0-5]", "", 1_000_000).holdsWith(1, RESTART.replace("1s", "3s")))
+        .hasMessageContaining("operations get no answer");
+  }
+
+  @Test
+  void warnsOfAKeyWhoseOperationNeverEnds() {
+    FaultSearchAssert search =
+        assertThat(
+                system(
+                    1,
+                    server(".* k1", ""),
+                    1,
+                    client(
+                        client ->
+                            ask(client, SERVER, client.open.isEmpty() ? "get k1" : "get k2"))))
+            .under(crashes("server"));
+
+    assertThat(warningsOf(search, 1)).contains("get k1 by client-1/client never ends");
+  }
+
+  @Test
+  void clientThatAlsoAsksLivingReplicasMustSucceed() {
+    FaultSearchAssert search =
+        assertThat(
+                system(
+                    2,
+                    (server, message) -> {
+                      if (message instanceof Note ask && !ask.text().equals("copy"))
+                        server.send(ask.from(), "ok", ask.number());
+                    },
+                    2,
+                    client(
+                        client -> {
+                          ask(
+                              client,
+                              Address.of(
+                                  client.env.self().host().replace("client", "server"), "server"),
+                              "put");
+                          client.send(Address.of("server-2", "server"), "copy", 0);
+                        })))
+            .under(crashes("server").staysDown(1));
+
+    assertThatThrownBy(() -> search.holdsWith(1, FOR_GOOD))
+        .hasMessageContaining("No operation of client-1/client succeeds");
+  }
+
+  @Test
   void refusalsThatMayBeRightOnlyWarn() {
     assertThat(warningsOf(store(".* put .*", "no", 1), 3))
         .contains("No \"put\" succeeds", "refusing it may be right");

@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.fault.FaultKind;
+import dev.cascade.node.Address;
 import dev.cascade.testkit.Peer.Note;
 import java.time.Duration;
 import java.util.List;
@@ -77,6 +78,50 @@ class SearchCoverageScenarioTest {
         .always("constant", world -> world.agree(Paid.class, any -> 1))
         .always("remainder", world -> world.agree(Paid.class, paid -> paid.order() % 10))
         .holdsIn(1);
+  }
+
+  record Vote(Address voter, Address candidate) {}
+
+  @Test
+  void acceptsAVoteForOneself() {
+    publishing(new Vote(SERVER, SERVER))
+        .always("one vote", world -> world.agree(Vote.class, Vote::voter))
+        .holdsIn(1);
+  }
+
+  @Test
+  void atEndNeedsTheStateOfItsOnlyPublisher() {
+    assertInconclusive(
+        assertThat(
+                system(
+                    1,
+                    (server, message) -> {
+                      if (!server.isRestarted) server.env.publish(0);
+                    },
+                    1,
+                    IDLE))
+            .under(crashes("server"))
+            .atEnd(
+                "drained",
+                world -> world.current(Integer.class).stream().allMatch(left -> left == 0)),
+        "has published no Integer since its restart");
+  }
+
+  @Test
+  void warnsOfAReplicaThatNeverPublished() {
+    FaultSearchAssert search =
+        assertThat(
+                system(
+                    2,
+                    (server, message) -> {
+                      if (server.env.self().equals(SERVER)) server.env.publish(++server.count);
+                    },
+                    1,
+                    IDLE))
+            .under(pauses())
+            .atEnd("equal", world -> world.current(Integer.class).stream().distinct().count() == 1);
+
+    assertThat(warningsOf(search, 1)).contains("server-2/server runs, but has never published");
   }
 
   @Test

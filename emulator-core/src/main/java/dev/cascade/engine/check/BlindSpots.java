@@ -2,9 +2,9 @@ package dev.cascade.engine.check;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.Invariant;
-import dev.cascade.node.World;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +17,12 @@ public final class BlindSpots {
 
   private final InvariantWatch watch;
   private final Invariant invariant;
-  private final World world;
-  private final List<PublishedState> unreplaced;
+  private final PublishedStates world;
 
-  BlindSpots(InvariantWatch watch, World world, List<PublishedState> unreplaced) {
+  BlindSpots(InvariantWatch watch, PublishedStates world) {
     this.watch = watch;
     this.invariant = watch.invariant();
     this.world = world;
-    this.unreplaced = unreplaced;
   }
 
   /** Notes which of the types that it reads exist. One that it forbids need not. */
@@ -53,7 +51,7 @@ public final class BlindSpots {
    * leaders, is none of these.
    */
   public Optional<String> silentProcess(Predicate<Address> isRunning, Usages doubts) {
-    for (PublishedState last : unreplaced) {
+    for (PublishedState last : world.unreplaced()) {
       Address process = last.process();
       for (Class<?> type : watch.readTypes().current()) {
         if (!type.isInstance(last.value())
@@ -73,10 +71,40 @@ public final class BlindSpots {
         if (isTrue && isFalseWith(process, type, last.value())) {
           return Optional.of(words + " With its last state the condition is false." + advice);
         }
+        if (!watch.hasReadState()) {
+          return Optional.of(words + advice);
+        }
         doubts.add(Usage.doubt(invariant.name(), words + advice));
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Notes a process that never published what its peers do, if a replica that lags would matter.
+   */
+  public void addMuteReplicas(List<Address> running, Usages doubts) {
+    for (Class<?> type : watch.readTypes().current()) {
+      SortedMap<Address, ?> states = world.byProcess(type);
+      for (Address process : running) {
+        Address peer =
+            states.keySet().stream()
+                .filter(one -> one.process().equals(process.process()))
+                .findFirst()
+                .orElse(null);
+        if (peer != null
+            && !states.containsKey(process)
+            && !world.hasPublished(process, type)
+            && !isFalseWith(process, type, states.get(peer))
+            && isFalseWith(process, type, world.ever(type).get(0))) {
+          doubts.add(
+              Usage.doubt(
+                  invariant.name(),
+                  "%s runs, but has never published a %s, so the condition overlooks it. Maybe publish at the start?"
+                      .formatted(process, type.getSimpleName())));
+        }
+      }
+    }
   }
 
   private boolean isFalseWith(Address process, Class<?> type, @Nullable Object state) {

@@ -47,7 +47,8 @@ public final class Invariants {
 
   /** What the end of the run shows about the blind spots of an invariant. */
   public BlindSpots blindSpots(InvariantWatch watch, long nowNanos) {
-    return new BlindSpots(watch, world(nowNanos), states.unreplaced());
+    states.beginReading(nowNanos, new ReadTypes());
+    return new BlindSpots(watch, states);
   }
 
   /** A hash of the values of all states. */

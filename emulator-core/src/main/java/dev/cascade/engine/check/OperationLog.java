@@ -8,10 +8,12 @@ import dev.cascade.history.SequentialOperation;
 import dev.cascade.node.Address;
 import dev.cascade.random.Hash64;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -101,10 +103,10 @@ public final class OperationLog {
     abandonedUntil.put(client.toString(), order);
   }
 
-  /** For each living client its last operation, if that has no outcome yet. */
-  public List<RecordedOperation> awaited() {
-    Map<String, Open<?>> last = new TreeMap<>();
-    all.forEach(open -> last.put(open.recorded.client(), open));
+  /** The last operation of each group, if its client lives and it has no outcome yet. */
+  public List<RecordedOperation> awaited(Function<RecordedOperation, ?> group) {
+    Map<Object, Open<?>> last = new LinkedHashMap<>();
+    all.forEach(open -> last.put(group.apply(open.recorded), open));
     return last.values().stream()
         .filter(open -> open.recorded.ended() == null && open.alive.getAsBoolean())
         .map(open -> open.recorded)

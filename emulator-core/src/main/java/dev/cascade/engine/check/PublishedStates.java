@@ -116,6 +116,11 @@ final class PublishedStates implements World {
     return found;
   }
 
+  /** Whether a process has ever published a state that replaces those of this type. */
+  boolean hasPublished(Address process, Class<?> type) {
+    return of(SLOTS.get(type)).stream().anyMatch(state -> state.process().equals(process));
+  }
+
   /** A hash of the values of all states. */
   long hash() {
     return hash;
@@ -131,6 +136,7 @@ final class PublishedStates implements World {
 
   /** Begins the test of one condition. */
   void beginReading(long timeNanos, ReadTypes into) {
+    into.wholeKeys().clear();
     asked = into;
     nowNanos = timeNanos;
     read.clear();
@@ -194,6 +200,7 @@ final class PublishedStates implements World {
 
   @Override
   public <T> List<T> ever(Class<T> type) {
+    asked.counted().add(type);
     asked.all().add(type);
     List<PublishedState> states = of(type);
     noteRead(states);
@@ -242,6 +249,7 @@ final class PublishedStates implements World {
 
   @Override
   public <T> boolean unique(Class<T> type, Function<? super T, ?> key) {
+    asked.counted().add(type);
     return hasNoConflict(type, key, false);
   }
 
@@ -258,8 +266,9 @@ final class PublishedStates implements World {
     }
     while (agreement.conflict.isEmpty() && agreement.checked < states.size()) {
       PublishedState next = states.get(agreement.checked++);
-      PublishedState first =
-          agreement.firstByKey.putIfAbsent(key.apply(type.cast(next.value())), next);
+      Object own = key.apply(type.cast(next.value()));
+      PublishedState first = agreement.firstByKey.putIfAbsent(own, next);
+      agreement.isWholeKey = agreement.isWholeKey && WholeKeys.holdsAll(own, next.value());
       if (first != null && !(mayRepeat && first.value().equals(next.value()))) {
         agreement.conflict = List.of(first, next);
       }

@@ -10,9 +10,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param label the type of a message, or the name of a file
  * @param receiver the host to which a message goes; null for the other kinds, and if there is none
+ * @param isObserved whether a state, an event or an outcome was recorded since the last effect
  */
 public record TurnEffect(
-    Cues.Kind kind, String label, HostInfo host, Address process, @Nullable HostInfo receiver) {
+    Cues.Kind kind,
+    String label,
+    HostInfo host,
+    Address process,
+    @Nullable HostInfo receiver,
+    boolean isObserved) {
 
   /** Whether it is a message that a fault of links can meet. */
   public boolean crossesLink() {

@@ -34,10 +34,11 @@ final class WholeKeys {
     }
   }
 
-  private static boolean holdsAll(@Nullable Object key, Object state) {
+  static boolean holdsAll(@Nullable Object key, Object state) {
     List<@Nullable Object> held = new ArrayList<>(key instanceof List<?> list ? list : parts(key));
-    held.add(key);
-    return key != null && held.containsAll(parts(state));
+    held.addAll(key instanceof List || key instanceof Record ? List.of(key) : List.of());
+    return key != null
+        && parts(state).stream().allMatch(held::remove); // each in a place of its own
   }
 
   private static List<@Nullable Object> parts(@Nullable Object value) {

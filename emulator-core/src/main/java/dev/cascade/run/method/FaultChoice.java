@@ -212,6 +212,12 @@ final class FaultChoice {
     return restarts(kind) ? List.of(effect.host()) : List.of();
   }
 
+  /** Whether this run may have both. */
+  boolean killsAndCrashes() {
+    return kinds.stream().filter(FaultChoice::restarts).map(FaultKind::kind).distinct().count()
+        == 2;
+  }
+
   private static boolean restarts(FaultKind kind) {
     return kind.kind() == FaultKind.Type.CRASH || kind.kind() == FaultKind.Type.KILL;
   }

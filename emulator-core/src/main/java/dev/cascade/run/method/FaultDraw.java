@@ -130,6 +130,7 @@ final class FaultDraw {
       ToIntFunction<DrawnFault> passed) {
     if (nowNanos == interruptedNanos
         || splitsTransaction(effect, earlier)
+        || syncsOneWrite(effect, earlier)
         || !lottery.picks(nowNanos, effect, earlier)) {
       return null;
     }
@@ -141,6 +142,23 @@ final class FaultDraw {
     lottery.spend();
     planFollowers(fault);
     return fault.step(DrawnSteps.name(drawn().size() - 1), scenario);
+  }
+
+  /**
+   * A crash before the sync of a single write equals one before the write or after the sync, but
+   * would part the write from its published state. Only a kill and a later crash make it differ.
+   */
+  private boolean syncsOneWrite(TurnEffect effect, List<TurnEffect> earlier) {
+    if (effect.kind() != Cues.Kind.SYNC || effect.isObserved() || choice.killsAndCrashes()) {
+      return false;
+    }
+    List<Cues.Kind> own =
+        earlier.stream()
+            .filter(one -> one.process().equals(effect.process()))
+            .map(TurnEffect::kind)
+            .toList();
+    return own.subList(own.lastIndexOf(Cues.Kind.SYNC) + 1, own.size())
+        .equals(List.of(Cues.Kind.WRITE));
   }
 
   /** See {@link UsersWrites}. */
