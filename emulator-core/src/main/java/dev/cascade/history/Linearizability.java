@@ -26,7 +26,10 @@ public final class Linearizability {
    */
   public static final long STEP_LIMIT = 1_000_000;
 
-  /** The verdict. UNKNOWN means that the limit was reached, and is never a pass. */
+  /**
+   * The verdict. UNKNOWN means that the limit was reached or the memory was full, and is never a
+   * pass.
+   */
   public enum Outcome {
     LINEARIZABLE,
     VIOLATED,
@@ -69,6 +72,20 @@ public final class Linearizability {
       throw new IllegalArgumentException(
           "The stepLimit (" + stepLimit + ") must be positive. Maybe Linearizability.STEP_LIMIT?");
     }
+    try {
+      return search(history, stepLimit);
+    } catch (OutOfMemoryError full) { // the search's memory is free again here
+      return new Judgement(
+          Outcome.UNKNOWN,
+          -1,
+          null,
+          List.of(),
+          "The JVM's memory (%d MB) is too small to check %d operations.\nMaybe allow more with -Xmx, or shorten the run?"
+              .formatted(Runtime.getRuntime().maxMemory() >> 20, history.size()));
+    }
+  }
+
+  private static Judgement search(List<RecordedOperation> history, long stepLimit) {
     Budget budget = new Budget(stepLimit);
     Deque<Part> undecided = new ArrayDeque<>();
     for (List<RecordedOperation> ofObject : byObject(history)) {

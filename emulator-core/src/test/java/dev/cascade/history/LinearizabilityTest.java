@@ -175,4 +175,28 @@ class LinearizabilityTest {
   private void assertRefused(String reason) {
     assertThatIllegalArgumentException().isThrownBy(recording::check).withMessageContaining(reason);
   }
+
+  @Test
+  void fullMemoryGivesAdviceAndNoVerdict() {
+    var hungry =
+        Register.startingAt(0)
+            .update(
+                "grow",
+                value -> {
+                  throw new OutOfMemoryError();
+                });
+    var only =
+        new RecordedOperation(
+            "a",
+            hungry,
+            new RecordedOperation.Point(0, 0),
+            new RecordedOperation.Point(1, 1),
+            RecordedOperation.Status.OK,
+            null);
+
+    var judgement = Linearizability.check(List.of(only), Linearizability.STEP_LIMIT);
+
+    assertThat(judgement.outcome()).isEqualTo(Linearizability.Outcome.UNKNOWN);
+    assertThat(judgement.explanation()).contains("-Xmx");
+  }
 }
