@@ -153,6 +153,33 @@ public final class ScenarioFile {
   }
 
   /**
+   * Returns a warning for each setting that a later one, the experiment or a mitigation overrides.
+   *
+   * @param settings {@code path=value}, as of {@code --set}
+   * @param experiment one of this file's; null for none
+   */
+  public List<ScenarioProblem> overridden(
+      List<String> settings, @Nullable String experiment, List<String> active) {
+    if (settings.isEmpty()) {
+      return List.of();
+    }
+    Problems ignored = new Problems(); // reading the variant reports them
+    OverriddenValues values = new OverriddenValues(given, settings);
+    if (experiment != null) {
+      values.then(
+          "experiment (%s)".formatted(experiment),
+          old -> new Experiments(old, catalog, ignored).file(experiment, ignored));
+    }
+    for (String name : active) {
+      if (!contained.contains(name)) {
+        values.then(
+            "mitigation (%s)".formatted(name), old -> mitigated(old, name, List.of(), ignored));
+      }
+    }
+    return values.warnings();
+  }
+
+  /**
    * The file with an entry whose model it need not know, in place of any of the same name.
    *
    * @throws ScenarioException if the result cannot be run

@@ -109,6 +109,15 @@ final class EmulationExtension implements ParameterResolver, BeforeEachCallback,
     ScenarioFile whole = ScenarioFiles.read(asked.value(), asked.set());
     ScenarioFile file = asked.experiment().isEmpty() ? whole : whole.experiment(asked.experiment());
     List<String> mitigations = new ArrayList<>(List.of(asked.mitigations()));
+    // A variant's mitigations are meant to change the values of the class.
+    whole
+        .overridden(
+            List.of(asked.set()),
+            asked.experiment().isEmpty() ? null : asked.experiment(),
+            mitigations)
+        .forEach(
+            lost ->
+                Warnings.print(context.getDisplayName(), lost.location() + ": " + lost.message()));
     mitigations.addAll(variant.mitigations());
     Long seed = variant.seed();
     if (seed == null) {

@@ -36,6 +36,7 @@ public final class CompareCommand implements Callable<Integer> {
                   .formatted(which.typed()));
     }
     ScenarioFile file = which.read(output);
+    which.warnOfOverridden(List.of(), output); // its mitigations are meant to change the base
     Scenario base = file.scenario();
     List<List<String>> choices = new ArrayList<>();
     choices.add(List.of());

@@ -91,6 +91,7 @@ public final class ExploreCommand implements Callable<Integer> {
     }
     asked.check();
     ScenarioFile file = which.read(output);
+    which.warnOfOverridden(mitigations.names, output);
     Scenario scenario = file.scenario(mitigations.names);
     asked.check(scenario);
     long began = System.nanoTime();

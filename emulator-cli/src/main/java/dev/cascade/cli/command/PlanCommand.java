@@ -48,6 +48,7 @@ public final class PlanCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Scenario scenario = how.variant(which.readToRun(output));
+    which.warnOfOverridden(how.mitigations(), output);
     DryRun.of(scenario);
     Blueprint blueprint = Blueprint.of(scenario);
     if (output.format == OutputOptions.Format.yaml) {

@@ -75,9 +75,12 @@ public final class RunCommand implements Callable<Integer> {
         throw new UsageException(
             "--what-helps is about one run, and this file has several experiments. Maybe choose one with --experiment?");
       }
+      file.experiments()
+          .forEach(one -> which.experiment(one.name()).warnOfOverridden(how.mitigations(), output));
       return new ExperimentRuns(which, how, many, output).run(file).code;
     }
     Scenario scenario = how.variant(file);
+    which.warnOfOverridden(how.mitigations(), output);
     List<Long> seeds = how.seedsOf(scenario);
     expose.refuse(seeds.size() > 1, "is about one run. Maybe --seed in place of --seeds?");
     if (seeds.size() > 1) {

@@ -62,6 +62,7 @@ public final class SensitivityCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Emulation base = how.emulation(which.read(output));
+    which.warnOfOverridden(how.mitigations.names, output);
     Scenario scenario = base.scenario();
     List<GuessedValue> values = new ArrayList<>(scenario.guesses());
     List<GuessedValue> own = more.stream().map(this::own).toList();

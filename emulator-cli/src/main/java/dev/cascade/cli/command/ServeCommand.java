@@ -81,6 +81,7 @@ public final class ServeCommand implements Callable<Integer> {
     }
     expose.refuse(isDrill, "cannot be used with --drill, which pauses and repeats the run.");
     ScenarioFile file = expose.withLoads(which.readToRun(output), mitigations.names);
+    which.warnOfOverridden(mitigations.names, output);
     long chosen = seed == null ? file.scenario().timing().seed() : seed;
     ScenarioReader reader = new ScenarioReader(Models.catalog());
     CountDownLatch end = new CountDownLatch(1);

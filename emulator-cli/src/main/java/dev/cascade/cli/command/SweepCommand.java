@@ -87,6 +87,7 @@ public final class SweepCommand implements Callable<Integer> {
         which.with(which.settings.stream().filter(one -> Levels.of(one).isEmpty()).toList());
     // The file may need a value for what is varied.
     Emulation base = how.emulation(fixed.read(output, plan.settings(plan.first())));
+    fixed.warnOfOverridden(how.mitigations.names, output);
     SweepFolder folder = new SweepFolder(how.runs.folder(), base.scenario());
     Sweeper sweeper = new Sweeper(base, plan, command()).onRun(folder::append);
 

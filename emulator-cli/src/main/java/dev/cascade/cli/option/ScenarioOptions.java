@@ -12,6 +12,7 @@ import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -49,6 +50,9 @@ public final class ScenarioOptions {
       description = "One of the scenario's experiments; run executes all of them by default.")
   public @Nullable String experiment;
 
+  /** The file that was read last, with all its experiments. */
+  private @Nullable ScenarioFile whole;
+
   /** The file with the user's changes, checked. */
   public ScenarioFile read(OutputOptions output) {
     return read(output, List.of());
@@ -71,9 +75,7 @@ public final class ScenarioOptions {
         output.screen().err().println(warning);
       }
     } else {
-      for (ScenarioProblem notice : file.notices()) {
-        Wrapping.of(notice.toString(), 2, 80).forEach(output.screen().err()::println);
-      }
+      print(file.notices(), output);
     }
     return file;
   }
@@ -85,7 +87,22 @@ public final class ScenarioOptions {
 
   /** The experiment that was asked for; the file itself if none was. */
   private ScenarioFile chosen(ScenarioFile file) {
+    whole = file;
     return experiment == null ? file : file.experiment(experiment);
+  }
+
+  /**
+   * Warns of typed values that the experiment or these mitigations override; call after reading.
+   */
+  public void warnOfOverridden(List<String> mitigations, OutputOptions output) {
+    print(
+        Objects.requireNonNull(whole).overridden(typedSettings(), experiment, mitigations), output);
+  }
+
+  private static void print(List<ScenarioProblem> warnings, OutputOptions output) {
+    for (ScenarioProblem warning : warnings) {
+      Wrapping.of(warning.toString(), 2, 80).forEach(output.screen().err()::println);
+    }
   }
 
   /** The scenario's file. */
@@ -102,11 +119,16 @@ public final class ScenarioOptions {
     return overrides(List.of());
   }
 
-  private Overrides overrides(List<String> moreSettings) {
+  private List<String> typedSettings() {
     List<String> all = new ArrayList<>(settings);
     if (duration != null) {
       all.add("duration=" + duration);
     }
+    return all;
+  }
+
+  private Overrides overrides(List<String> moreSettings) {
+    List<String> all = typedSettings();
     all.addAll(moreSettings);
     List<ScenarioSource> sources = values.stream().map(ScenarioSource::file).toList();
     return new Overrides(sources, all);
@@ -118,6 +140,7 @@ public final class ScenarioOptions {
     other.scenario = scenario;
     other.settings = List.copyOf(otherSettings);
     other.values = values;
+    other.whole = whole;
     other.duration = duration;
     other.experiment = experiment;
     return other;

@@ -1,6 +1,9 @@
 package dev.cascade.run.batch;
 
 import dev.cascade.run.Emulation;
+import dev.cascade.scenario.Location;
+import dev.cascade.scenario.ScenarioException;
+import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import java.lang.ref.SoftReference;
 import java.util.List;
@@ -33,12 +36,28 @@ public record Variant(String name, List<String> settings, LongFunction<Emulation
   /**
    * An emulation with other settings, as {@code --set} makes them.
    *
-   * @throws dev.cascade.scenario.ScenarioException if they make the scenario invalid
+   * @throws ScenarioException if they make the scenario invalid, or one of them would not be run
    */
   public static Variant with(Emulation base, List<String> settings) {
     Derived derived = new Derived(() -> base.with(patch(settings)));
     derived.get();
+    requireEffect(base, settings);
     return new Variant(String.join(" ", settings), settings, seed -> derived.get().withSeed(seed));
+  }
+
+  private static void requireEffect(Emulation base, List<String> settings) {
+    Problems problems = new Problems();
+    base.file()
+        .overridden(settings, null, base.scenario().active())
+        .forEach(lost -> problems.error(lost.location(), lost.message()));
+    for (String setting : settings) {
+      if (setting.matches("(spec\\.)?seed=.*")) {
+        problems.error(
+            Location.of("--set " + setting),
+            "The seeds of the study override this value. Maybe use --seeds?");
+      }
+    }
+    problems.throwIfAny();
   }
 
   private static ScenarioPatch patch(List<String> settings) {

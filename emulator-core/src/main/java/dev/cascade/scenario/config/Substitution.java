@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Replaces {@code $(name)} with values from the {@code configuration}. A value that is exactly
@@ -82,6 +83,11 @@ public final class Substitution {
             found ->
                 Matcher.quoteReplacement(
                     found.group(2) == null ? found.group() : "$" + found.group()));
+  }
+
+  /** The values of the configuration that the trees so far have referred to, also indirectly. */
+  public List<Tree> usedValues() {
+    return used.stream().flatMap(name -> Stream.ofNullable(configuration.get(name))).toList();
   }
 
   /** Warns of entries that nothing has referred to. */
