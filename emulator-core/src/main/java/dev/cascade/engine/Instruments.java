@@ -3,6 +3,7 @@ package dev.cascade.engine;
 import dev.cascade.node.Metrics;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 
 /** The instruments of a run's shards, and how their numbers reach the JVM that gathers them. */
 public interface Instruments {
@@ -16,6 +17,9 @@ public interface Instruments {
    * are {@link AutoCloseable} are closed when their process has stopped.
    */
   Function<String, Metrics> ofShard(int shard);
+
+  /** Receives a shard's clock, before its first host boots. */
+  default void useClock(int shard, LongSupplier nanos) {}
 
   /** The first time after the given one at which samples are due; the same in all JVMs. */
   default long nextSampleNanos(long afterNanos) {

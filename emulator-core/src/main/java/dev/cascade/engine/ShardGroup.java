@@ -56,6 +56,7 @@ public final class ShardGroup implements AutoCloseable {
     for (int i = 0; i < layout.shardsOf(member); i++) {
       int index = layout.firstShard(member) + i;
       shards.add(shard(index, settings, layout, instruments.ofShard(index)));
+      instruments.useClock(index, shards.get(i)::nowNanos);
     }
     this.watchdog = new Watchdog(shards, patience);
     for (Shard shard : shards) {

@@ -12,6 +12,15 @@ public enum Aggregation {
     return new Running(this);
   }
 
+  /** Combines two partial results; those of an average are sums. */
+  double combine(double one, double other) {
+    return switch (this) {
+      case SUM, AVG -> one + other;
+      case MIN -> Math.min(one, other);
+      case MAX -> Math.max(one, other);
+    };
+  }
+
   /** One aggregation under way. */
   static final class Running {
     private final Aggregation aggregation;
@@ -28,12 +37,7 @@ public enum Aggregation {
         value = next;
         return;
       }
-      value =
-          switch (aggregation) {
-            case SUM, AVG -> value + next;
-            case MIN -> Math.min(value, next);
-            case MAX -> Math.max(value, next);
-          };
+      value = aggregation.combine(value, next);
     }
 
     int count() {

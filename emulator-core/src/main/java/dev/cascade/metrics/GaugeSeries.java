@@ -12,6 +12,8 @@ public final class GaugeSeries extends Series {
   private final DoubleColumn maxs = new DoubleColumn();
   private final DoubleColumn lasts = new DoubleColumn();
   private Instrument.@Nullable GaugeCell gathered;
+  private @Nullable GaugeChanges timed;
+  private int timedTick = -1;
   private double latest = Double.NaN; // each tick reads it, and the columns are seldom in the cache
 
   GaugeSeries(SeriesKey key) {
@@ -72,6 +74,16 @@ public final class GaugeSeries extends Series {
     return Double.isNaN(lastOf(change - 1));
   }
 
+  /** Whether it began, changed or ended within a tick. */
+  boolean variesIn(int tick) {
+    return changedIn(changeAt(tick), tick);
+  }
+
+  /** Its changes within the newest tick; null if there are none, or they were not all kept. */
+  @Nullable GaugeChanges timedIn(int tick) {
+    return tick == timedTick && timed != null && timed.isComplete() ? timed : null;
+  }
+
   private boolean changedIn(int change, int tick) {
     return change >= 0 && tickOf(change) == tick;
   }
@@ -92,6 +104,8 @@ public final class GaugeSeries extends Series {
       return;
     }
     gathered = null;
+    timed = cell.changes;
+    timedTick = tick;
     boolean never = cell.min > cell.max;
     boolean same = cell.min == cell.max && cell.last == latest;
     if (!never && !same) {

@@ -4,6 +4,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -84,6 +85,12 @@ abstract sealed class Instrument {
     /** The number of owners; the gauge ends when the last one closes. */
     int holders;
 
+    /** Null unless the times of its changes are kept. */
+    @Nullable LongSupplier clock;
+
+    /** Null if none were kept since the last tick. */
+    @Nullable GaugeChanges changes;
+
     GaugeCell(SeriesKey key, List<Instrument> touchedInTick) {
       super(key, touchedInTick);
     }
@@ -100,7 +107,7 @@ abstract sealed class Instrument {
             "The gauge %s takes finite numbers, not (%s). Maybe a division by zero."
                 .formatted(key, value));
       }
-      last = value;
+      changeTo(value);
       min = Math.min(min, value);
       max = Math.max(max, value);
       touch();
@@ -119,14 +126,29 @@ abstract sealed class Instrument {
       set(Double.isNaN(last) ? amount : last + amount);
     }
 
+    private void changeTo(double value) {
+      if (clock != null && Double.compare(value, last) != 0) {
+        keep(clock.getAsLong(), value);
+      }
+      last = value;
+    }
+
+    void keep(long timeNanos, double value) {
+      if (changes == null) {
+        changes = new GaugeChanges();
+      }
+      changes.add(timeNanos, value);
+    }
+
     void end() {
-      last = Double.NaN;
+      changeTo(Double.NaN);
       touch();
     }
 
     @Override
     void drained() {
       super.drained();
+      changes = null;
       boolean ended = Double.isNaN(last);
       min = ended ? Double.POSITIVE_INFINITY : last;
       max = ended ? Double.NEGATIVE_INFINITY : last;

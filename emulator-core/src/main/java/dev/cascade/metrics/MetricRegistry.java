@@ -12,6 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All instruments of one shard, used by its thread alone. It holds the updates since the last tick,
@@ -25,6 +28,15 @@ public final class MetricRegistry {
   private final Map<String, Instrument> firstOfName = new HashMap<>();
   private final List<Instrument> touched = new ArrayList<>();
   private final Map<HostMetrics, List<Runnable>> samplers = new LinkedHashMap<>();
+
+  private Predicate<String> isTimed = name -> false;
+  private @Nullable LongSupplier clock;
+
+  /** Keeps the times at which the gauges of some names change; call before they are created. */
+  public void timeGauges(Predicate<String> names, LongSupplier nanos) {
+    isTimed = names;
+    clock = nanos;
+  }
 
   /** The instruments of one process of a host; close them when it stops. */
   public HostMetrics forHost(String host) {
@@ -109,6 +121,9 @@ public final class MetricRegistry {
       checkSameFamily(first.key, first.kind(), key, kind);
     }
     Instrument created = create.apply(key, touched);
+    if (created instanceof GaugeCell gauge && isTimed.test(key.name())) {
+      gauge.clock = clock;
+    }
     instruments.put(key, created);
     firstOfName.putIfAbsent(key.name(), created);
     return created;

@@ -102,7 +102,12 @@ public final class Readings {
         && matching(selector).stream().anyMatch(one -> one.changeAt(tick) >= 0);
   }
 
-  private Collection<GaugeSeries> live(Selector selector, int tick) {
+  /** How many gauges begin, change or end within a tick. */
+  public int varyingGauges(Selector selector, int tick) {
+    return (int) live(selector, tick).stream().filter(one -> one.variesIn(tick)).count();
+  }
+
+  Collection<GaugeSeries> live(Selector selector, int tick) {
     List<LiveGauges.Beginning> beginnings = store.beginnings(selector.name());
     if (beginnings.isEmpty() && matching(selector, MetricInfo.Kind.GAUGE).isEmpty()) {
       return List.of();
@@ -111,7 +116,8 @@ public final class Readings {
   }
 
   /**
-   * The range of a gauge within a tick.
+   * The range of a gauge within a tick. For several gauges these are bounds, which their aggregate
+   * may not have reached.
    *
    * @param aggregation how to combine several gauges; null if only one may match
    */

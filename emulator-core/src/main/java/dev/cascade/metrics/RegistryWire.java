@@ -66,6 +66,12 @@ public final class RegistryWire {
       out.fixed(Double.doubleToRawLongBits(gauge.min));
       out.fixed(Double.doubleToRawLongBits(gauge.max));
       out.fixed(Double.doubleToRawLongBits(gauge.last));
+      GaugeChanges changes = gauge.changes;
+      out.number(changes == null ? 0 : changes.size());
+      for (int i = 0; changes != null && i < changes.size(); i++) {
+        out.number(changes.timesNanos.get(i));
+        out.fixed(Double.doubleToRawLongBits(changes.values.get(i)));
+      }
     } else if (instrument instanceof HistogramCell histogram) {
       BucketDelta delta = histogram.delta();
       out.number(delta.sumNanos());
@@ -107,6 +113,9 @@ public final class RegistryWire {
           Double.longBitsToDouble(in.fixed()),
           Double.longBitsToDouble(in.fixed()),
           Double.longBitsToDouble(in.fixed()));
+      for (long count = in.number(); count > 0; count--) {
+        gauge.keep(in.number(), Double.longBitsToDouble(in.fixed()));
+      }
     } else if (instrument instanceof HistogramCell histogram) {
       long sumNanos = in.number();
       int[] indexes = new int[(int) in.number()];

@@ -16,7 +16,9 @@ import java.util.Optional;
 public interface Workload<C> extends Model<C> {
 
   /**
-   * The program of one replica. The process may have any name, so it must not rely on one.
+   * The program of one replica. The process may have any name, so it must not rely on one. Pods of
+   * one node share its host, so each gauge needs a label such as {@code "process",
+   * env.self().topProcess()}.
    *
    * @param name the entry or deployment, for the labels of metrics
    */

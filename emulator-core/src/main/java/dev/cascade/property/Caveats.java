@@ -9,17 +9,14 @@ import org.jspecify.annotations.Nullable;
 final class Caveats {
   private final PropertySpec spec;
   private final Expression expression;
-  private final @Nullable Extreme extreme;
+
   private @Nullable String deadSum;
-  private boolean needsInstant;
+
   private long lastSatisfiedNanos;
 
-  Caveats(CompiledProperty property, @Nullable Extreme extreme) {
+  Caveats(CompiledProperty property) {
     this.spec = property.spec();
     this.expression = property.expression();
-    this.extreme = extreme;
-    this.needsInstant =
-        !expression.isOfEvents() && (spec.eventually() != null || spec.sometimes() != null);
   }
 
   /** Records a tick that counts in favor of the property. */
@@ -35,10 +32,6 @@ final class Caveats {
                 .formatted(Times.seconds(moment.timeNanos()), sum.selector());
       }
     }
-    needsInstant =
-        needsInstant
-            && (extreme == null || !extreme.isExact(moment))
-            && expression.judgeOrDoubt(moment.lastInstant()).worst() != Truth.TRUE;
   }
 
   /** The warnings for a run with this last trigger and end. */
@@ -46,10 +39,6 @@ final class Caveats {
     List<String> notes = new ArrayList<>();
     if (deadSum != null) {
       notes.add(deadSum);
-    }
-    if (needsInstant) {
-      notes.add(
-          "It was true only by the ranges of its gauges within a tick, so perhaps at no single instant. Maybe use a shorter sampling interval.");
     }
     if (lastSatisfiedNanos < endNanos && mayRestOnEarlierRequests(triggerNanos)) {
       notes.add(

@@ -13,15 +13,10 @@ import org.jspecify.annotations.Nullable;
  * types; it is then evaluated here, so that windows without data are unknown rather than errors,
  * and a gauge covers its whole range within a tick.
  *
- * <p><b>The worst value of a tick.</b> Gauges are evaluated as intervals, from their least to their
- * greatest value in the tick, with interval arithmetic and Kleene's logic on top. For a comparison
- * of one gauge with a constant that is exact: it finds a violation however brief. Where several
- * gauges are combined ({@code a <= 0.5 * b}, {@code max(gauge(x)) - min(gauge(x))}) their extremes
- * are taken together, though they may have been at different instants of the tick: no violation is
- * missed, but false positives are possible; and the same gauge twice ({@code gauge(x) - gauge(x)})
- * is treated as two independent gauges. Both effects are confined to a tick: a {@code for} longer
- * than one tick filters out isolated cases, and gauges that are constant in the tick cause none.
- * Windows have one value at each tick, not a range.
+ * <p><b>The worst value of a tick.</b> A condition is judged by the gauge values that existed
+ * together at some instant of the tick, however brief. Afterwards only each gauge's range is
+ * stored, and a tick whose result depends on the order of the changes is unknown. Windows and
+ * events have one value for the whole tick.
  *
  * <p><b>Functions.</b> {@code gauge(sel)}; of counters {@code rate(sel[, window])} per second,
  * {@code increase(sel, window)}, {@code total(sel)}, {@code ratio(part, whole[, window])}; of
@@ -120,7 +115,12 @@ public final class Expression {
     if (condition == null) {
       throw new IllegalStateException("The expression (%s) is a number.".formatted(text));
     }
-    return condition.at(moment);
+    return new Instants(moment, reads()).judge(condition);
+  }
+
+  /** The range that a part of this expression is known to have covered; null without data. */
+  public @Nullable Range reached(Quantity part, TickView moment) {
+    return new Instants(moment, reads()).reached(part);
   }
 
   /**

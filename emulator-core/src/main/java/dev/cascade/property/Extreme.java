@@ -1,6 +1,5 @@
 package dev.cascade.property;
 
-import dev.cascade.metrics.Aggregation;
 import dev.cascade.metrics.Range;
 import dev.cascade.metrics.SeveralSeriesException;
 import dev.cascade.property.Condition.Comparison;
@@ -9,11 +8,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks the worst or best value of the measured side of a comparison. */
 final class Extreme {
+  private final Expression expression;
   private final Quantity measured;
   private final boolean greatest;
   private @Nullable Double value;
 
-  private Extreme(Quantity measured, boolean greatest) {
+  private Extreme(Expression expression, Quantity measured, boolean greatest) {
+    this.expression = expression;
     this.measured = measured;
     this.greatest = greatest;
   }
@@ -21,8 +22,8 @@ final class Extreme {
   /**
    * Returns a tracker if the condition orders a measured value against a constant, otherwise null.
    */
-  static @Nullable Extreme of(Condition condition, boolean worst) {
-    if (!(condition instanceof Comparison comparison)
+  static @Nullable Extreme of(Expression expression, boolean worst) {
+    if (!(expression.condition() instanceof Comparison comparison)
         || comparison.left().isConstant() == comparison.right().isConstant()) {
       return null;
     }
@@ -33,32 +34,33 @@ final class Extreme {
     if (!wantsLittle && !wantsMuch) {
       return null;
     }
-    return new Extreme(left ? comparison.left() : comparison.right(), wantsLittle == worst);
+    return new Extreme(
+        expression, left ? comparison.left() : comparison.right(), wantsLittle == worst);
   }
 
   void tick(TickView moment) {
     Range range;
     try {
-      range = measured.at(moment);
+      Instants instants = new Instants(moment, expression.reads());
+      range =
+          isFurther(measured.at(moment)) || instants.mayExceedBounds()
+              ? instants.reached(measured)
+              : null;
     } catch (SeveralSeriesException several) {
       return; // treated as missing data
     }
-    if (range == null) {
-      return;
-    }
-    double next = greatest ? range.max() : range.min();
-    boolean further = value == null || (greatest ? next > value : next < value);
-    if (Double.isFinite(next) && further) {
-      value = next;
+    if (range != null && isFurther(range) && Double.isFinite(side(range))) {
+      value = side(range);
     }
   }
 
-  /** Whether the extreme of a tick is a value that the measured side had at some instant. */
-  boolean isExact(TickView moment) {
-    Quantity read = measured instanceof Quantity.OrElse orElse ? orElse.quantity() : measured;
-    return read instanceof Quantity.Gauge gauge
-        && (gauge.aggregation() == (greatest ? Aggregation.MAX : Aggregation.MIN)
-            || moment.readings().gauges(gauge.selector(), moment.tick()) == 1);
+  private boolean isFurther(@Nullable Range range) {
+    return range != null
+        && (value == null || (greatest ? side(range) > value : side(range) < value));
+  }
+
+  private double side(Range range) {
+    return greatest ? range.max() : range.min();
   }
 
   @Nullable Double value() {

@@ -73,8 +73,8 @@ final class PropertyMonitor {
             property.expression().longestWindowNanos(),
             startNanos);
     boolean worst = spec.mode() == PropertySpec.Mode.ALWAYS;
-    this.extreme = Extreme.of(property.expression().condition(), worst);
-    this.caveats = new Caveats(property, extreme);
+    this.extreme = Extreme.of(property.expression(), worst);
+    this.caveats = new Caveats(property);
     if (property.trigger() == null) {
       trigger(startNanos);
       armedTrigger = startNanos;

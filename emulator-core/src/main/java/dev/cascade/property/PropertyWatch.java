@@ -40,7 +40,7 @@ public final class PropertyWatch {
   /** Evaluates the store's newest tick. */
   public void onTick() {
     int tick = readings.store().ticks() - 1;
-    TickView moment = TickView.during(readings, tick, sinceLastTick);
+    TickView moment = TickView.live(readings, sinceLastTick);
     sinceLastTick = new ArrayList<>();
     long timeNanos = readings.store().timeNanos(tick);
     for (PropertyMonitor monitor : monitors) {

@@ -1,6 +1,7 @@
 package dev.cascade.property;
 
 import dev.cascade.metrics.Aggregation;
+import dev.cascade.metrics.GaugeReplay;
 import dev.cascade.metrics.Range;
 import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.Selector;
@@ -35,6 +36,14 @@ public sealed interface Quantity {
     }
   }
 
+  /** A number that can change within a tick. */
+  sealed interface OfGauges extends Read {
+    Selector selector();
+
+    /** Its value in one state of its gauges. */
+    @Nullable Range in(GaugeReplay.Group state);
+  }
+
   private static @Nullable Range exactly(@Nullable Double value) {
     return value == null ? null : Range.of(value);
   }
@@ -65,7 +74,7 @@ public sealed interface Quantity {
    * @param isZeroIfDead whether it is 0 once all its gauges have ended, rather than without data
    */
   record Gauge(Selector selector, @Nullable Aggregation aggregation, boolean isZeroIfDead)
-      implements Read {
+      implements OfGauges {
     /** A gauge that has no data once it has ended. */
     public Gauge(Selector selector, @Nullable Aggregation aggregation) {
       this(selector, aggregation, false);
@@ -85,12 +94,25 @@ public sealed interface Quantity {
     }
 
     @Override
+    public @Nullable Range in(GaugeReplay.Group state) {
+      if (state.count() > 0) {
+        return Range.of(state.value());
+      }
+      return isZeroIfDead && state.hasEnded() ? Range.of(0) : null;
+    }
+
+    @Override
     public Range possible() {
       return Range.ANYTHING;
     }
   }
 
-  record Gauges(Selector selector) implements Read {
+  record Gauges(Selector selector) implements OfGauges {
+    @Override
+    public Range in(GaugeReplay.Group state) {
+      return Range.of(state.count());
+    }
+
     @Override
     public Range from(TickView moment) {
       Readings readings = moment.readings();

@@ -37,7 +37,7 @@ public final class SteadyStateCheck {
 
   /** Tests every probe against its worst value in the newest tick. */
   public List<ProbeResult> test(Readings readings) {
-    TickView moment = TickView.during(readings, readings.store().ticks() - 1, List.of());
+    TickView moment = TickView.live(readings, List.of());
     List<ProbeResult> results = new ArrayList<>();
     probes.forEach((name, probe) -> results.add(test(name, probe, moment)));
     return results;
@@ -55,7 +55,7 @@ public final class SteadyStateCheck {
   }
 
   private static @Nullable Double measured(Expression probe, TickView moment) {
-    Extreme extreme = Extreme.of(probe.condition(), true);
+    Extreme extreme = Extreme.of(probe, true);
     if (extreme == null) {
       return null;
     }

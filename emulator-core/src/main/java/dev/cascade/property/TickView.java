@@ -24,6 +24,11 @@ public final class TickView {
   /** The view that this one limits to later data; it shares the values that need no limit. */
   private @Nullable TickView unlimited;
 
+  /** The view of which this is one instant; it has the values that do not change in a tick. */
+  private @Nullable TickView whole;
+
+  private boolean isLive;
+
   private TickView(
       @Nullable Readings readings, int tick, List<Occurrence> occurrences, boolean end) {
     this.readings = readings;
@@ -35,6 +40,25 @@ public final class TickView {
   /** A view of a whole tick and its events. */
   public static TickView during(Readings readings, int tick, List<Occurrence> occurrences) {
     return new TickView(readings, tick, occurrences, false);
+  }
+
+  /** A view of the newest tick of a running emulation, which knows the order of its changes. */
+  static TickView live(Readings readings, List<Occurrence> occurrences) {
+    TickView view = during(readings, readings.store().ticks() - 1, occurrences);
+    view.isLive = true;
+    return view;
+  }
+
+  boolean isLive() {
+    return isLive;
+  }
+
+  /** The instant of this tick at which gauges had these values. */
+  TickView with(Map<Quantity.Read, Range> values) {
+    TickView view = new TickView(readings, tick, occurrences, end);
+    view.whole = this;
+    values.forEach((read, value) -> view.known.put(read, Optional.of(value)));
+    return view;
   }
 
   /** The last instant of a tick: a gauge is one number. */
@@ -67,6 +91,7 @@ public final class TickView {
     TickView view =
         new TickView(later, tick, occurrences, dataFromNanos(0) <= later.measuredFromNanos());
     view.unlimited = this;
+    view.isLive = isLive;
     return view;
   }
 
@@ -115,7 +140,7 @@ public final class TickView {
     }
     Optional<Range> found = known.get(read);
     if (found == null) {
-      found = Optional.ofNullable(read.from(this));
+      found = Optional.ofNullable(whole == null ? read.from(this) : whole.of(read));
       known.put(read, found);
     }
     return found.orElse(null);

@@ -269,7 +269,7 @@ final class Judges {
 
   private boolean isTrue(Limit limit, int tick) {
     return Expression.condition(limit.condition(), vocabulary).judge(readings, tick).worst()
-        == Truth.TRUE;
+        != Truth.FALSE;
   }
 
   private static Verdict verdict(Ending ending, List<Match> matches) {

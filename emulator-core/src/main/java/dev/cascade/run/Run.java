@@ -164,7 +164,7 @@ public final class Run implements AutoCloseable {
     this.journal = new RunJournal(listener);
     this.judges = new Judges(scenario, readings, journal);
     Blueprint blueprint = Blueprint.of(scenario);
-    this.metrics = new ShardMetrics(witness::watching, timing.sampling());
+    this.metrics = new ShardMetrics(witness::watching, timing.sampling()).timingGaugesOf(scenario);
     Design design = Design.of(scenario, blueprint, options);
     this.engine = new Engine(design.settings(), design.entries(), metrics, workforce);
     boolean mayChoose =

@@ -6,13 +6,18 @@ import dev.cascade.mesh.OutBytes;
 import dev.cascade.metrics.MetricRegistry;
 import dev.cascade.metrics.RegistryWire;
 import dev.cascade.node.Metrics;
+import dev.cascade.scenario.MethodStep;
+import dev.cascade.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * A metric registry for each shard of a run. Shards in other JVMs have a local mirror, which
@@ -21,12 +26,38 @@ import java.util.function.UnaryOperator;
 public final class ShardMetrics implements Instruments {
   private final UnaryOperator<Function<String, Metrics>> watching;
   private final long tickNanos;
+  private String conditions = "";
   private final Map<Integer, RegistryWire> shards = new TreeMap<>();
 
   /** Creates the registries with a wrapper that can observe all metric updates. */
   public ShardMetrics(UnaryOperator<Function<String, Metrics>> watching, Duration tick) {
     this.watching = watching;
     this.tickNanos = tick.toNanos();
+  }
+
+  /** Keeps the times at which the gauges change that a scenario's conditions name. */
+  public ShardMetrics timingGaugesOf(Scenario scenario) {
+    List<String> all = new ArrayList<>();
+    scenario
+        .properties()
+        .forEach(one -> all.add(one.expression() + " " + Objects.toString(one.when(), "")));
+    scenario.timeline().entries().forEach(entry -> all.add(entry.expression()));
+    Stream.ofNullable(scenario.steadyState())
+        .flatMap(steady -> steady.probes().stream())
+        .forEach(probe -> all.add(probe.expr()));
+    for (MethodStep step : MetricVocabulary.steps(scenario)) {
+      if (step.trigger() instanceof MethodStep.When when) {
+        all.add(when.condition());
+      }
+    }
+    conditions = String.join(" ", all);
+    return this;
+  }
+
+  @Override
+  public void useClock(int shard, LongSupplier nanos) {
+    // A name that is only part of another is timed needlessly, which is cheaper than compiling.
+    shard(shard).registry().timeGauges(conditions::contains, nanos);
   }
 
   /** All registries, in the order of the shards. */

@@ -14,6 +14,7 @@ import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +57,10 @@ final class Recovery {
           return "its violation from %s lasted until the run ended".formatted(from);
         }
         Judgement now = condition.judgeOrDoubt(readings, tick);
-        if (isNever ? now.best() == Truth.FALSE : now.worst() == Truth.TRUE) {
+        // A stored tick may leave one side open; the run's own violations are followed anyway.
+        List<Truth> sides = List.of(now.worst(), now.best());
+        if (sides.contains(isNever ? Truth.FALSE : Truth.TRUE)
+            && !sides.contains(isNever ? Truth.TRUE : Truth.FALSE)) {
           break;
         }
         Duration time = Duration.ofNanos(store.timeNanos(tick));

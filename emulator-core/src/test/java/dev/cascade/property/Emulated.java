@@ -32,7 +32,11 @@ final class Emulated {
 
   private PropertyWatch watch = new PropertyWatch(List.of(), new Readings(store, 0));
 
+  /** The time of further changes to gauges; only its order within a tick counts. */
+  long nanos;
+
   Emulated(int warmupSeconds) {
+    registry.timeGauges(name -> true, () -> nanos);
     this.readings = new Readings(store, Duration.ofSeconds(warmupSeconds).toNanos());
   }
 

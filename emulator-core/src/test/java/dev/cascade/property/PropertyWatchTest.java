@@ -231,7 +231,7 @@ class PropertyWatchTest {
   }
 
   @Test
-  void warnsOfGaugesWhoseExtremesMayNotCoincide() {
+  void extremesAtDifferentInstantsDoNotAddUp() {
     Emulated run =
         new Emulated(0)
             .watching(
@@ -239,11 +239,14 @@ class PropertyWatchTest {
                 PropertySpec.sometimes("b", "max(gauge('threads')) > 2"));
     run.a.gauge("threads").set(3);
     run.a.gauge("threads").set(0);
+    run.nanos++;
     run.b.gauge("threads").set(3);
     run.b.gauge("threads").set(0);
     run.ticks(2);
 
-    assertThat(run.finish().notes()).singleElement().asString().contains("no single instant");
+    assertThat(run.results())
+        .extracting(PropertyResult::result)
+        .containsExactly(Result.VIOLATED, Result.HOLDS);
     assertThat(run.results().get(1).notes()).isEmpty();
   }
 

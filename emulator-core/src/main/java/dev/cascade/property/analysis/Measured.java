@@ -2,7 +2,6 @@ package dev.cascade.property.analysis;
 
 import dev.cascade.metrics.Range;
 import dev.cascade.metrics.Readings;
-import dev.cascade.property.Condition;
 import dev.cascade.property.Condition.Comparison;
 import dev.cascade.property.Expression;
 import dev.cascade.property.ExpressionException;
@@ -14,10 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The number that a condition compares with a constant: what a chart of the condition shows. */
 public final class Measured {
+  private final Expression expression;
   private final Quantity quantity;
   private final Quantity bound;
 
-  private Measured(Quantity quantity, Quantity bound) {
+  private Measured(Expression expression, Quantity quantity, Quantity bound) {
+    this.expression = expression;
     this.quantity = quantity;
     this.bound = bound;
   }
@@ -28,14 +29,14 @@ public final class Measured {
    * @throws ExpressionException if the text is not a valid condition
    */
   public static @Nullable Measured of(String condition, Vocabulary vocabulary) {
-    Condition parsed = Expression.condition(condition, vocabulary).condition();
-    if (!(parsed instanceof Comparison comparison)
+    Expression parsed = Expression.condition(condition, vocabulary);
+    if (!(parsed.condition() instanceof Comparison comparison)
         || comparison.left().isConstant() == comparison.right().isConstant()) {
       return null;
     }
     return comparison.right().isConstant()
-        ? new Measured(comparison.left(), comparison.right())
-        : new Measured(comparison.right(), comparison.left());
+        ? new Measured(parsed, comparison.left(), comparison.right())
+        : new Measured(parsed, comparison.right(), comparison.left());
   }
 
   /**
@@ -44,7 +45,7 @@ public final class Measured {
    * @throws dev.cascade.metrics.SeveralSeriesException if a single-gauge selector matched several
    */
   public @Nullable Range at(Readings readings, int tick) {
-    return quantity.at(TickView.during(readings, tick, List.of()));
+    return expression.reached(quantity, TickView.during(readings, tick, List.of()));
   }
 
   /** The constant; null if it is no number. */

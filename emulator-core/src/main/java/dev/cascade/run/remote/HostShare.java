@@ -56,6 +56,7 @@ record HostShare(Scenario scenario, int shards, boolean checked) {
         mesh,
         design.settings(),
         design.entries(),
-        new ShardMetrics(instruments -> instruments, scenario.timing().sampling()));
+        new ShardMetrics(instruments -> instruments, scenario.timing().sampling())
+            .timingGaugesOf(scenario));
   }
 }
