@@ -40,11 +40,13 @@ final class ProxyMeter {
           MetricInfo.gauge(
               "balancer_upstream_requests_open",
               "Requests that a proxy has open at all hosts.",
-              "balancer"),
+              "balancer",
+              "process"),
           MetricInfo.gauge(
               "balancer_upstream_connections",
               "Connections that a proxy keeps open to all hosts.",
-              "balancer"),
+              "balancer",
+              "process"),
           MetricInfo.counter(
               "balancer_upstream_connections_opened_total",
               "Connections that proxies opened to reuse them.",
@@ -58,7 +60,8 @@ final class ProxyMeter {
                   "balancer_queued_requests",
                   "Requests that wait in a proxy for a connection to a host.",
                   "balancer",
-                  "target")
+                  "target",
+                  "process")
               .role(MetricInfo.Role.CONNECTION_QUEUE),
           MetricInfo.counter(
                   "balancer_queue_timeouts_total",
@@ -85,16 +88,18 @@ final class ProxyMeter {
               "balancer_ejections_overflow_total",
               "Outliers that were not ejected, as maxEjectionPercent allows no more.",
               "balancer"),
-          MetricInfo.gauge("balancer_hosts", "Hosts that a proxy knows of.", "balancer"),
+          MetricInfo.gauge("balancer_hosts", "Hosts that a proxy knows of.", "balancer", "process"),
           MetricInfo.gauge(
                   "balancer_healthy_hosts",
                   "Hosts that checks, outlier detection and maxFails consider healthy.",
-                  "balancer")
+                  "balancer",
+                  "process")
               .vital(Vital.of(Vital.Way.LEAST, "hosts seen as healthy: #")),
           MetricInfo.gauge(
               "balancer_panic",
               "1 while a proxy uses all hosts of a target, as too few are healthy, else 0.",
-              "balancer"),
+              "balancer",
+              "process"),
           DnsClient.STALE);
 
   static final List<EventInfo> EVENTS =
@@ -174,7 +179,15 @@ final class ProxyMeter {
     this.healthy = gauge("balancer_healthy_hosts");
     this.panic = gauge("balancer_panic");
     this.queue =
-        env.metrics().gauge("balancer_queued_requests", "balancer", balancer, "target", target);
+        env.metrics()
+            .gauge(
+                "balancer_queued_requests",
+                "balancer",
+                balancer,
+                "target",
+                target,
+                "process",
+                env.self().topProcess());
     Occupancy pool = new Occupancy(env.metrics(), balancer, Occupancy.Kind.POOL, target, 0);
     this.streams = pool.of(new Holder(balancer, Holder.Kind.CONNECTION, target));
     this.requests = pool.of(new Holder(balancer, Holder.Kind.CALL, target));
@@ -191,7 +204,7 @@ final class ProxyMeter {
   }
 
   private Metrics.Gauge gauge(String name) {
-    return env.metrics().gauge(name, "balancer", balancer);
+    return env.metrics().gauge(name, "balancer", balancer, "process", env.self().topProcess());
   }
 
   private Metrics.Counter counter(String name) {

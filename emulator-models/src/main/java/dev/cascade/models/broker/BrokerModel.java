@@ -306,7 +306,8 @@ public final class BrokerModel implements Stateful<BrokerConfig> {
                         "Size of each copy of a partition.",
                         "broker",
                         "topic",
-                        "partition"),
+                        "partition",
+                        "process"),
                     MetricInfo.gauge(
                             "broker_consumer_lag",
                             "Records that a group has not committed, as an exporter sees it every 5 s (an"

@@ -160,7 +160,7 @@ final class Consumer extends AbstractBehavior<WireMessage> {
     String address = env.self().toString();
     this.member = // a restarted one is another member, unless it is static
         config.staticMembership() ? address : address + "@" + env.nowNanos();
-    this.meter = new ConsumerMeter(env.metrics(), group, config.topic());
+    this.meter = new ConsumerMeter(env.metrics(), group, config.topic(), env.self().topProcess());
     this.memory = MemoryAccount.open(env, config.memory());
     this.failures = new Failures(config.errorHandler().maxAttempts());
     ActorRef<WireMessage> self = env.context().getSelf();

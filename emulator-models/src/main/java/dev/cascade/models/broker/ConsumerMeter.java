@@ -39,7 +39,11 @@ final class ConsumerMeter {
               "Commits that the coordinator did not take, or did not answer.",
               LABELS),
           MetricInfo.gauge(
-              "consumer_assigned_partitions", "Partitions that a member has.", LABELS));
+              "consumer_assigned_partitions",
+              "Partitions that a member has.",
+              "group",
+              "topic",
+              "process"));
 
   final Metrics.Counter consumed;
   final Metrics.Counter lost;
@@ -50,7 +54,7 @@ final class ConsumerMeter {
   final Metrics.Counter commitsFailed;
   final Metrics.Gauge assigned;
 
-  ConsumerMeter(Metrics metrics, String group, String topic) {
+  ConsumerMeter(Metrics metrics, String group, String topic, String process) {
     String[] labels = {"group", group, "topic", topic};
     consumed = metrics.counter("consumer_records_consumed_total", labels);
     lost = metrics.counter("consumer_records_lost_total", labels);
@@ -59,7 +63,9 @@ final class ConsumerMeter {
     latency = metrics.histogram("consumer_record_latency_seconds", labels);
     exceeded = metrics.counter("consumer_poll_interval_exceeded_total", labels);
     commitsFailed = metrics.counter("consumer_commits_failed_total", labels);
-    assigned = metrics.gauge("consumer_assigned_partitions", labels);
+    assigned =
+        metrics.gauge(
+            "consumer_assigned_partitions", "group", group, "topic", topic, "process", process);
     assigned.set(0);
   }
 }

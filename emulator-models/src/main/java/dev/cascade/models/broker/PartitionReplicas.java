@@ -163,7 +163,9 @@ final class PartitionReplicas {
             "topic",
             state.topic(),
             "partition",
-            Integer.toString(state.partition()))
+            Integer.toString(state.partition()),
+            "process",
+            env.self().topProcess())
         .set((double) after.log().bytes());
   }
 

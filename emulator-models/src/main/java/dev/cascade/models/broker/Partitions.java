@@ -88,7 +88,14 @@ final class Partitions {
 
   private void note(String topic, int partition, PartitionLog log) {
     meter
-        .gauge("broker_log_bytes", "topic", topic, "partition", Integer.toString(partition))
+        .gauge(
+            "broker_log_bytes",
+            "topic",
+            topic,
+            "partition",
+            Integer.toString(partition),
+            "process",
+            env.self().topProcess())
         .set((double) log.bytes());
   }
 

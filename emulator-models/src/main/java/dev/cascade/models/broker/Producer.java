@@ -56,7 +56,8 @@ final class Producer extends AbstractBehavior<WireMessage> {
           "producer_records_waiting",
           "Records that wait for memory, a leader or its acknowledgement.",
           "producer",
-          "topic");
+          "topic",
+          "process");
 
   static final List<MetricInfo> METRICS = List.of(SENT, RETRIED, FAILED, WAITING);
 
@@ -91,7 +92,16 @@ final class Producer extends AbstractBehavior<WireMessage> {
     String[] labels = {"producer", name, "topic", config.topic()};
     this.sent = env.metrics().counter(SENT.name(), labels);
     this.retried = env.metrics().counter(RETRIED.name(), labels);
-    this.waiting = env.metrics().gauge(WAITING.name(), labels);
+    this.waiting =
+        env.metrics()
+            .gauge(
+                WAITING.name(),
+                "producer",
+                name,
+                "topic",
+                config.topic(),
+                "process",
+                env.self().process());
     this.cluster =
         new ClusterClient(
             env,

@@ -33,11 +33,17 @@ final class CacheMeter {
                   MetricInfo.counter(
                       "cache_evictions_total", "Items evicted for lack of room.", "cache"),
                   MetricInfo.gauge(
-                      "cache_items", "Items of a server, expired ones included.", "cache"),
+                      "cache_items",
+                      "Items of a server, expired ones included.",
+                      "cache",
+                      "process"),
                   MetricInfo.gauge(
-                      "cache_bytes", "Memory of a server's items, expired ones included.", "cache"),
+                      "cache_bytes",
+                      "Memory of a server's items, expired ones included.",
+                      "cache",
+                      "process"),
                   MetricInfo.gauge(
-                      "cache_fetching", "Requests that wait for the origin.", "cache")))
+                      "cache_fetching", "Requests that wait for the origin.", "cache", "process")))
           .toList();
 
   private final Metrics.Counter hits;
@@ -52,7 +58,7 @@ final class CacheMeter {
   private final String cache;
   private long evicted;
 
-  CacheMeter(Metrics metrics, String cache) {
+  CacheMeter(Metrics metrics, String cache, String process) {
     this.metrics = metrics;
     this.cache = cache;
     hits = metrics.counter("cache_gets_total", "cache", cache, "result", "hit");
@@ -60,9 +66,9 @@ final class CacheMeter {
     stored = metrics.counter("cache_sets_total", "cache", cache, "result", "stored");
     full = metrics.counter("cache_sets_total", "cache", cache, "result", "full");
     evictions = metrics.counter("cache_evictions_total", "cache", cache);
-    items = metrics.gauge("cache_items", "cache", cache);
-    bytes = metrics.gauge("cache_bytes", "cache", cache);
-    fetching = metrics.gauge("cache_fetching", "cache", cache);
+    items = metrics.gauge("cache_items", "cache", cache, "process", process);
+    bytes = metrics.gauge("cache_bytes", "cache", cache, "process", process);
+    fetching = metrics.gauge("cache_fetching", "cache", cache, "process", process);
     items.set(0);
     bytes.set(0);
     fetching.set(0);

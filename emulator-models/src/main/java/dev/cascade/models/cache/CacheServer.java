@@ -54,7 +54,7 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
   private CacheServer(Env<?> env, String cache, CacheConfig config, @Nullable Upstream upstream) {
     this.env = env;
     this.config = config;
-    this.meter = new CacheMeter(env.metrics(), cache);
+    this.meter = new CacheMeter(env.metrics(), cache, env.self().topProcess());
     this.clients = new ClientConnections(env);
     this.store =
         new ItemStore(

@@ -87,7 +87,14 @@ final class Follower {
     this.acknowledgesApplied = synchronous != null && synchronous.waitFor() == WaitFor.APPLIED;
     this.self = env.context().getSelf();
     this.applier = env.spawn("applier", Applier.spec(apply));
-    this.lag = env.metrics().gauge("database_replica_lag_seconds", "database", database);
+    this.lag =
+        env.metrics()
+            .gauge(
+                "database_replica_lag_seconds",
+                "database",
+                database,
+                "process",
+                env.self().topProcess());
     this.applied = env.metrics().counter("database_changes_applied_total", "database", database);
     this.stale = env.metrics().counter("database_stale_reads_total", "database", database);
     lag.set(0);

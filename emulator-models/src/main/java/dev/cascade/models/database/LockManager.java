@@ -102,7 +102,10 @@ final class LockManager extends AbstractBehavior<LockManager.Command> {
     this.env = env;
     this.timers = timers;
     this.table = new LockTable<>(preset, env.random("scheduler"));
-    this.waiting = env.metrics().gauge("database_locks_waiting", "database", database);
+    this.waiting =
+        env.metrics()
+            .gauge(
+                "database_locks_waiting", "database", database, "process", env.self().topProcess());
     this.waits = env.metrics().histogram("database_lock_wait_seconds", "database", database);
     this.timeouts = env.metrics().counter("database_lock_timeouts_total", "database", database);
     this.holders = new LockHolders(env.metrics(), database);

@@ -202,7 +202,8 @@ final class Member extends AbstractBehavior<WireMessage> {
             "process"),
         MetricInfo.counter(
             "database_heartbeats_total", "Heartbeats that the monitor answered.", "database"),
-        MetricInfo.gauge("database_commits_waiting", "Writes that wait for replicas.", "database")
+        MetricInfo.gauge(
+                "database_commits_waiting", "Writes that wait for replicas.", "database", "process")
             .role(MetricInfo.Role.REPLICA_QUEUE),
         MetricInfo.counter(
             "database_writes_lost_total",

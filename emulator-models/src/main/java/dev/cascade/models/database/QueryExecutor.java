@@ -171,7 +171,8 @@ final class QueryExecutor {
             "database",
             "query",
             "outcome"),
-        MetricInfo.gauge("database_locks_waiting", "Queries that wait for a lock.", "database")
+        MetricInfo.gauge(
+                "database_locks_waiting", "Queries that wait for a lock.", "database", "process")
             .vital(Vital.of(Vital.Way.SUM, "waiting for locks: #").rank(1)),
         MetricInfo.histogram(
             "database_lock_wait_seconds",
@@ -183,7 +184,8 @@ final class QueryExecutor {
                 "database_replica_lag_seconds",
                 "Age of the change that a replica applied last, by both hosts' clocks. It stays"
                     + " the same while nothing is applied.",
-                "database")
+                "database",
+                "process")
             .vital(Vital.of(Vital.Way.GREATEST, "replica lags: #")),
         MetricInfo.counter(
             "database_changes_applied_total", "Changes that replicas applied.", "database"));

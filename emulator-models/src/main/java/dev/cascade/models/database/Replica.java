@@ -40,7 +40,14 @@ final class Replica extends AbstractBehavior<Replica.Change> {
   private Replica(Env<Change> env, String database, DatabaseConfig config) {
     super(env.context());
     this.env = env;
-    this.lag = env.metrics().gauge("database_replica_lag_seconds", "database", database);
+    this.lag =
+        env.metrics()
+            .gauge(
+                "database_replica_lag_seconds",
+                "database",
+                database,
+                "process",
+                env.self().topProcess());
     this.applied = env.metrics().counter("database_changes_applied_total", "database", database);
     lag.set(0);
     RandomStream random = env.random("apply");

@@ -85,7 +85,14 @@ final class Sender {
     this.acknowledgements =
         new Acknowledgements<>(synchronous == null ? 0 : synchronous.replicas());
     this.waits = synchronous != null;
-    this.waiting = env.metrics().gauge("database_commits_waiting", "database", database);
+    this.waiting =
+        env.metrics()
+            .gauge(
+                "database_commits_waiting",
+                "database",
+                database,
+                "process",
+                env.self().topProcess());
     waiting.set(0);
   }
 

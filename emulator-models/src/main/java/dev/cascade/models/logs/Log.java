@@ -76,7 +76,7 @@ public final class Log {
     Disk disk = env.disk(Disk.Lifetime.MACHINE);
     String file = LogFile.PREFIX + env.self().process();
     LogFile found = disk.read(file, LogFile.class).orElseGet(() -> LogFile.empty(config));
-    LogMeter meter = new LogMeter(env.metrics(), service);
+    LogMeter meter = new LogMeter(env.metrics(), service, env.self().process());
     meter.lostInCrash.add(found.inProcess()); // unwritten lines of the previous process
     disk.write(file, found.inProcess(0));
     AppenderQueue queue =

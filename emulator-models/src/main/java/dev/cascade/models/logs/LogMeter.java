@@ -26,11 +26,13 @@ final class LogMeter {
           MetricInfo.gauge(
               "log_lines_queued",
               "Lines in an appender's queue, with its thread, or blocked outside of the queue.",
-              "service"),
+              "service",
+              "process"),
           MetricInfo.gauge(
               "log_blocked",
               "Calls that wait until the appender's queue has room for their lines.",
-              "service"),
+              "service",
+              "process"),
           MetricInfo.histogram(
               "log_blocked_seconds",
               "Time for which calls waited until the appender's queue had room for their lines.",
@@ -48,7 +50,7 @@ final class LogMeter {
   final Metrics.Gauge blocked;
   final Metrics.Histogram blockedTime;
 
-  LogMeter(Metrics metrics, String service) {
+  LogMeter(Metrics metrics, String service, String process) {
     this.metrics = metrics;
     this.service = service;
     for (Level level : Level.values()) {
@@ -61,8 +63,8 @@ final class LogMeter {
     refused = dropped(metrics, service, "refused");
     rotated = dropped(metrics, service, "rotated");
     lostInCrash = dropped(metrics, service, "crash");
-    queued = metrics.gauge("log_lines_queued", "service", service);
-    blocked = metrics.gauge("log_blocked", "service", service);
+    queued = metrics.gauge("log_lines_queued", "service", service, "process", process);
+    blocked = metrics.gauge("log_blocked", "service", service, "process", process);
     blockedTime = metrics.histogram("log_blocked_seconds", "service", service);
     queued.set(0);
     blocked.set(0);

@@ -106,7 +106,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
     this.config = config;
     this.queue = queue;
     this.endpoints = config.handlers();
-    this.meter = new WorkerMeter(env.metrics(), name, endpoints.all());
+    this.meter = new WorkerMeter(env.metrics(), name, env.self().topProcess(), endpoints.all());
     this.retrier = new Retrier(config.extras().jobRetries(), env.random("job retries"));
     this.session = env.monotonicNanos(); // a restarted worker has another connection
     env.spawn(JOBS, Server.forMessages(name, config.program(), upstreams));

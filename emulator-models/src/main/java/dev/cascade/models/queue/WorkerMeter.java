@@ -28,7 +28,10 @@ final class WorkerMeter {
                   "path")
               .role(MetricInfo.Role.JOB_LATENCY),
           MetricInfo.gauge(
-              "worker_messages_held", "Messages that a worker runs or keeps waiting.", LABEL));
+              "worker_messages_held",
+              "Messages that a worker runs or keeps waiting.",
+              LABEL,
+              "process"));
 
   final Metrics.Counter done;
   final Metrics.Counter failed;
@@ -36,7 +39,7 @@ final class WorkerMeter {
   final List<Metrics.Histogram> latency; // by endpoint
   final Metrics.Gauge held;
 
-  WorkerMeter(Metrics metrics, String worker, List<Endpoint> endpoints) {
+  WorkerMeter(Metrics metrics, String worker, String process, List<Endpoint> endpoints) {
     done = metrics.counter("worker_jobs_done_total", LABEL, worker);
     failed = metrics.counter("worker_jobs_failed_total", LABEL, worker);
     repeated = metrics.counter("worker_jobs_repeated_total", LABEL, worker);
@@ -47,7 +50,7 @@ final class WorkerMeter {
                     metrics.histogram(
                         "worker_job_latency_seconds", LABEL, worker, "path", one.path()))
             .toList();
-    held = metrics.gauge("worker_messages_held", LABEL, worker);
+    held = metrics.gauge("worker_messages_held", LABEL, worker, "process", process);
     held.set(0);
   }
 }

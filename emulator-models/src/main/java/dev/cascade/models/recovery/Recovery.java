@@ -35,7 +35,7 @@ public final class Recovery {
               COPIES, "Full copies of the state that a follower began to fetch.", "service"),
           MetricInfo.counter(
               FAILED, "Full copies that a follower gave up, as it lost their source.", "service"),
-          MetricInfo.gauge(LOADING, "1 while a server loads its state.", "service"));
+          MetricInfo.gauge(LOADING, "1 while a server loads its state.", "service", "process"));
 
   /** The events of a server with a state. */
   public static final List<EventInfo> EVENTS =
@@ -83,7 +83,8 @@ public final class Recovery {
     this.owner = owner;
     this.copies = env.metrics().counter(COPIES, "service", service);
     this.failed = env.metrics().counter(FAILED, "service", service);
-    this.loading = env.metrics().gauge(LOADING, "service", service);
+    this.loading =
+        env.metrics().gauge(LOADING, "service", service, "process", env.self().topProcess());
     loading.set(0);
     this.thread =
         env.spawn("recovery", ProcessSpec.<Task>of(own -> run(own, service)).cost(Task::cost));

@@ -39,7 +39,14 @@ final class Admission {
             .of(Holder.endpoint(service, ""));
     this.limiter = Limiter.of(config);
     this.refuser = env.spawn("refuser", refuser(config));
-    this.limit = env.metrics().gauge("service_concurrency_limit", "service", service);
+    this.limit =
+        env.metrics()
+            .gauge(
+                "service_concurrency_limit",
+                "service",
+                service,
+                "process",
+                env.self().topProcess());
     limit.set(limiter.limit());
   }
 

@@ -345,7 +345,8 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
                 MetricInfo.gauge(
                     "service_concurrency_limit",
                     "Requests that a server with a concurrencyLimit lets in at once.",
-                    "service")))
+                    "service",
+                    "process")))
         .flatMap(List::stream)
         .toList();
   }
