@@ -5,6 +5,7 @@ import dev.cascade.importer.draft.Role;
 import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.manifest.Node;
 import dev.cascade.importer.manifest.Notes;
+import dev.cascade.importer.stack.Products;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,9 +38,13 @@ final class Probes {
 
   void read() {
     Node main = workload.main();
-    probe("readiness", main.get("readinessProbe"));
-    probe("liveness", main.get("livenessProbe"));
-    probe("startupProbe", main.get("startupProbe"));
+    Node ready =
+        main.get("readinessProbe").exists()
+            ? main
+            : workload.running().stream().filter(this::asksProgram).findFirst().orElse(main);
+    probe("readiness", ready, "readinessProbe");
+    probe("liveness", main, "livenessProbe");
+    probe("startupProbe", main, "startupProbe");
     for (Node other : workload.running()) {
       for (String key : List.of("readinessProbe", "livenessProbe", "startupProbe")) {
         // Among the unread fields they would seem to be those of the program.
@@ -47,11 +52,45 @@ final class Probes {
           other.get(key).accept();
           notes.gap(
               other.get(key),
-              "The probes of sidecars are left out",
+              other.equals(ready) && key.equals("readinessProbe")
+                  ? "The probes of sidecars on the way of requests are assumed to reach the program"
+                  : "The probes of sidecars are left out",
               Shown.of("%s of %s in %s", key, Shown.name(other.name("name")), name));
         }
       }
     }
+  }
+
+  /**
+   * Whether a sidecar's readiness probe asks the program's port, or the one at which it takes the
+   * program's requests. A pod is ready only if all its containers are, but any other probe passes
+   * whatever the program does.
+   */
+  private boolean asksProgram(Node sidecar) {
+    Node probe = sidecar.get("readinessProbe");
+    Matcher request = LOCAL_REQUEST.matcher(probe.get("exec", "command").words());
+    int port =
+        request.find()
+            ? portOf(request)
+            : workload.portNumber(
+                probe.get("httpGet").or(probe.get("grpc")).or(probe.get("tcpSocket")));
+    boolean isPassedOn =
+        servedPorts().contains(port)
+            && !probe.get("tcpSocket").exists()
+            && workload.service().role() == Role.SERVER
+            && !workload.program().products.isTelemetry(Products.repository(sidecar.text("image")));
+    return port > 0 && (isPassedOn || requestPorts(workload.main()).contains(port));
+  }
+
+  private static int portOf(Matcher request) {
+    return request.group(1) == null ? 80 : Integer.parseInt(request.group(1));
+  }
+
+  private List<Integer> servedPorts() {
+    return names.backends.stream()
+        .filter(backend -> backend.members.contains(workload))
+        .flatMap(backend -> requestPorts(backend.item.spec()).stream())
+        .toList();
   }
 
   static boolean isPortName(Node port) {
@@ -60,11 +99,7 @@ final class Probes {
 
   /** Whether the files show that requests come to another port, and thus to other threads. */
   private boolean isSecondPort(int probed) {
-    List<Integer> served =
-        names.backends.stream()
-            .filter(backend -> backend.members.contains(workload))
-            .flatMap(backend -> requestPorts(backend.item.spec()).stream())
-            .toList();
+    List<Integer> served = servedPorts();
     List<Integer> own = requestPorts(workload.main());
     // A sidecar may take the Service's requests, and pass them to any port of the program.
     boolean isDirect = own.stream().anyMatch(served::contains);
@@ -81,7 +116,8 @@ final class Probes {
         .toList();
   }
 
-  private void probe(String key, Node probe) {
+  private void probe(String key, Node container, String field) {
+    Node probe = container.get(field);
     String type =
         Stream.of("httpGet", "grpc", "tcpSocket", "exec")
             .filter(one -> probe.get(one).exists())
@@ -93,7 +129,7 @@ final class Probes {
     Node action = probe.get(type);
     Node port = action.get("port");
     if (isPortName(port)
-        && workload.main().items("ports").stream()
+        && container.items("ports").stream()
             .noneMatch(own -> own.text("name").equals(port.text()))) {
       notes.defect(
           port,
@@ -109,7 +145,7 @@ final class Probes {
     boolean asksServer =
         workload.service().role() == Role.SERVER
             && request.find()
-            && !isSecondPort(request.group(1) == null ? 80 : Integer.parseInt(request.group(1)));
+            && !isSecondPort(portOf(request));
     if (type.equals("exec") && !asksServer) {
       notes.add(
           action, "The commands of probes are left out; they pass while the program runs", name);

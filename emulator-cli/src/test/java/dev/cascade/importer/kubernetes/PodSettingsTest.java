@@ -297,4 +297,31 @@ class PodSettingsTest {
           .isEqualTo(3000);
     }
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "httpGet: {path: /up, port: front} | readiness={path=/up}",
+        "exec: {command: [curl, 'localhost:8080/up']} | readiness={type=exec, path=/up}",
+        "tcpSocket: {port: 8000} | readiness={type=tcp}",
+        "tcpSocket: {port: 8080} | ''",
+        "httpGet: {path: /up, port: 9901} | ''"
+      })
+  void takesASidecarsReadinessProbeIfItAsksTheProgram(String probe, String expected) {
+    String containers =
+        "ports: [{containerPort: 8000}], livenessProbe: {tcpSocket: {port: 8000}}}, {name: front, image: nginx, ports: [{name: front, containerPort: 8080}], readinessProbe: {%s}";
+    Draft draft =
+        read(
+            deployment("web", "web", containers.formatted(probe))
+                + object(
+                    "Service",
+                    "web",
+                    "spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}"));
+
+    assertThat(
+            ofWeb(draft).stream().filter(one -> one.startsWith("readiness")).findAny().orElse(""))
+        .isEqualTo(expected);
+    assertThat(notesOf(draft, Kind.DEFECT)).isEmpty();
+  }
 }
