@@ -364,7 +364,7 @@ class FactsTest {
                 .formatted("/a", "/a")
                 .replace("PAY_DEADLINE, value: '750'", "STOCK_URL, value: 'http://stock:80'"));
     write(FactsFile.COMMITTED, "{add: [bank: {outside: true}], services: {web: {calls: [bank]}}}");
-    write("out/values.yaml", "configuration.guessed-hold: 9ms");
+    write("out/values.yaml", "# cascade-import: 0.5\nconfiguration.guessed-hold: 9ms");
     Importer importer = new Importer(folder.resolve("out"), READER, stage -> {});
 
     assertThat(importer.run(List.of(source), InputStream.nullInputStream()).warnings())
@@ -602,5 +602,40 @@ class FactsTest {
     return Pattern.compile("[A-Z]{3,}")
         .matcher(all[random.nextInt(all.length)])
         .replaceAll(inner -> generated(inner.group(), random));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "System.yaml, 1",
+    "system.yaml.txt, 1",
+    "facts.yaml, 1",
+    "accepted.yml, 0",
+    "README.md, 0"
+  })
+  void warnsOfAnUnknownCommittedFile(String name, int count) throws IOException {
+    write(".cascade/" + name, "{}");
+    read(folder.resolve("compose.yaml"));
+
+    assertThat(plan.facts().warnings()).hasSize(count).allMatch(note -> note.text().contains(name));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop/web, false", "hr/web, true"})
+  void readsAFarFolderOnlyIfItsWholeNameIsExplained(String image, boolean isRead)
+      throws IOException {
+    write(".git/HEAD", "");
+    write(
+        "teams/Hr.Web/Hr.Web.csproj",
+        "<Project><PackageReference Include=\"Serilog\" /></Project>");
+    write("teams/Hr.Web/appsettings.json", "{\"PayrollUrl\": \"http://payroll.example.org\"}");
+    read(
+        write(
+            "deploy/compose.yaml",
+            "services: {web: {image: %s, ports: [80], environment: {DB_URL: 'postgres://db.example.org/a'}}}"
+                .formatted(image)));
+
+    assertThat(plan.merge().draft().service("web").dependencies())
+        .containsKey("postgres")
+        .hasSize(isRead ? 2 : 1);
   }
 }

@@ -57,6 +57,9 @@ public final class Clues {
   /** The libraries that reveal a stack, each under the stack's name. */
   public final List<Clue> libraries = new ArrayList<>();
 
+  /** The stacks to which the deployment limits the signs of a doubtful source; empty for all. */
+  public final List<String> statedStacks = new ArrayList<>();
+
   /** Its image or build, which the processes of one application have in common. */
   public String code = "";
 

@@ -1,20 +1,61 @@
 package dev.cascade.importer.facts;
 
+import dev.cascade.importer.draft.Draft;
 import dev.cascade.importer.draft.FileInput;
+import dev.cascade.importer.draft.FileTree;
 import dev.cascade.importer.draft.FileView;
 import dev.cascade.importer.draft.Overlay;
+import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.manifest.Documents;
 import dev.cascade.scenario.ScenarioSource;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds and reads the files of the folder .cascade, which end in .yaml or .yml. */
 public final class CommittedFiles {
   public static final String FOLDER = ".cascade";
 
+  /** The files that are read, and those that nobody takes for settings. */
+  private static final Pattern KNOWN =
+      Pattern.compile("(system|values|accepted)\\.ya?ml|\\..*|README.*|.*\\.md");
+
   private CommittedFiles() {}
+
+  /**
+   * Names the files in a folder's .cascade that are not read, unless it holds an import's results.
+   */
+  static List<Draft.Note> unknownIn(Path parent, FileView view) {
+    Path folder = parent.resolve(FOLDER);
+    if (!view.isFolder(folder) || view.isFile(folder.resolve("import-sources.json"))) {
+      return List.of();
+    }
+    try {
+      return view.list(folder).entrySet().stream()
+          .filter(entry -> entry.getValue() != FileTree.Kind.FOLDER)
+          .map(Map.Entry::getKey)
+          .filter(file -> !KNOWN.matcher(String.valueOf(file.getFileName())).matches())
+          .map(
+              file ->
+                  Draft.Note.of(
+                      Draft.Note.Kind.GAP,
+                      "",
+                      "%s is read only if an option names it. Maybe rename it to system.yaml, values.yaml or accepted.yaml?",
+                      Shown.name(file.toString())))
+          .toList();
+    } catch (IOException unreadable) {
+      return List.of(
+          Draft.Note.of(
+              Draft.Note.Kind.GAP,
+              "",
+              "The folder %s cannot be listed.",
+              Shown.name(folder.toString())));
+    }
+  }
 
   /** A folder or that of a file, then those above it in its repository; none for a stream. */
   static List<Path> foldersOf(Path source, FileView view) {

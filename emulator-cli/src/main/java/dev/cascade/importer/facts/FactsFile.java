@@ -110,6 +110,7 @@ public final class FactsFile {
             .flatMap(one -> CommittedFiles.foldersOf(one, view).stream())
             .distinct()
             .toList();
+    folders.forEach(folder -> warnings.addAll(CommittedFiles.unknownIn(folder, view)));
   }
 
   /** Whether a source of an import is a file of facts. */

@@ -31,6 +31,9 @@ public final class Container {
    */
   boolean isFolderGuessed;
 
+  /** Whether only a part of a name links it to its folder, which then overrules nothing. */
+  boolean isLinkPartial;
+
   public Container(Program program, String image, Node entrypoint, Node arguments, Notes notes) {
     this.program = program;
     this.image = image;

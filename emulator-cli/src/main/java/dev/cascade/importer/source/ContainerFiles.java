@@ -17,12 +17,17 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** The files in a container that may configure its program. A later one hides that at its path. */
 public final class ContainerFiles {
   private static final int MAX_FILES = 200;
   private static final Pattern PLACES =
       Pattern.compile("(?i)nginx|caddy|kong|conf|\\.(ya?ml|json|properties)$");
+
+  /** A no-break space in the indentation, or around a key's colon or equals sign. */
+  private static final Pattern FALSE_SPACE =
+      Pattern.compile("[ \\t-]*+(?:[\\w.\\[\\]-]++ *+[:=]? *+)?[\\xA0\\u2007\\u202F]");
 
   /**
    * A file's text.
@@ -108,7 +113,9 @@ public final class ContainerFiles {
             .toList();
     for (Mount mount : wanted) {
       try {
-        parser.accept(mount.content().get());
+        Text file = mount.content().get();
+        noteFalseSpaces(file);
+        parser.accept(file);
       } catch (ImportException broken) {
         notes.gap(
             mount.place(),
@@ -116,5 +123,19 @@ public final class ContainerFiles {
             Shown.trusted(String.valueOf(broken.getMessage()).split(": ", 2)[0]));
       }
     }
+  }
+
+  /** The program does not take them for spaces either, so the setting is not repaired. */
+  private void noteFalseSpaces(Text file) {
+    List<String> lines = file.text().lines().toList();
+    IntStream.range(0, lines.size())
+        .filter(i -> FALSE_SPACE.matcher(lines.get(i)).lookingAt())
+        .findFirst()
+        .ifPresent(
+            i ->
+                notes.gap(
+                    file.place(i),
+                    "A no-break space hides a setting. Replace it with a space in",
+                    Shown.name(file.name())));
   }
 }

@@ -12,6 +12,7 @@ import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.YamlParser;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -138,9 +139,17 @@ final class SourceLinks {
             .toList();
     named.forEach(
         (one, folder) -> {
-          if (Collections.frequency(owners, owner(one)) > 1
+          if (isOfAnotherProduct(one, folder, named.values())) {
+            notes.gap(
+                one.program.place,
+                "A folder elsewhere whose name only ends like a service's is not read. If it is the source, state `folder`",
+                Shown.of(
+                    "%s for %s",
+                    Shown.name(folder.toString()), Shown.name(one.program.service.name)));
+          } else if (Collections.frequency(owners, owner(one)) > 1
               || owners.stream().distinct().count() == owners.size()) {
             take(one, folder);
+            one.isLinkPartial = !names(one).contains(String.join("", words(folder)));
             one.isFolderGuessed =
                 one.build == null
                     && projects.stream()
@@ -158,6 +167,25 @@ final class SourceLinks {
           }
         });
     linkRoot();
+  }
+
+  /**
+   * Whether nothing explains the first word of a folder such as Billing.Web for the image web: the
+   * folder is not below the deployment's, and neither the image nor another linked folder has it.
+   */
+  private boolean isOfAnotherProduct(Container container, Path folder, Collection<Path> linked) {
+    List<String> words = words(folder);
+    if (names(container).stream()
+        .anyMatch(name -> stem(name).equals(stem(String.join("", words))))) {
+      return false;
+    }
+    Path deployment =
+        SourceTree.parent(
+            SourceTree.resolve(Path.of(""), container.program.place.location().source()));
+    return !SourceTree.isIn(folder, deployment)
+        && !Products.words(container.image).contains(words.get(0))
+        && linked.stream()
+            .noneMatch(other -> !other.equals(folder) && words(other).indexOf(words.get(0)) == 0);
   }
 
   private static String plain(String name) {

@@ -15,6 +15,7 @@ import dev.cascade.importer.manifest.Program;
 import dev.cascade.importer.manifest.Setting;
 import dev.cascade.importer.stack.ConfigFile;
 import dev.cascade.importer.stack.Products;
+import dev.cascade.importer.stack.StackReader;
 import dev.cascade.importer.stack.StackTable;
 import dev.cascade.scenario.config.Product;
 import dev.cascade.scenario.config.ProjectLayout;
@@ -92,6 +93,11 @@ public final class SourceReader {
   }
 
   private void read(Container container, List<ProjectLayout> layouts) {
+    if (container.isLinkPartial) {
+      Service service = container.program.service;
+      service.clues.statedStacks.addAll(
+          new StackReader(table, service, new ArrayList<>()).statedPrograms());
+    }
     ImageFiles image = new ImageFiles(tree, container, notes);
     if (container.build != null) {
       image.addBuild(container.build);
@@ -204,7 +210,9 @@ public final class SourceReader {
                     list ->
                         program.service.report(
                             new Claim.LacksClient(store.name()),
-                            container.isFolderGuessed ? Strength.IMAGE : Strength.DECLARED,
+                            container.isFolderGuessed || container.isLinkPartial
+                                ? Strength.IMAGE
+                                : Strength.DECLARED,
                             Origin.read(list.file(), 0)));
             own.driver(store).ifPresent(line -> guessCall(container, store, line, draft));
           }

@@ -40,7 +40,8 @@ public final class SpringProperties {
 
   private static final Pattern FILE =
       Pattern.compile("(?:(?:application|bootstrap)-(.+)|.+)\\.(?:ya?ml|properties|json)");
-  private static final Pattern LINE = Pattern.compile("\\s*+([%\\w.\\[\\]-]++)\\s*+[=:]\\s*+(.*+)");
+  private static final Pattern LINE =
+      Pattern.compile("\\s*+([%\\w.\\[\\]-]++)(?:\\s*+[=:]|\\s)\\s*+(.*+)");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^{}:]++)(?::([^{}]*+))?}");
   private static final Pattern UNKNOWN_HOST = Pattern.compile("(^|://|@)\\$(:[0-9$]*+)?(/|$)");
   private static final Pattern INDEX = Pattern.compile("\\.[0-9]+(\\.|$)");

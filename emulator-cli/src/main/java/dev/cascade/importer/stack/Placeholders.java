@@ -42,6 +42,18 @@ final class Placeholders {
   private static final Pattern RANGE = Pattern.compile("([0-9]{1,9}) ?, ?([0-9]{1,9})");
   private static final Pattern WORD = Pattern.compile("\\b[A-Za-z_]\\w*+");
 
+  /**
+   * A string in triple quotes as group 1, or a comment or short string, which may contain these.
+   */
+  private static final Pattern PYTHON_TEXT =
+      Pattern.compile(
+          "(?s)((\"{3}|'{3})(?:\\\\.|(?!\\2).)*+\\2?)|#[^\\r\\n]*+|([\"'])(?:\\\\.|(?!\\3)[^\\r\\n])*+\\3?");
+
+  /** A block comment, a here document or the data after the code as group 1, or a comment. */
+  private static final Pattern RUBY_TEXT =
+      Pattern.compile(
+          "(?sm)(^=begin\\b.*?(?:^=end\\b|\\z)|<<[~-]?[\"']?([A-Z_]\\w*+).*?(?:^[ \\t]*+\\2$|\\z)|^__END__$.*+)|#[^\\r\\n]*+");
+
   private final Map<String, Clue> variables;
   private final Map<String, Clue> locals = new LinkedHashMap<>();
 
@@ -58,7 +70,7 @@ final class Placeholders {
     this.variables = variables;
     this.place = file;
     boolean isScript = file.name().matches(".*\\.(rb|py)");
-    for (String line : file.known().lines().toList()) {
+    for (String line : (isScript ? code(file) : file.known()).lines().toList()) {
       place = file.part("", "", lines.size() + 1);
       String text =
           line.length() > LONGEST_LINE
@@ -66,6 +78,20 @@ final class Placeholders {
               : isScript ? statement(line) : replaced(ERB, line, this::tag);
       lines.add(place.part("", blocks > 0 ? text.replaceFirst(": ++[0-9]++", ": \\$") : text, 0));
     }
+  }
+
+  /**
+   * A script without its texts of several lines, which may look like settings. Lines keep their
+   * numbers.
+   */
+  private static String code(Clue script) {
+    return replaced(
+        script.name().endsWith(".py") ? PYTHON_TEXT : RUBY_TEXT,
+        script.known(),
+        text ->
+            text.group(1) == null || text.group().lines().count() == 1
+                ? text.group()
+                : UNKNOWN + text.group().replaceAll("[^\\r\\n]++", ""));
   }
 
   private String tag(MatchResult tag) {

@@ -70,10 +70,27 @@ public final class StackReader {
 
   /** The server or worker with the strongest evidence. */
   public Optional<Found> program() {
-    return table.of(Role.SERVER, Role.WORKER).stream()
-        .flatMap(stack -> recognition.ofProgram(stack).stream())
+    List<String> stated = service.clues.statedStacks;
+    return programSigns()
+        .filter(sign -> stated.isEmpty() || stated.contains(sign.stack().name()))
         .min(Recognition.BEST)
         .map(sign -> program(sign.stack(), sign.origin()));
+  }
+
+  /**
+   * The servers and workers that have a sign so far; none unless one is named and given a limit.
+   */
+  public List<String> statedPrograms() {
+    boolean isStated =
+        programSigns()
+            .filter(sign -> sign.strength() != Strength.SETTING)
+            .anyMatch(sign -> !program(sign.stack(), sign.origin()).stated().all().isEmpty());
+    return isStated ? programSigns().map(sign -> sign.stack().name()).toList() : List.of();
+  }
+
+  private Stream<Recognition.Sign> programSigns() {
+    return table.of(Role.SERVER, Role.WORKER).stream()
+        .flatMap(stack -> recognition.ofProgram(stack).stream());
   }
 
   /** Whether its command starts a worker of the table. */

@@ -11,6 +11,7 @@ import dev.cascade.importer.stack.StackReader;
 import dev.cascade.importer.stack.StackTable;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -120,6 +121,7 @@ class SourceTest {
     REDIS_HOST=redis | web/package.json={"name": "web"}; web/yarn.lock=express@4 | -
     REDIS_HOST=redis | sdk/web/package.json={"name": "web"}; sdk/web/yarn.lock=axios@1; main/package.json={}; main/Dockerfile=FROM node | redis
     REDIS_HOST=redis | web/package.json={"name": "web"}; web/yarn.lock=ioredis@5 | redis
+    REDIS_HOST=redis | hr-web/package.json={"name": "web"}; hr-web/yarn.lock=express@4 | redis
     REDIS_HOST=redis | web/package.json={"name": "web"}; web/yarn.lock=vite@4; web/composer.json={} | redis
     REDIS_HOST=redis | web/build.gradle=implementation 'org.springframework:spring-web' | -
     REDIS_HOST=redis | web/build.gradle=implementation 'com.acme:platform' | redis
@@ -153,6 +155,12 @@ class SourceTest {
     - | web/Dockerfile=FROM python~CMD ["gunicorn", "-w", "3"] | gunicorn 3 | Dockerfile:2
     - | web/Dockerfile=FROM python~COPY g.py /etc/a.py~CMD gunicorn -c /etc/a.py; web/g.py=workers = int(os.getenv("W", "6")) | gunicorn 6 | g.py:1
     - | web/Dockerfile=FROM python~CMD ["./run.sh"]; web/run.sh=#!/bin/sh~migrate~exec gunicorn -w ${W:-4} | gunicorn 4 | run.sh:3
+    - | RES/application.properties=server.tomcat.threads.max 17 | tomcat 17 | application.properties:1
+    - | web/Dockerfile=FROM python~CMD gunicorn; web/gunicorn.conf.py=workers = 3~\"""Large hosts:~workers = 8~\""" | gunicorn 3 | gunicorn.conf.py:1
+    - | web/config/puma.rb=threads 2, 2~=begin~threads 8, 8~=end | puma 2 | puma.rb:1
+    - | web/config/puma.rb=puts <<-TIP~workers 8~  TIP~threads 2, 2~__END__~threads 8, 8 | puma 2 | puma.rb:4
+    SERVER_TOMCAT_THREADS_MAX=12 | Hr.Web/Dockerfile=FROM python~CMD gunicorn -w 3 | tomcat 12 | all.yaml:8
+    - | Hr.Web/Dockerfile=FROM python~CMD gunicorn -w 3 | gunicorn 3 | Dockerfile:2
     """)
   void limitsHaveThePlaceOfTheirNumber(
       String variables, String files, String server, String place) {
@@ -194,6 +202,7 @@ class SourceTest {
     - | RES/application.yml=spring.profiles.active: @profile@ | 200 | lack the active profile
     SERVER_TOMCAT_THREADS_MAX=3 | RES/bootstrap.yml=spring: {application.name: web, cloud.config.uri: x}; conf/web.yml=server.tomcat.threads.max: 9 | 3 | override the config server
     - | web/Dockerfile=FROM python~CMD gunicorn -c /etc/lost.py | 1 | that the command names was not found
+    - | RES/application.yml=server.tomcat.accept-count: 5~server.tomcat.threads:~  max:\u00a017 | 200 | no-break space
     """)
   void uncertainSettingGetsANote(String variables, String files, int slots, String text) {
     Draft draft = cluster(variables, files);
@@ -303,6 +312,38 @@ class SourceTest {
       assertThat(server + draft.notes + draft.service("web").dependencies())
           .as(files)
           .doesNotContain("hunter2");
+    }
+  }
+
+  @Test
+  void settingsBetweenDrawnPythonTextsAreTheOnlyOnes() {
+    List<String> texts =
+        List.of(
+            "QQQ~workers = 8~QQQ",
+            "a = rDDD it's~workers = 8~QQQ DDD",
+            "# DDD",
+            "b = \"QQQ\"",
+            "c = '#' + DDD~workers = 8 \\DDD~DDD",
+            "d = ''",
+            "DDDshortDDD");
+    Random random = new Random(82);
+    Supplier<String> drawn =
+        () -> random.ints(3, 0, texts.size()).mapToObj(texts::get).collect(Collectors.joining("~"));
+    for (int i = 0; i < 20; i++) {
+      String script =
+          (drawn.get() + "~workers = 3~" + drawn.get()).replace('Q', '\'').replace('D', '"');
+
+      assertThat(
+              reader(
+                      cluster(
+                          "-",
+                          "web/Dockerfile=FROM python~CMD gunicorn; web/gunicorn.conf.py="
+                              + script))
+                  .program()
+                  .orElseThrow()
+                  .slots())
+          .as(script)
+          .isEqualTo(3);
     }
   }
 }
