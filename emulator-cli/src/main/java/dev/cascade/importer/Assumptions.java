@@ -139,16 +139,21 @@ final class Assumptions {
         isAnyGuessed = true;
         Service callee = Calls.behind(draft, call.target()).get(0);
         boolean isRead = callee.role() == Role.BROKER && call.path().equals(Messaging.READ);
+        Keys.Guess in04 = isOptional(draft, callee) ? OPTIONAL : NEEDED;
         if ((isRead || isOptional(draft, callee)) && !holdsSessions(callee, caller, table)) {
           optional.add(call.target());
           call.keys()
               .put(
                   FALLBACK,
-                  OPTIONAL,
+                  formerly(OPTIONAL, in04),
                   Origin.guessed(
                       "most requests can do without a cache, search, files, mail, or a service that may not exist"));
         } else {
-          call.keys().put(FALLBACK, NEEDED, Origin.guessed("a request fails if this call does"));
+          call.keys()
+              .put(
+                  FALLBACK,
+                  formerly(NEEDED, in04),
+                  Origin.guessed("a request fails if this call does"));
         }
       }
     }
@@ -160,6 +165,10 @@ final class Assumptions {
     if (!optional.isEmpty()) {
       draft.note("", "Assumed to be optional: %s.", Shown.names(optional));
     }
+  }
+
+  private static Keys.Guess formerly(Keys.Guess guess, Keys.Guess in04) {
+    return new Keys.Guess(guess.name(), guess.value(), guess.alternatives(), in04.name());
   }
 
   /** By a name such as SESSION_REDIS_URL, or a setting such as SESSION_DRIVER=redis. */
@@ -182,7 +191,8 @@ final class Assumptions {
   /** Whether a request survives the failure of a call, as measured or guessed. */
   static boolean hasFallback(Call call) {
     Keys.Setting setting = call.keys().get(FALLBACK);
-    return setting != null && List.of(true, OPTIONAL).contains(setting.value());
+    return setting != null
+        && List.of(true, OPTIONAL, formerly(OPTIONAL, NEEDED)).contains(setting.value());
   }
 
   /**

@@ -68,6 +68,7 @@ record CheckRun(
     String unchecked = text.with(List.of());
     ScenarioFile file = checked(unchecked);
     List<Draft.Note> warnings = new ArrayList<>(plan.facts().warnings());
+    warnings.addAll(text.warnings());
     warnings.addAll(
         ValueEffects.movedGuesses(ValuesFile.text(scenarioFile()), unchecked, corrections));
     warnings.addAll(ValueEffects.ambiguousGuesses(unchecked, corrections));
@@ -85,7 +86,10 @@ record CheckRun(
     if (corrections.committed != null || Files.exists(out.resolve(ValuesFile.COPY))) {
       files.add(
           out.resolve(ValuesFile.COPY),
-          Objects.requireNonNullElse(corrections.committed, "# The repository has no values.\n"));
+          corrections.committed == null
+              ? "# The repository has no values.\n"
+              : FormerParts.without(
+                  plan.former().gone(unchecked), corrections.committed, warnings::add));
     }
     // The run only adds the properties. If it is ended, a first import has a file, and a later one
     // leaves the old file with its properties.

@@ -44,6 +44,7 @@ public final class Importer {
   private final ScenarioReader reader;
   private final StackTable table;
   private ValuesFile corrections;
+  private boolean followsEarlierScenario = true;
   private final Consumer<String> progress;
   private List<String> deployments = List.of();
   private MetricSources metrics = MetricSources.FILES;
@@ -105,6 +106,7 @@ public final class Importer {
    */
   public Planned planned(Path source, FileView view, UnaryOperator<Tree> edit) {
     editOfFacts = edit;
+    followsEarlierScenario = false;
     Overlay overlay = new Overlay(Map.of());
     return new Planned(
         plan(List.of(source), InputStream.nullInputStream(), view, overlay), overlay.opened());
@@ -135,7 +137,8 @@ public final class Importer {
       Placement placement,
       ScenarioText text,
       List<Input> manifests,
-      List<Observed> busiest) {}
+      List<Observed> busiest,
+      FormerParts former) {}
 
   /** Reads the files. The message of an unexpected exception may quote them, and is left out. */
   Plan plan(List<Path> sources, InputStream standardInput) {
@@ -248,6 +251,8 @@ public final class Importer {
     Statements stated = new Statements(facts, draft);
     new StatedParts(stated, table).apply();
     StatedLoads.expose(stated);
+    FormerParts former = new FormerParts(draft, corrections);
+    boolean hasFormerParts = former.restore(stated);
     TracedQueues.settle(draft, demand);
     StatedCalls statedCalls = new StatedCalls(stated);
     Gaps.fillOperations(draft, table, statedCalls);
@@ -272,6 +277,11 @@ public final class Importer {
     Placement placement = new Placement(draft, loads, names);
     String name =
         Names.plain(String.valueOf(out.toAbsolutePath().normalize().getFileName()), "imported");
+    GuessNames guesses =
+        new GuessNames(
+            corrections,
+            followsEarlierScenario ? ValuesFile.text(scenarioFile()) : null,
+            hasFormerParts);
     ScenarioText text =
         new ScenarioText(
             name,
@@ -279,7 +289,7 @@ public final class Importer {
             placement,
             loads,
             demand,
-            new ScenarioText.Context(commonFolder(manifests), corrections, table, stated));
-    return new Plan(facts, merge, fit, demand, loads, placement, text, manifests, busiest);
+            new ScenarioText.Context(commonFolder(manifests), corrections, table, stated, guesses));
+    return new Plan(facts, merge, fit, demand, loads, placement, text, manifests, busiest, former);
   }
 }

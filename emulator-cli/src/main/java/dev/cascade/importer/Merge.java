@@ -52,6 +52,11 @@ final class Merge {
     traced.services.values().forEach(this::addTraced);
     deployed.entries.forEach(entry -> addEntry(entry, deployedName(entry.target())));
     traced.entries.forEach(entry -> addEntry(entry, tracedName(entry.target())));
+    deployed.unusedEntries.forEach(
+        entry ->
+            merged.unusedEntries.add(
+                new Draft.Entry(deployedName(entry.target()), null, null, entry.origin())));
+    deployed.oneShots.forEach(name -> merged.oneShots.add(Names.plain(name, name)));
     merged.network.merge(traced.network);
     noteRealNames();
     merged.unemulatedFailures.addAll(deployed.unemulatedFailures);

@@ -13,6 +13,7 @@ import dev.cascade.importer.stack.ConfigFile;
 import dev.cascade.importer.stack.Products;
 import dev.cascade.importer.stack.StackReader;
 import dev.cascade.importer.stack.StackTable;
+import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.config.Tree;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -63,6 +65,14 @@ public final class Planned {
     text = plan.text().with(List.of());
     origins = plan.text().origins();
     facts = plan.facts().tree;
+  }
+
+  /** A values file without the loads and calls that are gone; each gets a warning. */
+  public ScenarioSource withoutFormerParts(ScenarioSource values, Consumer<Draft.Note> warnings) {
+    return new ScenarioSource(
+        values.name(),
+        FormerParts.without(plan.former().gone(text), values.text(), warnings),
+        values.directory());
   }
 
   /** The settings whose values are not valid here, but not so in another import. */

@@ -40,7 +40,8 @@ final class ScenarioText {
    *
    * @param folder the one that all sources lie in
    */
-  record Context(String folder, ValuesFile values, StackTable table, Statements stated) {}
+  record Context(
+      String folder, ValuesFile values, StackTable table, Statements stated, GuessNames guesses) {}
 
   ScenarioText(
       String name,
@@ -71,7 +72,20 @@ final class ScenarioText {
 
   /** The same, with the large errors among some predictions. */
   String with(List<String> properties, List<Prediction> predictions) {
+    return adapted(properties, predictions).text();
+  }
+
+  /** Warnings of corrected guesses whose settings have changed. */
+  List<Draft.Note> warnings() {
+    return adapted(List.of(), List.of()).notes();
+  }
+
+  private GuessNames.Adapted adapted(List<String> properties, List<Prediction> predictions) {
     Lines lines = spec();
+    return context.guesses().adapt(text(lines, properties, predictions), lines.origins());
+  }
+
+  private String text(Lines lines, List<String> properties, List<Prediction> predictions) {
     double rate = loads.stream().mapToDouble(Load::perSecond).sum();
     long measured =
         (long)

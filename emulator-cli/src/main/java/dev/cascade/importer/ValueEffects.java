@@ -69,7 +69,11 @@ public final class ValueEffects {
       List<@Nullable String> labels = list.labels();
       for (int i = 0; i < labels.size(); i++) {
         add(
-            path + "." + Objects.toString(labels.get(i), String.valueOf(i)),
+            path
+                + "."
+                + (labels.get(i) != null && labels.indexOf(labels.get(i)) == i
+                    ? labels.get(i)
+                    : String.valueOf(i)),
             list.items().get(i),
             leaves);
       }

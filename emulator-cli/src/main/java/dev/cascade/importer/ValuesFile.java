@@ -42,6 +42,9 @@ final class ValuesFile {
   /** The values by their whole paths. A list is one value. */
   private final Map<String, Tree> paths = new LinkedHashMap<>();
 
+  /** The files that correct entries of the configuration, by their names. */
+  final Map<String, String> textsWithGuesses = new LinkedHashMap<>();
+
   /** Reads the file of an earlier import. A broken one is reported with the scenario. */
   ValuesFile(Path folder, @Nullable String committed) {
     this.committed = committed;
@@ -67,6 +70,11 @@ final class ValuesFile {
         && YamlParser.parse(new ScenarioSource(name, text), new Problems())
             instanceof Mapping values) {
       add("", values);
+      if (values.entries().keySet().stream()
+              .anyMatch(key -> key.matches("(spec\\.)?configuration(\\..*)?"))
+          || values.at("spec.configuration") != null) {
+        textsWithGuesses.put(name, text);
+      }
       return PatchFormat.values(values);
     }
     return ScenarioPatch.EMPTY;
@@ -105,6 +113,14 @@ final class ValuesFile {
           }
         });
     return entries;
+  }
+
+  /** The paths of its values, without those inside a list that it supplies itself. */
+  Stream<String> importedPaths() {
+    List<String> lists =
+        paths.keySet().stream().filter(path -> paths.get(path) instanceof Tree.Sequence).toList();
+    return paths.keySet().stream()
+        .filter(path -> lists.stream().noneMatch(list -> path.startsWith(list + ".")));
   }
 
   /** The value that it gives a key of a server; null if none. */

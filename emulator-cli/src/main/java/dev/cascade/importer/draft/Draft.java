@@ -69,6 +69,12 @@ public final class Draft {
   public final Map<String, Group> groups = new LinkedHashMap<>();
   public final List<Entry> entries = new ArrayList<>();
 
+  /** The node ports and registries that are assumed to have no users. */
+  public final List<Entry> unusedEntries = new ArrayList<>();
+
+  /** The jobs that were removed from the services, as they run only once. */
+  public final Set<String> oneShots = new LinkedHashSet<>();
+
   /**
    * Settings of all calls to a service or group, by its name: a mesh's timeout, retries and pools.
    */

@@ -32,8 +32,13 @@ public final class Keys {
    *
    * @param name under the configuration, without the prefix of guesses
    * @param alternatives the other values that real systems have
+   * @param nameIn04 the name that release 0.4 gave the same setting
    */
-  public record Guess(String name, Object value, List<Object> alternatives) {}
+  public record Guess(String name, Object value, List<Object> alternatives, String nameIn04) {
+    public Guess(String name, Object value, List<Object> alternatives) {
+      this(name, value, alternatives, name);
+    }
+  }
 
   private final Map<String, Setting> settings = new LinkedHashMap<>();
 

@@ -83,6 +83,7 @@ public final class OffPath {
                 : "No request needs a config server or registry; starts that do are not emulated",
             name);
       }
+
       draft.entries.removeIf(entry -> entry.target().equals(service.name));
       draft
           .services
@@ -91,7 +92,12 @@ public final class OffPath {
               caller ->
                   caller.report(
                       new Claim.NeverCalls(service.name), Strength.DECLARED, reason.origin()));
-      once.ifPresent(any -> draft.services.remove(service.name));
+      if (once.isPresent()) {
+        draft.services.remove(service.name);
+        draft.oneShots.add(service.name);
+      } else {
+        draft.unusedEntries.add(new Draft.Entry(service.name, null, null, program.place.origin()));
+      }
     }
   }
 }

@@ -70,7 +70,9 @@ record Entries(List<Workload> workloads, ClusterNames names, Draft draft, Notes 
                   ? "Assumed to have no users at their NodePort, as others call them"
                   : "Assumed to have users at their NodePort",
               Shown.name(target));
-          if (!isCalled) {
+          if (isCalled) {
+            draft.unusedEntries.add(new Draft.Entry(target, null, null, place.origin()));
+          } else {
             expose(target, place);
           }
         });

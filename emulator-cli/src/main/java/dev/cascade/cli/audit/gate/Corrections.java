@@ -1,5 +1,6 @@
 package dev.cascade.cli.audit.gate;
 
+import dev.cascade.importer.GuessNames;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioException;
@@ -22,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The user's values for an import: the committed ones, then those of the command line. */
@@ -84,7 +87,9 @@ record Corrections(Overrides overrides) {
     all.set(
         0,
         new ScenarioSource(
-            all.get(0).name(), YamlWriter.write(new Mapping(Location.of(""), entries))));
+            all.get(0).name(),
+            GuessNames.comments(all.get(0).text())
+                + YamlWriter.write(new Mapping(Location.of(""), entries))));
     return new Corrections(new Overrides(all, overrides.settings()));
   }
 
@@ -98,7 +103,20 @@ record Corrections(Overrides overrides) {
 
   /** All files as one, from which import derives other values, such as the size of a pool. */
   String text() {
-    return files().stream().reduce(Corrections::joined).map(YamlWriter::write).orElse("");
+    String comments =
+        overrides.values().stream()
+            .map(one -> GuessNames.comments(one.text()))
+            .collect(Collectors.joining());
+    return files().stream()
+        .reduce(Corrections::joined)
+        .map(all -> YamlWriter.write(all) + comments)
+        .orElse("");
+  }
+
+  /** The same with each file edited. */
+  Corrections edited(UnaryOperator<ScenarioSource> edit) {
+    return new Corrections(
+        new Overrides(overrides.values().stream().map(edit).toList(), overrides.settings()));
   }
 
   private static Mapping joined(Mapping first, Mapping second) {

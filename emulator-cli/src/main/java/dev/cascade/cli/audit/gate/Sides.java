@@ -7,6 +7,7 @@ import dev.cascade.cli.process.Home;
 import dev.cascade.cli.process.Models;
 import dev.cascade.cli.process.UsageException;
 import dev.cascade.importer.Planned;
+import dev.cascade.importer.draft.Draft;
 import dev.cascade.importer.draft.FileView;
 import dev.cascade.importer.draft.ImportException;
 import dev.cascade.importer.draft.Shown;
@@ -114,12 +115,12 @@ public final class Sides implements AutoCloseable {
   private ScenarioFile importNew() {
     corrections = Corrections.of(path, which.overrides(), notes);
     Sources sources = sources();
-    planned = sources.planned(reader, corrections, facts -> facts);
-    sources
-        .imported(reader, corrections, planned)
-        .warnings()
-        .forEach(
-            one -> notes.accept((one.place().isEmpty() ? "" : one.place() + ": ") + one.text()));
+    Planned read = sources.planned(reader, corrections, facts -> facts);
+    planned = read;
+    Consumer<Draft.Note> warnings =
+        one -> notes.accept((one.place().isEmpty() ? "" : one.place() + ": ") + one.text());
+    corrections = corrections.edited(values -> read.withoutFormerParts(values, warnings));
+    sources.imported(reader, corrections, read).warnings().forEach(warnings);
     scenarioFile = sources.scenario();
     view.notes().forEach(note -> notes.accept(note.text()));
     sources.write(""); // so that an error names the user's own file and line

@@ -1,0 +1,63 @@
+package dev.cascade.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Committed values of 0.4 do not stop the gate (issue 82). */
+class FormerValuesGateTest {
+  private static final String SERVER =
+      """
+      ---
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: {name: NAME}
+      spec:
+        selector: {matchLabels: {app: NAME}}
+        template:
+          metadata: {labels: {app: NAME}}
+          spec: {containers: [{name: NAME, image: shop/NAME, ports: [{containerPort: 80}], env: [%s]}]}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata: {name: NAME}
+      spec: {type: %s, selector: {app: NAME}, ports: [{port: 80}]}
+      """;
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "NodePort  | load.stock-users.rate: 3/s       | 0 | values for them: the users of stock",
+        "ClusterIP | load: {stock-users: {rate: 3/s}} | 0 | load.stock-users are left out",
+        "ClusterIP | topology.cluster.deployments.stock.server.endpoints.request.calls.shop.timeout: 1s | 0 | calls.shop are left out",
+        "NodePort  | load.stok-users.rate: 3/s        | 2 | no item is called (stok-users)"
+      })
+  void formerPartComesBackOrGetsAWarning(String type, String values, int code, String words)
+      throws IOException {
+    Cli cli = new Cli(folder);
+    Files.createDirectories(folder.resolve("app/.cascade"));
+    cli.file("app/.cascade/values.yaml", values);
+    cli.file(
+        "app/all.yaml",
+        SERVER
+                .replace("NAME", "shop")
+                .formatted("{name: STOCK_URL, value: 'http://stock'}", "LoadBalancer")
+            + SERVER.replace("NAME", "stock").formatted("", type));
+    String app = folder.resolve("app").toString();
+
+    Cli.Said imported = cli.keeping("import", app);
+    Cli.Said audited = cli.keeping("audit", app, "--baseline", app);
+
+    assertThat(imported.out() + imported.err()).containsIgnoringWhitespaces(words);
+    assertThat(imported.code()).isEqualTo(code);
+    assertThat(audited.code()).as(audited.toString()).isEqualTo(code);
+  }
+}
