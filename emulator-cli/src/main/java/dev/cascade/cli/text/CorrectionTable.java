@@ -664,7 +664,18 @@ public final class CorrectionTable {
               FIFTH,
               "repeated states",
               "Invariants and ever see a state that repeats the one before.",
-              run -> survives(run).noSetting()));
+              run -> survives(run).noSetting()),
+          // ---- after 0.5: gauges
+          new Row(
+              FIFTH,
+              "gauges within a tick",
+              "A condition is judged by gauge values that existed together.",
+              run -> run.spec().onlyIf(run.mentions("\\bgauge\\(")).noSetting()),
+          new Row(
+              FIFTH,
+              "gauges of pods",
+              "Pods of one node no longer share a gauge.",
+              run -> run.entries("kubernetes").onlyIf(run.mentions("\\bgauge\\(")).noSetting()));
 
   private CorrectionTable() {}
 
