@@ -188,7 +188,7 @@ class CorrectedDefaultsTest {
   }
 
   @Test
-  void importedFileGetsNoCorrections() {
+  void importedFileGetsNoCorrectionsFromBefore05() {
     Cli cli = new Cli(folder);
     String text =
         RETRIES.replace(
@@ -201,7 +201,7 @@ class CorrectedDefaultsTest {
     assertThat(said.out()).doesNotContainIgnoringCase("corrected default");
     assertThat(CorrectionTable.ROWS.get(CorrectionTable.ROWS.size() - 1).changedAfter().id())
         .as("later releases write metadata.imported, so their corrections must reach such files")
-        .isEqualTo("ff933897");
+        .isEqualTo("5932608a");
   }
 
   @Test
@@ -220,7 +220,9 @@ class CorrectedDefaultsTest {
     Scenario journald =
         read(scenarios.resolve("journald-restart.yaml"), "topology.core.docker.restart=no");
 
-    assertThat(CorrectedDefaults.of(read(scenarios.resolve("queue.yaml")), List.of())).isEmpty();
+    assertThat(CorrectedDefaults.of(read(scenarios.resolve("queue.yaml")), List.of()))
+        .map(Correction::name)
+        .containsExactly("gauges within a tick");
     assertThat(settings(CorrectedDefaults.of(journald, List.of())))
         .containsExactly(
             "topology.core.journald.streams=lost-on-restart",
@@ -285,7 +287,8 @@ class CorrectedDefaultsTest {
             change -> assertThat(change).contains("drained first"),
             change -> assertThat(change).contains("Pods are actors"),
             change -> assertThat(change).contains("routes are prefixes"),
-            change -> assertThat(change).contains("idle kube-proxy"));
+            change -> assertThat(change).contains("idle kube-proxy"),
+            change -> assertThat(change).contains("existed together"));
   }
 
   @Test

@@ -32,8 +32,14 @@ public final class CorrectedDefaults {
 
   /** The corrections that may explain why a run did not pass, oldest first. */
   public static List<Correction> of(RunResult result) {
+    boolean isSince05 = result.scenario().metadata().imported() != null;
+    return candidates(result).stream()
+        .filter(one -> !isSince05 || one.changedAfter().equals(CorrectionTable.FIFTH))
+        .toList();
+  }
+
+  private static List<Correction> candidates(RunResult result) {
     if (result.scenario().faults() != null
-        || result.scenario().metadata().imported() != null
         || Version.of().equals(result.scenario().metadata().labels().get(Version.LABEL))
         || result.scenario().topology().stream()
             .anyMatch(entry -> entry.model().name().equals("pekko"))) {

@@ -31,7 +31,7 @@ public final class CorrectionTable {
   private static final Release SECOND = new Release("0.2", "86c48bbb");
   private static final Release THIRD = new Release("0.3", "24de5bf0");
   private static final Release FOURTH = new Release("0.4", "ff933897");
-  private static final Release FIFTH = new Release("0.5", "5932608a");
+  static final Release FIFTH = new Release("0.5", "5932608a");
 
   /** Values for limits that a release did not have. */
   private static final String NO_LIMIT = "1000000";
@@ -675,7 +675,12 @@ public final class CorrectionTable {
               FIFTH,
               "gauges of pods",
               "Pods of one node no longer share a gauge.",
-              run -> run.entries("kubernetes").onlyIf(run.mentions("\\bgauge\\(")).noSetting()));
+              run ->
+                  run.entries("kubernetes")
+                      .onlyIf(
+                          run.mentions(
+                              "\\bgauge\\(\\W+((balancer|cache|consumer|producer|worker|database|log|broker_log|service_concurrency)_|\\w+_loading)"))
+                      .noSetting()));
 
   private CorrectionTable() {}
 
