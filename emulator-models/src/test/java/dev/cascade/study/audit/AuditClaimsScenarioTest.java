@@ -125,7 +125,8 @@ class AuditClaimsScenarioTest {
             List.of(1L),
             null,
             List.of(),
-            true);
+            true,
+            0);
     GuessCheck check = new GuessCheck(outage, new Variants(subject), experiments(subject));
     check.test();
     return new FindingWords(

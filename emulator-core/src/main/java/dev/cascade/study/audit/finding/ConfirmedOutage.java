@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param resource the one that ran out on its victims' paths; null if none was seen to
  * @param chain who held what under its smallest trigger; empty if the run tells of other victims
  * @param isPlain whether it only says that requests suffer with a part that they need
+ * @param recoveries the number of other seeds with which its smallest trigger started no loop
  */
 public record ConfirmedOutage(
     Kind kind,
@@ -41,7 +42,8 @@ public record ConfirmedOutage(
     List<Long> seeds,
     @Nullable Resource resource,
     List<ChainLink> chain,
-    boolean isPlain) {
+    boolean isPlain,
+    int recoveries) {
   public Effect strongest() {
     return members.get(0);
   }
@@ -72,7 +74,13 @@ public record ConfirmedOutage(
 
   /** The same without the sizes of limits, which are not the true ones in a smaller system. */
   public ConfirmedOutage withoutAmounts() {
-    return new ConfirmedOutage(kind, part, members, smallest, seeds, null, List.of(), isPlain);
+    return new ConfirmedOutage(
+        kind, part, members, smallest, seeds, null, List.of(), isPlain, recoveries);
+  }
+
+  ConfirmedOutage withRecoveries(int count) {
+    return new ConfirmedOutage(
+        kind, part, members, smallest, seeds, resource, chain, isPlain, count);
   }
 
   /** A late probe shares its group with the faults of callees that make the same probe kill. */

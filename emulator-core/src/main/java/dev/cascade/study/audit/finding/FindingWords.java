@@ -391,6 +391,13 @@ public final class FindingWords {
               "It was not run at full size; %d seeds show it on a smaller system."
                   .formatted(outage.seeds().size());
         });
+    if (outage.recoveries() > 0) {
+      text.add(
+          Label.NOTE,
+          Rank.CAVEAT,
+          "The loop depends on chance: with %d of %d seeds, the outage did not last."
+              .formatted(outage.recoveries(), outage.recoveries() + outage.seeds().size()));
+    }
     if (!check.withstood.isEmpty() && check.untested.isEmpty() && check.decisive.isEmpty()) {
       text.add(
           Label.NOTE,

@@ -103,8 +103,9 @@ public final class FullSize {
       }
       boolean isWorse = compared.get();
       if (isWorse && OutageSearch.repeats(reduced, effect, outage.kind())) {
-        return outageSearch.outage(
-            outage.kind(), outage.part(), outage.members(), effect, outage.seeds());
+        return outageSearch
+            .outage(outage.kind(), outage.part(), outage.members(), effect, outage.seeds())
+            .withRecoveries(outage.recoveries());
       }
       milder = isWorse && effect.kind() != null ? effect : milder;
     }

@@ -39,6 +39,15 @@ public final class OutageSearch {
   private static final int LOOP_SEEDS = 4;
 
   /**
+   * New seeds for a loop that a trigger has failed to repeat; our choice. Each takes up to four
+   * runs.
+   */
+  private static final int RECOUNT_SEEDS = 10;
+
+  /** The share of the remaining runs that these may take; our choice. */
+  private static final double RECOUNTING = 0.25;
+
+  /**
    * The weight of harm that is rare or expected: from all replicas at once, from a slow start, from
    * two faults together, or slow answers from a slow part.
    */
@@ -443,14 +452,17 @@ public final class OutageSearch {
     if (kind == Kind.METASTABLE) { // one that harms all paths may start another loop with each seed
       tried.add(Collections.min(members, Comparator.comparing(one -> one.harms().size())));
     }
+    boolean isInDoubt = false;
     for (Effect member : tried) {
       List<Effect> ladder = shrunk(member, kind);
       Collections.reverse(ladder);
       for (Effect effect : ladder) {
         if (repeatsWith(seeds, effect, kind)) {
-          return outage(kind, part(mechanism), members, effect, seeds);
+          ConfirmedOutage outage = outage(kind, part(mechanism), members, effect, seeds);
+          return isInDoubt ? recounted(outage) : outage;
         }
       }
+      isInDoubt = kind == Kind.METASTABLE;
     }
     // Chance breaks a loop more easily where it has fewer requests, so the true system decides.
     boolean needsFullSize = kind == Kind.METASTABLE && members.get(0).isReduced();
@@ -476,19 +488,48 @@ public final class OutageSearch {
     return null;
   }
 
+  /**
+   * Counts how often a loop repeats with seeds that had no part in choosing its trigger. Among
+   * several triggers, one may pass the same few seeds by luck.
+   */
+  private ConfirmedOutage recounted(ConfirmedOutage loop) {
+    long next = Collections.max(loop.seeds()) + 1;
+    Map<Long, Boolean> results = new LinkedHashMap<>();
+    // One by one, so that the end of the budget does not favor the short runs that recover.
+    runner.within(
+        RECOUNTING,
+        () ->
+            LongStream.range(next, next + RECOUNT_SEEDS)
+                .forEach(
+                    seed ->
+                        results.putAll(
+                            repeatsBySeed(List.of(seed), loop.smallest(), loop.kind()))));
+    List<Long> showing =
+        Stream.concat(
+                loop.seeds().stream(),
+                results.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey))
+            .toList();
+    return outage(loop.kind(), loop.part(), loop.members(), loop.smallest(), showing)
+        .withRecoveries(Collections.frequency(results.values(), false));
+  }
+
   private boolean repeatsWith(List<Long> seeds, Effect effect, Kind kind) {
-    Collection<Effect> again =
-        runner
-            .effects(
-                seeds.stream()
-                    .map(
-                        seed ->
-                            new ExperimentRunner.Trial(
-                                subject, effect.experiment(), seed, !effect.isReduced()))
-                    .toList())
-            .values();
-    return again.size() == seeds.size()
-        && again.stream().allMatch(other -> repeats(effect, other, kind));
+    return Collections.frequency(repeatsBySeed(seeds, effect, kind).values(), true) == seeds.size();
+  }
+
+  /** Whether each seed repeats an effect; it lacks those that the budget did not reach. */
+  private Map<Long, Boolean> repeatsBySeed(List<Long> seeds, Effect effect, Kind kind) {
+    Map<Long, Boolean> results = new LinkedHashMap<>();
+    runner
+        .effects(
+            seeds.stream()
+                .map(
+                    seed ->
+                        new ExperimentRunner.Trial(
+                            subject, effect.experiment(), seed, !effect.isReduced()))
+                .toList())
+        .forEach((trial, again) -> results.put(trial.seed(), repeats(effect, again, kind)));
+    return results;
   }
 
   public @Nullable Part part(Mechanism mechanism) {
@@ -506,7 +547,8 @@ public final class OutageSearch {
         seeds,
         resourceOfVictims(smallest, kind),
         chainOfVictims(smallest, kind),
-        isPlain(kind, smallest));
+        isPlain(kind, smallest),
+        0);
   }
 
   /** A group as its finding would be, if it were confirmed. */

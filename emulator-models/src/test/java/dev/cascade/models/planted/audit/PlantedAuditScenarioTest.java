@@ -10,8 +10,10 @@ import dev.cascade.run.Verdict;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.result.AuditReport;
+import dev.cascade.study.audit.result.Finding;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -87,11 +89,21 @@ class PlantedAuditScenarioTest {
       if (!showsViolation(Audits.read(text))) {
         failed.add(name);
       }
-      if (rank <= 3 && !showsViolation(Audits.read(text).withSeed(FRESH_SEED + seed))) {
+      if (rank <= 3 && !repeatsAsClaimed(report.findings().get(rank - 1), FRESH_SEED + seed)) {
         failed.add(name + " --seed " + (FRESH_SEED + seed));
       }
     }
     return failed;
+  }
+
+  /** A loop that is said to depend on chance must repeat with most of five seeds. */
+  private static boolean repeatsAsClaimed(Finding finding, long firstSeed) {
+    int seeds = String.join(" ", finding.sentences()).contains("depends on chance") ? 5 : 1;
+    Emulation emulation = Audits.read(finding.scenarioText());
+    return LongStream.range(firstSeed, firstSeed + seeds)
+            .filter(seed -> showsViolation(emulation.withSeed(seed)))
+            .count()
+        > seeds / 2;
   }
 
   private static boolean showsViolation(Emulation emulation) {
