@@ -67,7 +67,8 @@ public final class GateComment {
 
   private Stream<String> passed(Margin margin) {
     return comparison.changes().stream()
-        .filter(change -> change.margin() == margin)
+        .filter(
+            change -> change.verdict() == Comparison.Verdict.PASSED && change.margin() == margin)
         .map(
             change ->
                 change.words()
@@ -96,15 +97,17 @@ public final class GateComment {
     if (open == 0 && report.findings().stream().anyMatch(finding -> finding.change() != null)) {
       return "No objection: all that is new or worse is accepted.";
     }
-    if (open == 0 && passed(Margin.LESS).findAny().isPresent()) {
-      return "No objection, but the system tolerates less than before.";
+    String unjudged = Figures.count(open, "change") + " could not be judged";
+    if (comparison.changes().stream().anyMatch(change -> change.margin() == Margin.LESS)) {
+      return "No objection, but the system tolerates less than before%s."
+          .formatted(open == 0 ? "" : ", and " + unjudged);
     }
     if (open == 0) {
       return report.experiments().isEmpty()
           ? "Nothing is new or worse than in the baseline."
           : AuditWords.verdict(report);
     }
-    return "No objection, but %s could not be judged.".formatted(Figures.count(open, "change"));
+    return "No objection, but %s.".formatted(unjudged);
   }
 
   private void add(Form form, String text) {

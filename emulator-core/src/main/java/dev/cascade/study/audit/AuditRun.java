@@ -84,6 +84,9 @@ final class AuditRun {
   /** Findings of a smaller system that the true one does not have, in words. */
   final List<String> refuted = new ArrayList<>();
 
+  /** Whether a path of the baseline fails entirely with the first seed, but not with all. */
+  boolean hasDeadPath;
+
   private final AuditedSystem subject;
   private final Options options;
   private final AuditListener listener;
@@ -168,6 +171,7 @@ final class AuditRun {
         } else if (isBroken(old)) {
           return report(List.of(broken(usual, before)));
         }
+        hasDeadPath = BaselineCheck.hasDeadPath(usual, before);
       }
     }
     if (problem(usual) != null || usual == null) {

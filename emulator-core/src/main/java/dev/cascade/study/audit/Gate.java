@@ -51,8 +51,12 @@ import org.jspecify.annotations.Nullable;
  * can affect.
  */
 final class Gate {
-  /** A challenge whose new side was worse. */
-  private record Loss(Challenge challenge, Finding finding, String shown) {}
+  /**
+   * A challenge whose new side was worse.
+   *
+   * @param isOutage whether its bench had an outage that no known headroom rules out
+   */
+  private record Loss(Challenge challenge, Finding finding, String shown, boolean isOutage) {}
 
   private final ExperimentRunner runner;
   private final AuditedSystem old;
@@ -144,6 +148,11 @@ final class Gate {
     AuditRun run = new AuditRun(runner, after, options.against(before), listener);
     AuditReport audit = run.run(new Focus(this::isAffected, isFocused && !isWhole));
     refuted.addAll(run.refuted);
+    if (run.hasDeadPath) {
+      differences.settings.forEach(
+          one ->
+              open.putIfAbsent(one, "all requests of a path now fail, but only with some seeds"));
+    }
     List<AuditReport.Room> room =
         audit.headroom().isEmpty() || audit.inconclusive() != null
             ? List.of()
@@ -184,7 +193,8 @@ final class Gate {
             .build();
     boolean isDeep = loss.challenge().objects();
     settle(
-        new Loss(loss.challenge(), finding, loss.shown() + " " + words),
+        new Loss(
+            loss.challenge(), finding, loss.shown() + " " + words, loss.isOutage() && !isCertain),
         after < ChangedPart.ROOM ? isDeep || after < before : isDeep && !isCertain);
   }
 
@@ -263,6 +273,7 @@ final class Gate {
       challenges.addAll(part.challenges);
       open.putAll(part.open);
       part.roomier.forEach(one -> margins.put(one, Margin.MORE));
+      part.aboveNeed.forEach(one -> margins.put(one, Margin.LESS));
     }
     if (!challenges.isEmpty()) {
       listener.onStage(
@@ -273,7 +284,10 @@ final class Gate {
           .allMatch(
               one ->
                   worse.contains(one)
-                      || (!challenge.objects() && margins.get(one) == Margin.LESS))) {
+                      || (!challenge.objects()
+                          && margins.get(one) == Margin.LESS
+                          && open.containsKey(one)
+                          && shown.containsKey(one)))) {
         run(challenge);
       }
     }
@@ -292,7 +306,7 @@ final class Gate {
     ChallengeRun run = new ChallengeRun(runner, challenge);
     Finding finding = run.run(options.accepted());
     if (finding != null) {
-      Loss loss = new Loss(challenge, finding, run.shown);
+      Loss loss = new Loss(challenge, finding, run.shown, run.isOutage);
       Part part = challenge.part();
       if (challenge.rates() != null
           && challenge.rates().hasAllPods()
@@ -325,6 +339,14 @@ final class Gate {
     } else {
       loss.challenge().causes().forEach(one -> margins.put(one, Margin.LESS));
       tell(loss.challenge(), loss.shown());
+      if (loss.isOutage()) {
+        loss.challenge()
+            .causes()
+            .forEach(
+                one ->
+                    open.putIfAbsent(
+                        one, "the files do not tell whether the following can happen"));
+      }
     }
   }
 
@@ -400,6 +422,7 @@ final class Gate {
       if (isWorse || !one.key().equals("preset")) {
         boolean isOpen = reason != null || audit.inconclusive() != null;
         Verdict verdict = isWorse ? Verdict.WORSE : isOpen ? Verdict.OPEN : Verdict.PASSED;
+        Margin margin = margins.getOrDefault(one, Margin.KEPT);
         changes.add(
             new Comparison.Changed(
                 one.part().name(),
@@ -409,7 +432,7 @@ final class Gate {
                 RemedyPatch.shown(one.after()),
                 verdict,
                 one.words(),
-                verdict == Verdict.PASSED ? margins.getOrDefault(one, Margin.KEPT) : null,
+                !isWorse && (!isOpen || margin == Margin.LESS) ? margin : null,
                 shown.containsKey(one)
                     ? List.copyOf(shown.get(one))
                     : isImported && verdict == Verdict.PASSED

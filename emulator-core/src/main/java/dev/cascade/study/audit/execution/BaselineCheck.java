@@ -101,6 +101,7 @@ public final class BaselineCheck {
     return old.scenario().properties().stream()
             .map(PropertySpec::name)
             .anyMatch(name -> now.violated().contains(name) && !before.violated().contains(name))
+        || hasDeadPath(now, before)
         || now.flows().stream()
             .anyMatch(
                 counts -> {
@@ -108,9 +109,23 @@ public final class BaselineCheck {
                       Optional.ofNullable(before.like(counts.flow()))
                           .map(Observation.Counts::failedShare)
                           .orElse(0.0);
-                  return counts.failedShare() > 0.05 + 2 * usual
+                  // A large share cannot double; then half of the former successes must be lost.
+                  return counts.failedShare() > 0.05 + Math.min(2 * usual, (1 + usual) / 2)
                       && counts.failedShare() * counts.total() >= Judge.REQUESTS_MIN;
                 });
+  }
+
+  /** Whether all requests of a path fail, however few they are, that the old system served. */
+  public static boolean hasDeadPath(Observation now, Observation before) {
+    return now.flows().stream()
+        .filter(counts -> counts.failedShare() >= 1)
+        .map(counts -> before.like(counts.flow()))
+        .anyMatch(
+            usual ->
+                usual != null
+                    && usual.total() > 0
+                    && usual.total() - usual.failures()
+                        >= Math.min(usual.total(), Judge.REQUESTS_MIN));
   }
 
   /** The verdict, and the experiments that are new or worse. */

@@ -120,6 +120,9 @@ public final class CallChallenges {
                 outline.callees(pair.now()), pair.now().path(), outline.nestedIn(pair.now())));
     Setting fallback = pair.now().get(Key.FALLBACK);
     if (wait != null && Differences.isStated(fallback) && fallback.text().equals("true")) {
+      if (wait.seconds() > now) {
+        part.leaveOpen(List.of(change), "no file tells whether its fallback is good enough");
+      }
       wait =
           new Wait(wait.seconds(), wait.words() + " (counting the fallback as a failure)", false);
     }
@@ -235,7 +238,8 @@ public final class CallChallenges {
   }
 
   /**
-   * A time that the baseline bore with all its limits, or null. A first limit gets the stated need.
+   * A time that the baseline bore with all its limits, or null. A stated need decides a first limit
+   * and a modest cut.
    */
   private @Nullable Wait between(
       Difference change, double old, double now, DoubleStream others, StatedNeed need) {
@@ -249,15 +253,23 @@ public final class CallChallenges {
       return null;
     }
     boolean isFirst = old >= OFF_SECONDS && Differences.isStated(change.setting());
-    if (isFirst && need.amount() > now) {
-      double seconds = Math.min(need.amount(), ChangedPart.between(borne, now));
+    if (need.isCutOff(isFirst ? NONE : borne, now)) {
+      // The bench's time has two digits, which must not round it below the limit.
+      double seconds =
+          Math.min(Math.max(need.amount(), LEAST_RATIO * now), ChangedPart.between(borne, now));
       return new Wait(seconds, Timetable.text(seconds) + need.source(), true);
     }
-    double seconds = ChangedPart.between(borne, now);
     // A default that comes back contradicts the file that had lifted it.
     boolean wasLifted =
         !isFirst && change.before().equals("none") && !part.all.isGuess(change.setting());
-    return new Wait(seconds, Timetable.text(seconds), (!isFirst && old < NONE) || wasLifted);
+    boolean objects = ((!isFirst && old < NONE) || wasLifted) && ChangedPart.isDeepCut(borne, now);
+    double withRoom = ChangedPart.ROOM * need.amount();
+    if (!objects && need.isComplete() && withRoom < now) {
+      part.aboveNeed.add(change);
+      return new Wait(withRoom, Timetable.text(withRoom) + need.source(), false);
+    }
+    double seconds = ChangedPart.between(borne, now);
+    return new Wait(seconds, Timetable.text(seconds), objects);
   }
 
   /** A longer wait is tried where nobody is left to want the answer. */

@@ -367,8 +367,7 @@ public final class CapacityChallenges {
                     .of(part.now, count.applyAsInt(part.now), seconds, below)
                     .users(part.label(), below, patience),
                 replicas.name().isEmpty()))
-        .objectingIf(
-            (float) (now / all) <= ChangedPart.MODEST && !causes.equals(part.changes(REQUEST)))
+        .objectingIf(ChangedPart.isDeepCut(all, now) && !causes.equals(part.changes(REQUEST)))
         .add(
             replicas.state().replace("it has", part.label() + " has")
                 + cost.replace("%s", Timetable.text(seconds)),

@@ -33,6 +33,9 @@ public final class ChallengeRun {
   /** The share of failures up to which a load is borne, as for the headroom. */
   private static final double BORNE_SHARE = 0.05;
 
+  /** The share of failures beyond which a run is an outage, and no mere loss; our choice. */
+  private static final double OUTAGE_SHARE = 0.5;
+
   private static final String PROPERTY = "audit-unharmed";
 
   /** Why the runs do not decide it; null if they do. */
@@ -43,6 +46,9 @@ public final class ChallengeRun {
 
   /** Whether that is for lack of runs. */
   public boolean isCutShort;
+
+  /** Whether the new side is worse, and a probe kills it or most of its requests fail. */
+  public boolean isOutage;
 
   private final ExperimentRunner runner;
   private final Challenge challenge;
@@ -86,6 +92,7 @@ public final class ChallengeRun {
       first = seeds.isEmpty() ? both : first;
       seeds.add(seed);
     }
+    isOutage = isKilled(first.get(1)) || failedShare(first.get(1)) > OUTAGE_SHARE;
     shown = "If %s, %s".formatted(challenge.condition(), outcome(first.get(0), first.get(1)));
     return finding(now, first.get(0), first.get(1), accepted.get(challenge.id()));
   }

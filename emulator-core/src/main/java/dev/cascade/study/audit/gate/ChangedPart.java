@@ -53,6 +53,9 @@ public final class ChangedPart {
   /** The changes that only raise its limits of CPU or memory. */
   public final Set<Difference> roomier = new LinkedHashSet<>();
 
+  /** The tighter limits that leave room above a stated need; their benches try that need. */
+  public final Set<Difference> aboveNeed = new LinkedHashSet<>();
+
   private final List<Difference> changes;
 
   public ChangedPart(Side old, Side now, Differences all) {
@@ -71,6 +74,11 @@ public final class ChangedPart {
   /** A value above the new limit and below the old one, by half of the new at most; our choice. */
   static double between(double old, double now) {
     return Math.min(1.5 * now, (now + old) / 2);
+  }
+
+  /** Whether a cut is more than modest, and so gets an objection although no need is known. */
+  static boolean isDeepCut(double old, double now) {
+    return old > 0 && (float) (now / old) <= MODEST;
   }
 
   /** The changes of these keys. */

@@ -54,7 +54,7 @@ record NodeChallenges(ChangedPart part) {
     // A budget that blocked every drain may let one pod go.
     int owed = Math.min(old, pods(part.old) - 1);
     part.challenge("looser-budget", causes, "A drain of nodes leaves fewer pods of %s")
-        .objectingIf(owed > 0 && now <= ChangedPart.MODEST * owed)
+        .objectingIf(ChangedPart.isDeepCut(owed, now))
         .add(
             "its nodes are drained before new pods can start, which leaves %d of %d pods%s"
                 .formatted(now, pods(part.now), now == 0 ? "" : ", and its load needs more"),
@@ -107,14 +107,19 @@ record NodeChallenges(ChangedPart part) {
   }
 
   /** A full node evicts the pod that is furthest above its request. Amounts are in MiB. */
-  void addMemory(List<Difference> causes, double old, double now, double limit, boolean objects) {
-    long use = (long) Math.ceil(Math.min(limit, between(old, now)));
+  void addMemory(List<Difference> causes, double old, double now, double limit, StatedNeed need) {
+    double stated = need.amount() / ResourceChallenges.MEBI;
+    boolean fits = stated > 0 && stated <= now;
+    if (fits) {
+      part.aboveNeed.addAll(causes);
+    }
+    long use = (long) Math.ceil(fits ? stated : Math.min(limit, between(old, now)));
     long all = 4 * (long) Math.ceil(old);
     part.challenge("lower-memory-request", causes, "%s is evicted sooner from a full node")
-        .objectingIf(objects)
+        .objectingIf(stated > now || now == 0)
         .add(
             "a pod uses %dMi%s, and neighbors request and fill the rest of its node"
-                .formatted(use, now == 0 ? NO_DEFAULT : ""),
+                .formatted(use, now == 0 ? NO_DEFAULT : need.source()),
             PodBench.with(
                 side -> {
                   PodBench pods =

@@ -143,7 +143,12 @@ public final class PodChallenges {
               + Timetable.text(fails),
           isStated);
     } else if (bears >= fails && fails <= LONGEST) {
-      addStart(causes, ChangedPart.between(bears, fails), "", true);
+      boolean isNeeded = need.isCutOff(bears + old.period(), fails - now.period());
+      addStart(
+          causes,
+          ChangedPart.between(bears, fails),
+          isNeeded ? need.source() : "",
+          isNeeded || ChangedPart.isDeepCut(bears + old.period(), fails));
     } else if (fails < bears + old.period()) {
       part.leaveOpen(causes, fails > LONGEST ? ChangedPart.TOO_HIGH : ChangedPart.TOO_CLOSE);
     }
@@ -228,7 +233,9 @@ public final class PodChallenges {
     Probe now = probe(part.now, name);
     double seconds = now.initialDelay() + now.timesOutAfter() + 2 * PodBench.SETTLE;
     Trigger delay = onProbe("delay", name, "latency", Timetable.text(late), seconds);
+    Probe old = probe(part.old, name);
     stricter(name, causes)
+        .objectingIf(!old.keys().isGiven() || ChangedPart.isDeepCut(old.timeout(), now.timeout()))
         .add(
             "the probe's check takes %s, %s".formatted(Timetable.text(late), reason),
             // A fault must meet a request, also on a side without the probe.
@@ -248,6 +255,7 @@ public final class PodChallenges {
       return;
     }
     stricter(name, causes)
+        .objectingIf(ChangedPart.isDeepCut(old.failsAfter(), now.failsAfter()))
         .add(
             "the probe's check fails for " + Timetable.text(seconds),
             PodBench.with(side -> new PodBench(probes(side, name))),

@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
 /** Derives uses of memory for a part's new limit or heap, and finds resources that only grow. */
 public record ResourceChallenges(ChangedPart part) {
   private static final double NONE = Double.POSITIVE_INFINITY;
-  private static final double MEBI = 1 << 20;
+  static final double MEBI = 1 << 20;
   private static final String LIMIT = "resources\\.limits\\.memory";
   private static final String HEAP = "memory\\.heap\\.size";
   private static final String SHARED = "its effect depends on what else runs on the machine";
@@ -84,8 +84,8 @@ public record ResourceChallenges(ChangedPart part) {
       new NodeChallenges(part).addCpu(causes, old, now, limit);
     } else if (now < Math.min(old, limit)) {
       Setting used = part.now.part().config().get(Key.MEMORY).get(Key.BASE);
-      boolean objects = Differences.isStated(used) ? now < amount(used.text(), 0) : now == 0;
-      new NodeChallenges(part).addMemory(causes, old / MEBI, now / MEBI, limit / MEBI, objects);
+      StatedNeed need = StatedNeed.NONE.or(used, amount(used.text(), 0), "its usual use");
+      new NodeChallenges(part).addMemory(causes, old / MEBI, now / MEBI, limit / MEBI, need);
     } else if (now < old) {
       part.leaveOpen(causes, "its limit is no higher, and is judged instead");
     }
@@ -111,10 +111,14 @@ public record ResourceChallenges(ChangedPart part) {
       need = need.or(request, amount(request.text(), 0), "its former request");
     }
     boolean isNeeded = need.amount() > now;
-    double use = Math.min(ChangedPart.between(old, now), isNeeded ? need.amount() : NONE);
+    if (isMeasured && !isNeeded) {
+      part.aboveNeed.add(change);
+    }
+    double use =
+        Math.min(ChangedPart.between(old, now), isNeeded || isMeasured ? need.amount() : NONE);
     add(
         List.of(change),
-        isNeeded || (!isMeasured && old < NONE && now <= ChangedPart.MODEST * old),
+        isNeeded || (!isMeasured && old < NONE && ChangedPart.isDeepCut(old, now)),
         "its use of memory reaches " + size(use) + (isNeeded || isMeasured ? need.source() : ""),
         any -> use,
         side -> side.equals(part.old) ? old : now);

@@ -37,6 +37,7 @@ record StopChallenges(ChangedPart part) {
     }
     double lag = Math.min(now + Math.max(2, now / 2), (now + old) / 2);
     part.challenge("shorter-prestop", causes, "%s stops while requests still come")
+        .objectingIf(ChangedPart.isDeepCut(old, now))
         .add(
             "a pod is replaced, and routes take %s to learn of it".formatted(Timetable.text(lag)),
             PodBench.with(
@@ -59,7 +60,15 @@ record StopChallenges(ChangedPart part) {
     }
     double work = Math.min(1.5 * now + 2, (now + old) / 2);
     double rate = Math.min(PodBench.RATE, 4 * PodBench.RATE / (work - now));
+    // The hook's time counts towards the grace period.
+    double hadLeft = old - preStop(part.old);
+    double hasLeft = now - preStop(part.now);
+    StatedNeed need = StatedNeed.ofAnswer(List.of(part.now.part()), null, List.of());
     part.challenge("shorter-grace", causes, "%s is killed before its work is done")
+        .objectingIf(
+            ChangedPart.isDeepCut(old, now)
+                || ChangedPart.isDeepCut(hadLeft, hasLeft)
+                || need.isCutOff(old, hasLeft))
         .add(
             "a pod is replaced that would finish its open work, and that takes %s"
                 .formatted(Timetable.text(work)),

@@ -31,7 +31,7 @@ public record Comparison(
     }
   }
 
-  /** The effect of a passed change on its part's spare capacity. */
+  /** The effect of a change without an objection on its part's spare capacity. */
   public enum Margin {
     /** It only gives more CPU or memory. */
     @JsonProperty("more")
@@ -39,7 +39,7 @@ public record Comparison(
     /** No run showed a loss. */
     @JsonProperty("kept")
     KEPT,
-    /** A run showed a loss that is modest, or contradicts nothing that is stated. */
+    /** It tolerates less, but the cut is modest or contradicts nothing that is stated. */
     @JsonProperty("less")
     LESS
   }
@@ -51,7 +51,7 @@ public record Comparison(
    * @param setting its path in the scenario
    * @param before its old value; {@code none} if it had none
    * @param words its owner, name and both values
-   * @param margin null unless it has passed
+   * @param margin null unless it has passed, or is open and tolerates less
    * @param shown what its benches showed without an objection, in sentences
    */
   public record Changed(
