@@ -139,7 +139,7 @@ class PublicBugsScenarioTest {
     bug.search(false).holdsWith(2, faults);
   }
 
-  private static PublicBug named(String name) {
+  static PublicBug named(String name) {
     return bugs().stream().filter(bug -> bug.name().equals(name)).findFirst().orElseThrow();
   }
 }
