@@ -88,7 +88,7 @@ class AcceptedFindingsTest {
         .endsWith("accepted.yaml:2: drain matches no finding. Maybe remove it?");
   }
 
-  @Tag("incident")
+  @Tag("long")
   @Test
   void newFindingFailsTheGateOnlyOnceItsAcceptanceHasExpired() throws IOException {
     String old =

@@ -45,7 +45,7 @@ class AuditTest {
             .toArray(String[]::new));
   }
 
-  @Tag("incident")
+  @Tag("long")
   @Test
   void earlierAuditServesAsABaselineThatOnlyANewFindingFails() {
     Cli.Said first = audit(SYSTEM, "-o", "json");

@@ -174,6 +174,7 @@ class GateScenarioTest {
     }
   }
 
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("changes")
   void objectsToATighterLimit(Tighter change) {

@@ -92,7 +92,7 @@ class ReleasedVerdictsScenarioTest {
   }
 
   /** The daemons die, and users get errors, in the first 27 of 85 minutes. */
-  @Tag("incident")
+  @Tag("long")
   @Test
   void journaldRestartHasItsOutageWithTheSettingsThatItNames() {
     RunResult deviating = run("journald-restart", "duration=27m");

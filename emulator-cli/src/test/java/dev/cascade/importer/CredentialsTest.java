@@ -67,8 +67,8 @@ class CredentialsTest {
     check(MarkedFiles.cases(0, FEW));
   }
 
+  @Tag("long")
   @Test
-  @Tag("incident")
   void noneIsShownOfManyMore() throws IOException {
     check(MarkedFiles.cases(FEW, MANY));
   }

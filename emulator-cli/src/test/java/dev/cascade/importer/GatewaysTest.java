@@ -165,7 +165,7 @@ class GatewaysTest {
         .doesNotContain("secret");
   }
 
-  @Tag("incident")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("gateways")
   void damagedFilesStillGiveValidScenarios(String service, String name, String file)

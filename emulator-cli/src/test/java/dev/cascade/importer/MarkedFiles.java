@@ -194,7 +194,7 @@ public final class MarkedFiles {
 
   /** The credential, and the command that repeats this case in a test. */
   public String repeat(Class<?> test) {
-    return "%s in %s; repeat: mvn -Dunchecked -Pincidents test -pl emulator-cli -am -Dtest=%s -Dcascade.markedCase=%d"
+    return "%s in %s; repeat: mvn -Dunchecked -Pfull test -pl emulator-cli -am -Dtest=%s -Dcascade.markedCase=%d"
         .formatted(secret, SOURCES.get(number % SOURCES.size()), test.getSimpleName(), number);
   }
 

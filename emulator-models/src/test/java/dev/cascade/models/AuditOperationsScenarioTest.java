@@ -139,6 +139,7 @@ class AuditOperationsScenarioTest {
         .allMatch(finding -> finding.kind() == Kind.DIRECT);
   }
 
+  @Tag("long")
   @Test
   void takesAProbeWithALongDelayForNoLoop() {
     String scenario =
@@ -154,6 +155,7 @@ class AuditOperationsScenarioTest {
         .anyMatch(sentence -> sentence.endsWith("a new replica of web needs 2m40s."));
   }
 
+  @Tag("long")
   @Test
   void saysFirstThatMostPartsGetNoRequests() {
     String idle =

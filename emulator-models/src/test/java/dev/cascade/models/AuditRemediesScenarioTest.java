@@ -90,6 +90,7 @@ class AuditRemediesScenarioTest {
   }
 
   /** All 200 clients come back at once, and their handshakes need the one core for 16 s. */
+  @Tag("long")
   @Test
   void spreadsTheClientsThatComeBackAfterARestart() {
     String spec =
@@ -110,6 +111,7 @@ class AuditRemediesScenarioTest {
             "load.phones.retries.backoff", value -> assertThat(value).contains("jitter: full"));
   }
 
+  @Tag("long")
   @Test
   void publishesInTheBackgroundIfAFullQueueHoldsUpRequests() {
     String spec =
@@ -127,6 +129,7 @@ class AuditRemediesScenarioTest {
   }
 
   /** Three pools of 10 and one job exceed 20. They may take nine tenths: 18 of 20, or 31 of 35. */
+  @Tag("long")
   @Test
   void fitsPoolsAndTheConnectionsOfTheirDatabase() {
     String spec =

@@ -23,6 +23,7 @@ import dev.cascade.testkit.EmulationAssertions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,6 +73,7 @@ class AuditScenarioTest {
     }
   }
 
+  @Tag("long")
   @Test
   void knowsWhoUsesRolesOfPodsAndSharedLimitsAndMeasuresStreams() {
     String chat =
@@ -122,6 +124,7 @@ class AuditScenarioTest {
         .allMatch(harm -> harm.lostSeconds() > 0 && harm.lostSeconds() <= harm.untilSeconds());
   }
 
+  @Tag("long")
   @Test
   void findsLostMessagesButOnlyListsABacklogThatClears() {
     String mails =
@@ -220,6 +223,7 @@ class AuditScenarioTest {
           - {name: clerks, executor: constant-arrival-rate, target: edge, rate: 2/s, timeout: 2s, path: /, headers: {Host: admin.example}}
       """;
 
+  @Tag("long")
   @Test
   void killsProcessesAndSizesLongerWorkByTheTightestLimitBehindRoutes() {
     AuditReport report = run(Audit.of(emulation(ROUTED)).remedies(0).budget(70));

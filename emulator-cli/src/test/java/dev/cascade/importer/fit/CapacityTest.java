@@ -89,6 +89,7 @@ class CapacityTest {
             .toList());
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(doubles = {1, 0.3, 0.05})
   void findsTheThreadsOfACalledServer(double share) {

@@ -11,6 +11,7 @@ import dev.cascade.run.result.Fact;
 import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.result.Finding;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two weaknesses are two findings, and one weakness is one (issue 68). */
@@ -99,6 +100,7 @@ class TwoWeaknessesScenarioTest {
         .contains("web", "tiles", "bank");
   }
 
+  @Tag("long")
   @Test
   void twoLoopsOnOnePathAreTwoFindings() {
     assertThat(audit(200, call("stock", RETRIED) + ", " + call("tax", RETRIED), "", "stock", "tax"))

@@ -17,7 +17,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Changes one or two values of rich inputs (issue 68). In the resources, «J:a|b» marks a change
@@ -67,8 +67,12 @@ class NoSilentChangeTest {
         .toList();
   }
 
+  static List<String> resources() {
+    return IS_FULL ? List.of("kubernetes.txt", "compose.txt") : List.of("compose.txt");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"kubernetes.txt", "compose.txt"})
+  @MethodSource("resources")
   void eachChangeIsJudgedListedOrHarmless(String resource) throws IOException {
     try (InputStream bytes =
         Objects.requireNonNull(NoSilentChangeTest.class.getResourceAsStream(resource))) {

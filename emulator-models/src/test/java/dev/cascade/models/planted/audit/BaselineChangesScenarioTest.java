@@ -8,6 +8,7 @@ import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.result.AuditReport;
 import dev.cascade.study.audit.result.Finding;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,7 @@ class BaselineChangesScenarioTest {
     assertThat(change.worsensAProbe()).as(change.name()).isEqualTo(change.isHarmful());
   }
 
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("numbers")
   void onlyHarmfulChangesAreRegressions(long number) {

@@ -14,6 +14,7 @@ import dev.cascade.study.audit.result.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -29,6 +30,7 @@ class PlantedAuditScenarioTest {
   /** Far from the seeds that an audit of one of the systems takes. */
   private static final long FRESH_SEED = 7_000_000;
 
+  @Tag("long")
   @Test
   void plantedWeaknessIsAmongTheFirstThreeAndEveryFindingRepeats() {
     long[] seeds = Sample.of(SEEDS, "3").toArray();

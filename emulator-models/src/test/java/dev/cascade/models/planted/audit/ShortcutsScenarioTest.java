@@ -16,6 +16,7 @@ import dev.cascade.study.audit.result.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -27,7 +28,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 class ShortcutsScenarioTest {
   private static final String SEEDS = "cascade.busy";
 
-  /** CI's sample: only the planted part's faults. */
+  /** A sample: only the planted part's faults. */
+  @Tag("long")
   @Test
   void shortcutsGiveTheSameFindingsAtThePlantedPart() {
     BusySystem system = BusySystem.of(8); // shared threads, by a narrow margin
