@@ -79,6 +79,10 @@ class PekkoVersionTest {
     assertThat(AdaptMessage.class.getMethod("message")).isNotNull();
     assertThat(AdaptWithRegisteredMessageAdapter.class.getMethod("msg")).isNotNull();
     assertThat(ActorAdapter.TypedActorFailedException.class).isAssignableTo(Throwable.class);
+    assertThat(
+            Class.forName(
+                "org.apache.pekko.actor.typed.internal.routing.RoutingLogics$RandomLogic"))
+        .isNotNull();
     assertThat(AutoReceivedMessage.class).isInterface();
     assertThat(
             FunctionRef.class.getConstructor(
@@ -114,6 +118,7 @@ class PekkoVersionTest {
             "org.apache.pekko.actor.typed.internal.RestartSupervisor",
             "org.apache.pekko.actor.typed.internal.TimerSchedulerImpl",
             "org.apache.pekko.actor.typed.internal.adapter.ActorAdapter",
+            "org.apache.pekko.actor.typed.internal.routing.",
             "org.apache.pekko.dispatch.Envelope",
             "org.apache.pekko.dispatch.Mailbox",
             "org.apache.pekko.dispatch.MessageQueue",
