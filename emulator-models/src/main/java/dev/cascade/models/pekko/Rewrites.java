@@ -9,22 +9,28 @@ import dev.cascade.models.pekko.jvm.ThreadRedirects;
 import dev.cascade.models.pekko.jvm.WaitRedirects;
 import dev.cascade.models.pekko.store.StoreRedirects;
 import dev.cascade.models.pekko.tcp.TcpManager;
+import dev.cascade.text.Wrapping;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.apache.pekko.Version;
+import org.jspecify.annotations.Nullable;
 
 /** Installs all redirects, if they fit the Pekko on the class path. */
 final class Rewrites {
+  /** The version that the kit's poms name. */
+  static final String KIT_VERSION = "1.7.0";
+
   /** The versions that .ci/long tests. */
-  private static final String TESTED = "1.1.5 or 1.7.0";
+  private static final String TESTED = "1.1.5 or " + KIT_VERSION;
 
   private static final List<Redirect> ALL =
       Stream.of(
@@ -59,7 +65,28 @@ final class Rewrites {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+    versionWarning(
+            Version.current(),
+            System.getProperty("cascade.pekko"),
+            System.getProperty("org.gradle.test.worker") != null)
+        .ifPresent(warning -> Wrapping.of("warning: " + warning, 2).forEach(System.err::println));
     Instrumenting.installForNodes(ALL);
+  }
+
+  /** Gradle takes the highest version, and leaves no trace of the one that the project named. */
+  static Optional<String> versionWarning(String actual, @Nullable String stated, boolean isGradle) {
+    String cure =
+        "import pekko-bom as an enforcedPlatform (docs/reference/test-kit/pekko-nodes.md).";
+    if (stated != null && !stated.equals(actual)) {
+      throw new IllegalStateException(
+          "The class path has Pekko %s, but the system property cascade.pekko says %s. In Gradle, %s"
+              .formatted(actual, stated, cure));
+    }
+    return isGradle && stated == null && actual.equals(KIT_VERSION)
+        ? Optional.of(
+            "The nodes run on Pekko %s, to which Gradle raises older versions for the kit. If it is yours, add systemProperty(\"cascade.pekko\", \"%s\") to the test task. Otherwise %s"
+                .formatted(actual, actual, cure))
+        : Optional.empty();
   }
 
   private static void check(Redirect redirect, String type, ClassLoader loader) throws IOException {
