@@ -26,6 +26,7 @@ public final class Guard {
   private @Nullable Moment failedAt; // written before the failure itself
   private @Nullable PlainProcesses plain; // only in a search with such processes
   private volatile boolean isStuck;
+  private boolean wasStopped;
   private boolean misplaced;
   private volatile @Nullable RunFailure failure; // polled by other threads
 
@@ -63,6 +64,7 @@ public final class Guard {
   /** The watchdog's measures were for the turn, which has ended. */
   private synchronized void recover() {
     isStuck = false;
+    wasStopped = false;
     StuckThreads.release();
     Thread.interrupted();
   }
@@ -85,6 +87,10 @@ public final class Guard {
     if (plain != null) {
       plain.allow(method);
     }
+  }
+
+  List<String> doubtfulCalls() {
+    return plain == null ? List.of() : plain.doubts();
   }
 
   List<String> unwatchedCalls() {
@@ -287,7 +293,11 @@ public final class Guard {
     if (!working) {
       return;
     }
+    if (wasStopped) {
+      StuckTurn.endJvm();
+    }
     if (isStuck) {
+      wasStopped = true;
       System.err.printf("error: With the seed %d, %s%n", shard.seed(), message);
       turn.stop();
       return;

@@ -75,6 +75,11 @@ public final class Inspection {
     return shard.guard().unwatchedCalls();
   }
 
+  /** Warnings about times and threads that plain processes have from outside the run. */
+  public List<String> doubtfulCalls() {
+    return shard.guard().doubtfulCalls();
+  }
+
   Scrutiny scrutiny() {
     return scrutiny;
   }

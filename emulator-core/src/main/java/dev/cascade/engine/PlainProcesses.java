@@ -1,6 +1,7 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.agent.Instrumenting;
+import dev.cascade.engine.agent.OutsideReadings;
 import dev.cascade.engine.agent.RealCall;
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.random.RandomStream;
@@ -22,6 +23,9 @@ final class PlainProcesses implements Sentry.Emulator {
   private final Shard shard;
   private final Sentry sentry;
   private final Map<String, Machine> machines = new TreeMap<>();
+  private final Map<String, Long> readings = new TreeMap<>(); // by calling method
+  private final Map<String, String> doubts = new TreeMap<>(); // by the method to allow
+  private String answered = "";
 
   /** It outlasts a reboot, after which random ids must differ from the earlier ones. */
   private record Machine(long nanoOrigin, Random random, Set<String> allowed) {}
@@ -59,13 +63,53 @@ final class PlainProcesses implements Sentry.Emulator {
     return machine().allowed().contains(caller);
   }
 
+  /** Warnings about times and threads from outside the run. */
+  List<String> doubts() {
+    return doubts.entrySet().stream()
+        .filter(
+            one -> machines.values().stream().noneMatch(on -> on.allowed().contains(one.getKey())))
+        .map(
+            one ->
+                "%s If it cannot affect the result, call env.allow(\"%s\")."
+                    .formatted(one.getValue(), one.getKey()))
+        .toList();
+  }
+
+  @Override
+  public void initializerUsesThread(String caller) {
+    doubts.put(
+        caller,
+        "A static initializer runs code on a real thread%s, which the search does not test. Use a timer of the process."
+            .formatted(Sentry.place()));
+  }
+
+  @Override
+  public void answering(String caller) {
+    answered = caller;
+  }
+
+  /** Walking the stack is costly, so only a method's 1st, 2nd, 4th, … reading does it. */
+  private void noteReading() {
+    if (Long.bitCount(readings.merge(answered, 1L, Long::sum)) == 1) {
+      OutsideReadings.aroundThisTurn()
+          .forEach(
+              (method, place) ->
+                  doubts.put(
+                      method,
+                      "The clock is also read outside the processes (%s). A timeout that counts from that time may never fire. Read it inside the process."
+                          .formatted(place)));
+    }
+  }
+
   @Override
   public Instant now() {
+    noteReading();
     return START.plusNanos(host().clockNanos());
   }
 
   @Override
   public long nanoTime() {
+    noteReading();
     return machine().nanoOrigin() + host().monotonicNanos();
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -7,6 +8,9 @@ import java.util.stream.Collectors;
 record StuckTurn(Thread thread, List<StackTraceElement> stack) {
   /** Frames in a message; the failure's cause has all. */
   private static final int SHOWN = 12;
+
+  /** EX_SOFTWARE of sysexits.h. */
+  private static final int EXIT_CODE = 70;
 
   /** Looks at a shard's thread, or at the one that it waits for. */
   static StuckTurn of(Thread owner) {
@@ -50,12 +54,24 @@ record StuckTurn(Thread thread, List<StackTraceElement> stack) {
     return trace;
   }
 
-  /** The last resort, for a loop that the agent has not rewritten. */
+  /** Ends a loop that the agent has not rewritten. */
   void stop() {
+    System.err.printf(
+        "Unless that turn ends within %d s, Cascade ends this JVM.%n",
+        Watchdog.PATIENCE.toSeconds());
     try {
       Thread.class.getMethod("stop").invoke(thread);
     } catch (ReflectiveOperationException sinceJava20) {
-      System.err.println("This JVM cannot stop that thread. End the process.");
+      System.err.println("This JVM cannot stop that thread.");
+    }
+  }
+
+  /** The last resort against a build that hangs. Shutdown hooks might wait for the stuck run. */
+  static void endJvm() {
+    // A turn at a debugger's breakpoint looks stuck too.
+    if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .noneMatch(option -> option.contains("jdwp"))) {
+      Runtime.getRuntime().halt(EXIT_CODE);
     }
   }
 }

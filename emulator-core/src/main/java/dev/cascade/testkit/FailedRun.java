@@ -1,6 +1,7 @@
 package dev.cascade.testkit;
 
 import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.property.ClockTime;
 import dev.cascade.property.TimelineFinding;
@@ -70,6 +71,7 @@ record FailedRun(RunResult result, @Nullable String test) {
                   violated.map("\"%s\" "::formatted).orElse(""), failed.actor(), failed.message());
       lines.addAll(
           failed.kind() == RunFailure.Kind.VIOLATION
+                  || failed.cause() instanceof CannotEmulateException
               ? Wrapping.ofLines(what.replace("\n", "\n  "))
               : List.of(what));
     }

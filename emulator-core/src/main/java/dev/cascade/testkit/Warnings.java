@@ -7,6 +7,7 @@ import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
+import dev.cascade.text.Wrapping;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -58,10 +59,17 @@ final class Warnings implements Runner.Listener {
   }
 
   void printAll(List<String> warnings) {
-    warnings.stream().filter(printed::add).forEach(warning -> print(test, warning));
+    warnings.stream()
+        .filter(printed::add)
+        .flatMap(warning -> Wrapping.ofMessage(line(test, warning)).stream())
+        .forEach(System.err::println);
   }
 
   static void print(@Nullable String test, String warning) {
-    System.err.println("warning: " + (test == null ? "" : test + ": ") + warning);
+    System.err.println(line(test, warning));
+  }
+
+  private static String line(@Nullable String test, String warning) {
+    return "warning: " + (test == null ? "" : test + ": ") + warning;
   }
 }

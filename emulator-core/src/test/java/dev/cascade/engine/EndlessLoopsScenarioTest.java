@@ -45,7 +45,7 @@ class EndlessLoopsScenarioTest {
     }
   }
 
-  private static World world(Consumer<Env<?>> turn) {
+  static World world(Consumer<Env<?>> turn) {
     return World.of()
         .shards(1)
         .running(

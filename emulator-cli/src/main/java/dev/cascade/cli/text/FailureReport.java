@@ -5,6 +5,7 @@ import dev.cascade.engine.RunFailure;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Checks;
 import dev.cascade.run.RunResult;
+import dev.cascade.text.Wrapping;
 import java.io.PrintWriter;
 import java.time.Duration;
 
@@ -20,7 +21,12 @@ public final class FailureReport {
         .checks()
         .with(Checks.Outcome.VIOLATED)
         .forEach(check -> err.println("  check     " + check.name()));
-    err.println("  what      " + failure.message().replace("\n", "\n  "));
+    String what = "  what      " + failure.message().replace("\n", "\n  ");
+    if (failure.cause() instanceof CannotEmulateException) {
+      what.lines().forEach(line -> Wrapping.of(line, 12).forEach(err::println));
+    } else {
+      err.println(what);
+    }
     err.println("  scenario  " + result.scenario().metadata().name());
     err.println("  seed      " + result.scenario().timing().seed());
     err.println("  time      " + DurationText.format(Duration.ofNanos(failure.timeNanos())));

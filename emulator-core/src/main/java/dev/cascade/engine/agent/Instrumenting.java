@@ -1,5 +1,6 @@
 package dev.cascade.engine.agent;
 
+import dev.cascade.text.Wrapping;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;
@@ -77,7 +78,10 @@ public final class Instrumenting implements ClassFileTransformer {
           if (emulates && !table.hasRedirects()) {
             EarlyReferences early = new EarlyReferences();
             files.forEach(early::add);
-            early.warnings().forEach(warning -> System.err.println("warning: " + warning));
+            early
+                .warnings()
+                .forEach(
+                    warning -> Wrapping.of("warning: " + warning, 2).forEach(System.err::println));
             table = table.with(early.redirects()).with(ClockAndChance.ALL);
           }
           table.with(redirects).makeCurrent();
@@ -113,7 +117,31 @@ public final class Instrumenting implements ClassFileTransformer {
             concerned.add(type);
           }
         });
-    jvm.retransformClasses(concerned.toArray(Class<?>[]::new));
+    retransform(jvm, concerned);
+  }
+
+  /** The JVM rejects the whole list for one class whose initializer has failed, and names none. */
+  private static void retransform(Instrumentation jvm, List<Class<?>> types)
+      throws UnmodifiableClassException {
+    try {
+      jvm.retransformClasses(types.toArray(Class<?>[]::new));
+    } catch (InternalError rejected) {
+      if (types.size() > 1) {
+        retransform(jvm, types.subList(0, types.size() / 2));
+        retransform(jvm, types.subList(types.size() / 2, types.size()));
+      } else if (canRun(types.get(0))) {
+        gap = "%s (%s)".formatted(types.get(0).getName(), rejected);
+      }
+    }
+  }
+
+  private static boolean canRun(Class<?> type) {
+    try {
+      Class.forName(type.getName(), true, type.getClassLoader());
+      return true;
+    } catch (ClassNotFoundException | LinkageError broken) {
+      return false;
+    }
   }
 
   private static boolean getsPolls(String type, byte[] file) {
@@ -152,7 +180,7 @@ public final class Instrumenting implements ClassFileTransformer {
         .formatted(where);
   }
 
-  private static Optional<byte[]> fileOf(Class<?> type) throws IOException {
+  static Optional<byte[]> fileOf(Class<?> type) throws IOException {
     try (InputStream file =
         type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
       return file == null ? Optional.empty() : Optional.of(file.readAllBytes());

@@ -122,7 +122,7 @@ public final class Origins {
     return false;
   }
 
-  private static @Nullable Class<?> find(String name, @Nullable ClassLoader loader) {
+  static @Nullable Class<?> find(String name, @Nullable ClassLoader loader) {
     try {
       return Class.forName(name, false, loader);
     } catch (ClassNotFoundException | LinkageError | IllegalStateException hiddenOrClosed) {

@@ -95,6 +95,10 @@ public final class RedirectedCall {
   }
 
   @Nullable Object inTurn(Object[] values) throws Throwable {
-    return isAnswered() ? redirect.answer().to(this, values) : proceed(values);
+    if (!isAnswered()) {
+      return proceed(values);
+    }
+    ClockAndChance.emulator().answering(caller);
+    return redirect.answer().to(this, values);
   }
 }

@@ -55,6 +55,12 @@ public final class Sentry {
     /** Learns of a refusal at once, before any code can swallow it. */
     default void refused(IllegalStateException refusal) {}
 
+    /** Learns that a static initializer hands work to a real thread, which is not refused. */
+    default void initializerUsesThread(String caller) {}
+
+    /** Learns which method makes the call that is answered next. */
+    default void answering(String caller) {}
+
     /** Says what to do about a call that no redirect answers, in whole sentences. */
     String advice(RealCall.Kind kind, String caller);
   }
@@ -183,8 +189,13 @@ public final class Sentry {
         || !isConcerned(rule, caller)
         || !applies(rule, values)
         || allowed.contains(caller)
-        || (emulator != null && emulator.allows(caller))
-        || (!rule.concernsInitializers() && isInitializingClass())) {
+        || (emulator != null && emulator.allows(caller))) {
+      return;
+    }
+    if (!rule.concernsInitializers() && isInitializingClass()) {
+      if (emulator != null && rule.kind() == RealCall.Kind.THREAD) {
+        emulator.initializerUsesThread(caller);
+      }
       return;
     }
     if (emulator != null) {
@@ -258,7 +269,7 @@ public final class Sentry {
                     .anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
   }
 
-  private static boolean isTurn(StackWalker.StackFrame frame) {
+  static boolean isTurn(StackWalker.StackFrame frame) {
     return frame.getClassName().equals("dev.cascade.engine.Shard")
         || (frame.getClassName().equals(Sentry.class.getName())
             && frame.getMethodName().equals("turn"));
