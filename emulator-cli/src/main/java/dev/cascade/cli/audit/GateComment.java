@@ -156,7 +156,9 @@ public final class GateComment {
                 .formatted(AuditFolder.patchName(report.findings().indexOf(finding) + 1)));
       }
     }
-    add(Form.TEXT, "If this is intended, accept the id %s.".formatted(finding.id()));
+    if (!finding.id().equals(Finding.FAILS_BY_ITSELF)) {
+      add(Form.TEXT, "If this is intended, accept the id %s.".formatted(finding.id()));
+    }
   }
 
   private void headroom() {

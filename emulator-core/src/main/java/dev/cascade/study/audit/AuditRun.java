@@ -325,7 +325,7 @@ final class AuditRun {
                     ? ""
                     : ", and it violates " + Phrases.list(effect.violated()));
     return new Finding(
-        "direct/fails-by-itself",
+        Finding.FAILS_BY_ITSELF,
         Kind.DIRECT,
         "The system fails by itself",
         null,

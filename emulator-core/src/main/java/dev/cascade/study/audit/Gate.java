@@ -159,8 +159,7 @@ final class Gate {
             : new Headroom(runner, before).with(null).stream().toList();
     boolean isHealthy =
         audit.inconclusive() == null
-            && audit.findings().stream()
-                .noneMatch(one -> one.id().equals("direct/fails-by-itself"));
+            && audit.findings().stream().noneMatch(one -> one.id().equals(Finding.FAILS_BY_ITSELF));
     List<AuditReport.Room> rooms =
         awaitingHeadroom.isEmpty() || !isHealthy
             ? List.of()

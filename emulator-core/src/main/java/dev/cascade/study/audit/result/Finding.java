@@ -88,6 +88,12 @@ public record Finding(
     @JsonIgnore @Nullable Lint lint,
     @JsonIgnore boolean isOptional,
     boolean isUncertain) {
+
+  /**
+   * The id for a system that fails without any fault. It cannot be accepted, as it ends the audit.
+   */
+  public static final String FAILS_BY_ITSELF = "direct/fails-by-itself";
+
   /** The time that each harmed share stands for; the first begins with the trigger. */
   public static final int SHARE_SECONDS = Timetable.BUCKET;
 
