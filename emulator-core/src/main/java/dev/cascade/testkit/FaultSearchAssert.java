@@ -273,7 +273,7 @@ public final class FaultSearchAssert {
         search, hit, search.scenario().properties().isEmpty() ? found : search.repeat(hit.seed()));
     FaultShrinking shrinking = new FaultShrinking(runner(), found, name, shrinkRuns, runs -> {});
     Scenario smallest = shrinking.shrink().scenario();
-    if (shrinking.runs() >= shrinkRuns && !DrawnSteps.of(smallest).isEmpty()) {
+    if (shrinkRuns > 0 && shrinking.runs() >= shrinkRuns && !DrawnSteps.of(smallest).isEmpty()) {
       Warnings.print(
           RunningTest.name(),
           "Shrinking stopped at its limit, so fewer or smaller faults may suffice. Maybe raise shrinkingIn(%d)?"

@@ -32,18 +32,19 @@ public final class CorrectedDefaults {
 
   /** The corrections that may explain why a run did not pass, oldest first. */
   public static List<Correction> of(RunResult result) {
-    boolean isSince05 = result.scenario().metadata().imported() != null;
+    boolean isSince05 =
+        result.scenario().metadata().imported() != null
+            || result.scenario().faults() != null
+            || result.scenario().topology().stream()
+                .anyMatch(entry -> entry.model().name().equals("pekko"));
     return candidates(result).stream()
         .filter(one -> !isSince05 || one.changedAfter().equals(CorrectionTable.FIFTH))
         .toList();
   }
 
   private static List<Correction> candidates(RunResult result) {
-    if (result.scenario().faults() != null
-        || Version.of().equals(result.scenario().metadata().labels().get(Version.LABEL))
-        || result.scenario().topology().stream()
-            .anyMatch(entry -> entry.model().name().equals("pekko"))) {
-      return List.of(); // no release with those defaults wrote the file, or could read it
+    if (Version.of().equals(result.scenario().metadata().labels().get(Version.LABEL))) {
+      return List.of(); // this build wrote the file
     }
     if (result.verdict() == Verdict.FAIL || result.end().ending() == Ending.STEADY_STATE) {
       return of(

@@ -20,7 +20,7 @@ public final class Instrumenting implements ClassFileTransformer {
 
   private static boolean isTransforming;
   private static boolean isInstalled;
-  private static @Nullable Throwable failure; // why it cannot be installed
+  private static @Nullable String failure; // why it cannot be installed
   private static volatile @Nullable String gap; // a class that could not be rewritten, and why
 
   private Instrumenting() {}
@@ -51,7 +51,7 @@ public final class Instrumenting implements ClassFileTransformer {
       try {
         extend(List.of(), true);
       } catch (IllegalStateException unable) {
-        failure = unable.getCause();
+        failure = String.valueOf(unable.getCause());
       }
     }
   }
