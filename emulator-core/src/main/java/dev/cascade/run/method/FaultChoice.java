@@ -1,5 +1,6 @@
 package dev.cascade.run.method;
 
+import dev.cascade.engine.Engine;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Direction;
 import dev.cascade.fault.FaultKind;
@@ -7,7 +8,6 @@ import dev.cascade.fault.FaultSpace;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.JoinHost;
-import dev.cascade.node.Reference;
 import dev.cascade.random.RandomStream;
 import dev.cascade.scenario.DrawableActions;
 import dev.cascade.scenario.DrawnFault;
@@ -23,11 +23,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +43,7 @@ final class FaultChoice {
   private final FaultSpace space;
   private final DrawableActions actions;
   private final Calm calm;
-  private final Recoveries recoveries;
+  private final FailedHosts failures;
   private final long periodNanos;
   private final long untilNanos;
   private final List<FaultKind> kinds = new ArrayList<>();
@@ -63,14 +60,14 @@ final class FaultChoice {
       Scenario scenario,
       RandomStream random,
       Calm calm,
-      Recoveries recoveries,
+      Engine engine,
       long periodNanos,
       long untilNanos) {
     this.space = Objects.requireNonNull(scenario.faults());
     this.actions = new DrawableActions(scenario);
     this.random = random;
     this.calm = calm;
-    this.recoveries = recoveries;
+    this.failures = new FailedHosts(scenario, engine, drawn);
     this.periodNanos = periodNanos;
     this.untilNanos = untilNanos;
     kinds.addAll(some(space.kinds(), 1 + random.nextInt(space.kinds().size())));
@@ -100,8 +97,8 @@ final class FaultChoice {
     FaultKind kind = random.pick(kinds);
     long length = length(kind, nowNanos);
     FaultKind.Type type = kind.kind();
-    Set<String> failed = failed(nowNanos);
-    int room = room(type, nowNanos, failed, hosts);
+    Set<String> failed = failures.at(nowNanos);
+    int room = failures.room(type, nowNanos, failed, hosts);
     if (type.isAction()) {
       DrawnFault action = room > 0 ? action(kind, nowNanos, hosts, suspects) : null;
       if (action != null) {
@@ -110,7 +107,9 @@ final class FaultChoice {
       return action;
     }
     List<HostInfo> free =
-        free(kind, nowNanos, hosts).stream().filter(host -> fits(host, room, failed)).toList();
+        free(kind, nowNanos, hosts).stream()
+            .filter(host -> FailedHosts.fits(host, room, failed))
+            .toList();
     if (free.isEmpty() || (type.isOfLinks() && hosts.size() < 2)) {
       return null;
     }
@@ -170,11 +169,13 @@ final class FaultChoice {
     random = choices;
     FaultKind kind = random.pick(fitting);
     FaultKind.Type type = kind.kind();
-    Set<String> failed = failed(nowNanos);
-    int room = room(type, nowNanos, failed, hosts);
+    Set<String> failed = failures.at(nowNanos);
+    int room = failures.room(type, nowNanos, failed, hosts);
     List<HostInfo> ends = endsOf(effect, kind);
     List<HostInfo> free =
-        free(kind, nowNanos, ends).stream().filter(host -> fits(host, room, failed)).toList();
+        free(kind, nowNanos, ends).stream()
+            .filter(host -> FailedHosts.fits(host, room, failed))
+            .toList();
     boolean isShare = type == FaultKind.Type.LOSS || type == FaultKind.Type.DUPLICATE;
     boolean isBrief = isShare || (type.isOfLinks() && random.chance(0.5));
     long length = Math.min(length(kind, nowNanos), isBrief ? BRIEF_NANOS : Long.MAX_VALUE);
@@ -222,34 +223,6 @@ final class FaultChoice {
     return kind.kind() == FaultKind.Type.CRASH || kind.kind() == FaultKind.Type.KILL;
   }
 
-  /** The hosts that count for {@code atOnce}, beside one for each rolling restart. */
-  private Set<String> failed(long nowNanos) {
-    Set<String> failed =
-        hostsOf(
-            fault ->
-                fault.kind().failsHosts() && !fault.kind().isAction() && endOf(fault) >= nowNanos);
-    if (space.atOnce() != null) {
-      List<String> rolling = new ArrayList<>(rolling(nowNanos));
-      for (HostInfo host : recoveries.unready(hostsOf(fault -> fault.kind().failsHosts()))) {
-        if (!failed.contains(host.name()) && !rolling.remove(host.entry())) {
-          failed.add(host.name());
-        }
-      }
-    }
-    return failed;
-  }
-
-  /** The number of further hosts that a fault may hit; negative if too many have failed. */
-  private int room(FaultKind.Type type, long nowNanos, Set<String> failed, List<HostInfo> hosts) {
-    return space.atOnce() == null || !type.failsHosts()
-        ? hosts.size()
-        : space.atOnce() - failed.size() - rolling(nowNanos).size();
-  }
-
-  private static boolean fits(HostInfo host, int room, Set<String> failed) {
-    return room > 0 || (room == 0 && failed.contains(host.name()));
-  }
-
   private @Nullable DrawnFault action(
       FaultKind kind, long nowNanos, List<HostInfo> hosts, List<Address> suspects) {
     List<HostInfo> free =
@@ -267,11 +240,11 @@ final class FaultChoice {
 
   private @Nullable DrawnFault join(
       long nowNanos, String entry, List<HostInfo> hosts, boolean isCued) {
-    if (hostsOf(fault -> fault.kind() == FaultKind.Type.JOIN).size() == JOINS_MAX) {
+    if (failures.hostsOf(fault -> fault.kind() == FaultKind.Type.JOIN).size() == JOINS_MAX) {
       return null;
     }
     Set<String> taken =
-        hostsOf(fault -> fault.entry().equals(entry)); // some may not have booted yet
+        failures.hostsOf(fault -> fault.entry().equals(entry)); // some may not have booted yet
     taken.addAll(names(ofEntry(entry, hosts)));
     return DrawnFault.join(
         Duration.ofNanos(nowNanos), entry, JoinHost.nextNumber(taken.stream()), isCued);
@@ -284,7 +257,7 @@ final class FaultChoice {
     long downtime = actions.downtime(first.entry()).toNanos();
     long rest = kind.longest() == null ? 0 : kind.longest().toNanos();
     long most = Math.min(untilNanos - nowNanos - downtime, rest > 0 ? rest : periodNanos / 2);
-    if (most <= 0 || rolling(nowNanos - rest).contains(first.entry())) {
+    if (most <= 0 || failures.rolling(nowNanos - rest).contains(first.entry())) {
       return null;
     }
     List<String> order =
@@ -297,17 +270,6 @@ final class FaultChoice {
         Duration.ofNanos(nowNanos), Duration.ofNanos(within), first.entry(), order, isCued);
   }
 
-  /** The entries of which a rolling restart may keep one host down at this time or later. */
-  private List<String> rolling(long timeNanos) {
-    return drawn.stream()
-        .filter(
-            fault ->
-                fault.kind() == FaultKind.Type.ROLLING_RESTART
-                    && endOf(fault) + actions.downtime(fault.entry()).toNanos() >= timeNanos)
-        .map(DrawnFault::entry)
-        .toList();
-  }
-
   /** Crashes hosts for the rest of the run, after all other faults; null if no kind allows it. */
   @Nullable DrawnFault last(RandomStream choices, List<HostInfo> hosts, Duration rest) {
     random = choices;
@@ -317,11 +279,12 @@ final class FaultChoice {
     }
     FaultKind kind = random.pick(lasting);
     List<HostInfo> free = hosts.stream().filter(kind::mayHit).toList();
-    Set<String> failed = failed(untilNanos + 1);
+    Set<String> failed = failures.at(untilNanos + 1);
     List<HostInfo> down = new ArrayList<>();
     for (HostInfo host : some(free, free.size())) {
       if (down.size() < kind.staysDown()
-          && fits(host, room(kind.kind(), untilNanos + 1, failed, hosts), failed)) {
+          && FailedHosts.fits(
+              host, failures.room(kind.kind(), untilNanos + 1, failed, hosts), failed)) {
         down.add(host);
         failed.add(host.name());
       }
@@ -350,7 +313,7 @@ final class FaultChoice {
   private List<HostInfo> free(FaultKind kind, long nowNanos, List<HostInfo> hosts) {
     long rest = kind.longest() == null ? 0 : kind.longest().toNanos();
     Set<String> busy =
-        hostsOf(fault -> fault.kind() == kind.kind() && endOf(fault) + rest >= nowNanos);
+        failures.hostsOf(fault -> fault.kind() == kind.kind() && endOf(fault) + rest >= nowNanos);
     if (kind.kind().isOfLinks()) { // the links of any two hosts overlap
       boolean isLimited = kind.longest() != null || kind.upTo() != null;
       return isLimited && !busy.isEmpty()
@@ -358,14 +321,6 @@ final class FaultChoice {
           : hosts.stream().filter(kind::mayHit).toList();
     }
     return hosts.stream().filter(host -> kind.mayHit(host) && !busy.contains(host.name())).toList();
-  }
-
-  private Set<String> hostsOf(Predicate<DrawnFault> test) {
-    return drawn.stream()
-        .filter(test)
-        .flatMap(fault -> fault.hosts().stream())
-        .map(Reference::owner)
-        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   static long endOf(DrawnFault fault) {

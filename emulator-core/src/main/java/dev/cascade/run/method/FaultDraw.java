@@ -70,9 +70,7 @@ final class FaultDraw {
     this.random = engine.random("drawn faults");
     this.untilNanos = timing.warmup().plus(space.period(timing.measured())).toNanos();
     this.periodNanos = Math.max(1_000_000, untilNanos - fromNanos); // an empty period draws nothing
-    this.choice =
-        new FaultChoice(
-            scenario, random, calm, new Recoveries(scenario, engine), periodNanos, untilNanos);
+    this.choice = new FaultChoice(scenario, random, calm, engine, periodNanos, untilNanos);
     this.lottery = new EffectLottery(engine.random("drawn effects"), fromNanos, periodNanos);
     this.salt = random.nextLong();
     List<String> own = Design.ownEntries(scenario);

@@ -1,0 +1,114 @@
+package dev.cascade.run.method;
+
+import dev.cascade.engine.Engine;
+import dev.cascade.fault.FaultKind;
+import dev.cascade.fault.FaultSpace;
+import dev.cascade.node.HostInfo;
+import dev.cascade.node.Reference;
+import dev.cascade.node.World;
+import dev.cascade.scenario.DrawableActions;
+import dev.cascade.scenario.DrawnFault;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.TopologyEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Counts failed hosts for {@code atOnce}: those under a drawn fault, and those not yet ready again.
+ */
+final class FailedHosts {
+  private final FaultSpace space;
+  private final DrawableActions actions;
+  private final List<DrawnFault> drawn; // grows during the run
+  private final Engine engine;
+  private final Map<String, BiPredicate<HostInfo, World>> byEntry = new TreeMap<>();
+  private final Set<String> wereReady = new TreeSet<>();
+
+  FailedHosts(Scenario scenario, Engine engine, List<DrawnFault> drawn) {
+    this.space = Objects.requireNonNull(scenario.faults());
+    this.actions = new DrawableActions(scenario);
+    this.drawn = drawn;
+    this.engine = engine;
+    for (TopologyEntry<?> entry : scenario.topology()) {
+      entry.model().readiness().ifPresent(test -> byEntry.put(entry.name(), test));
+    }
+  }
+
+  /** The hosts that count for {@code atOnce}, beside one for each rolling restart. */
+  Set<String> at(long nowNanos) {
+    Set<String> failed =
+        hostsOf(
+            fault ->
+                fault.kind().failsHosts()
+                    && !fault.kind().isAction()
+                    && FaultChoice.endOf(fault) >= nowNanos);
+    if (space.atOnce() != null) {
+      List<String> rolling = new ArrayList<>(rolling(nowNanos));
+      for (HostInfo host : unready(hostsOf(fault -> fault.kind().failsHosts()))) {
+        if (!failed.contains(host.name()) && !rolling.remove(host.entry())) {
+          failed.add(host.name());
+        }
+      }
+    }
+    return failed;
+  }
+
+  /** The number of further hosts that a fault may hit; negative if too many have failed. */
+  int room(FaultKind.Type type, long nowNanos, Set<String> failed, List<HostInfo> hosts) {
+    return space.atOnce() == null || !type.failsHosts()
+        ? hosts.size()
+        : space.atOnce() - failed.size() - rolling(nowNanos).size();
+  }
+
+  static boolean fits(HostInfo host, int room, Set<String> failed) {
+    return room > 0 || (room == 0 && failed.contains(host.name()));
+  }
+
+  /** The entries of which a rolling restart may keep one host down at this time or later. */
+  List<String> rolling(long timeNanos) {
+    return drawn.stream()
+        .filter(
+            fault ->
+                fault.kind() == FaultKind.Type.ROLLING_RESTART
+                    && FaultChoice.endOf(fault) + actions.downtime(fault.entry()).toNanos()
+                        >= timeNanos)
+        .map(DrawnFault::entry)
+        .toList();
+  }
+
+  Set<String> hostsOf(Predicate<DrawnFault> test) {
+    return drawn.stream()
+        .filter(test)
+        .flatMap(fault -> fault.hosts().stream())
+        .map(Reference::owner)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /**
+   * The hosts that are not ready, without those that merely start for the first time.
+   *
+   * @param hit those that a fault has ever made fail
+   */
+  private List<HostInfo> unready(Set<String> hit) {
+    List<HostInfo> found = new ArrayList<>();
+    byEntry.forEach(
+        (entry, isReady) -> {
+          for (HostInfo host : engine.hosts(entry)) {
+            if (isReady.test(host, engine.inspection().world())) {
+              wereReady.add(host.name());
+            } else if (hit.contains(host.name()) || wereReady.contains(host.name())) {
+              found.add(host);
+            }
+          }
+        });
+    return found;
+  }
+}
