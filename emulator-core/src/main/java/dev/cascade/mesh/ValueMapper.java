@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
@@ -30,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ValueMapper {
   private ValueMapper() {}
+
+  /** A mapper without further settings. Other modules use this one, as the jar relocates CBOR. */
+  public static ObjectMapper plain() {
+    return builder().build();
+  }
 
   /** A mapper to which a caller may add its own settings. */
   public static CBORMapper.Builder builder() {

@@ -35,7 +35,7 @@ public record RunTask(
     RunOptions options,
     String hash,
     boolean isBrief) {
-  private static final ObjectMapper MAPPER = ValueMapper.builder().build();
+  private static final ObjectMapper MAPPER = ValueMapper.plain();
 
   public RunTask {
     mitigations = List.copyOf(mitigations);

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * was cut off or damaged.
  */
 public final class ResultLog implements AutoCloseable {
-  private static final ObjectMapper MAPPER = ValueMapper.builder().build();
+  private static final ObjectMapper MAPPER = ValueMapper.plain();
 
   private final Path path;
   private final String build;

@@ -160,7 +160,7 @@ class CallFlowScenarioTest {
         Settings.of(
             ServiceConfig.class,
             server("{a>, then: [{target: mail, repeat: 2, work: {cpu: {p50: 1ms, p99: 9ms}}}]}"));
-    var mapper = ValueMapper.builder().build();
+    var mapper = ValueMapper.plain();
 
     assertThat(config.server().references()).map(Reference::entry).containsExactly("back", "mail");
     assertThat(mapper.readValue(mapper.writeValueAsBytes(config), ServiceConfig.class))
