@@ -32,6 +32,8 @@ class ChangelogTest {
           "an `AssertionError` in an actor",
           "a supervisor with `restartWithBackoff`",
           "a search whose check could not have failed",
+          "progress is demanded of each client",
+          "invariants and `ever` see a state",
           "a message that a Pekko node cannot serialize",
           // fewer faults
           "for `atOnce`, a Pekko node",

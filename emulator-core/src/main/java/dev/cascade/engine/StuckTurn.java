@@ -25,7 +25,7 @@ record StuckTurn(Thread thread, List<StackTraceElement> stack) {
   String describe(String actor) {
     return actor
         + " is stuck in one turn."
-        + "\n  Maybe a loop never ends, or waits for a clock, which stands still in a turn?"
+        + "\n  Maybe a loop never ends, or waits for a clock? No time passes in a turn."
         + "\n  Replace a wait by a timer, or by the hold time of a Cost. If this code"
         + "\n  neither loops nor waits, the machine had too little CPU: repeat the run."
         + stack.stream()

@@ -156,9 +156,11 @@ public final class GateComment {
                 .formatted(AuditFolder.patchName(report.findings().indexOf(finding) + 1)));
       }
     }
-    if (!finding.id().equals(Finding.FAILS_BY_ITSELF)) {
-      add(Form.TEXT, "If this is intended, accept the id %s.".formatted(finding.id()));
-    }
+    String advice =
+        finding.id().equals(Finding.FAILS_BY_ITSELF)
+            ? "The id %s cannot be accepted: a failing system cannot be audited."
+            : "If this is intended, accept the id %s.";
+    add(Form.TEXT, advice.formatted(finding.id()));
   }
 
   private void headroom() {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.text.CorrectionTable.Release;
 import dev.cascade.cli.text.CorrectionTable.Row;
+import dev.cascade.run.Checks;
 import dev.cascade.run.Ending;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
@@ -45,6 +46,10 @@ public final class CorrectedDefaults {
   private static List<Correction> candidates(RunResult result) {
     if (Version.of().equals(result.scenario().metadata().labels().get(Version.LABEL))) {
       return List.of(); // this build wrote the file
+    }
+    if (result.scenario().faults() != null
+        && !result.findings().checks().with(Checks.Outcome.VIOLATED).isEmpty()) {
+      return List.of(); // a search's violation gives its own evidence
     }
     if (result.verdict() == Verdict.FAIL || result.end().ending() == Ending.STEADY_STATE) {
       return of(

@@ -649,22 +649,13 @@ public final class CorrectionTable {
               FIFTH,
               "faults inside turns",
               "Drawn faults also begin inside a turn, and meet the first messages.",
-              run -> survives(run).noSetting()),
+              run -> run.steps().having("afterEffects").noSetting()),
           new Row(
               FIFTH,
               "JDK calls in a search",
               "In a search, a plain process's JDK clocks and random numbers follow the emulation.",
               run -> survives(run).onlyIf(run.hasOwnModel()).noSetting()),
-          new Row(
-              FIFTH,
-              "progress of each client",
-              "Progress is demanded of each client, key and kind of operation.",
-              run -> survives(run).noSetting()),
-          new Row(
-              FIFTH,
-              "repeated states",
-              "Invariants and ever see a state that repeats the one before.",
-              run -> survives(run).noSetting()),
+
           // ---- after 0.5: gauges
           new Row(
               FIFTH,
