@@ -12,6 +12,7 @@ import static dev.cascade.fault.FaultKind.slowDisks;
 import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.example.DiskStore.Flush;
 import com.example.Node.Elected;
@@ -63,6 +64,24 @@ class MicroRaftTest {
   @Test
   void linearizableReadsPass() {
     search(QueryPolicy.LINEARIZABLE, Flush.SYNC).holdsIn(RUNS);
+  }
+
+  /** A bug of MicroRaft 0.9: a node does not take the higher term of a refused pre-vote. */
+  @Test
+  void noLeaderIsElectedIfTheLongestLogHasTheLowestTerm() {
+    String[] faults = {
+      "{at: 127ms, action: loss, target: node-2, against: {hosts: [node-1, node-3]}, loss: 80%, duration: 6s300ms}",
+      "{at: 1s732ms498us520ns, action: partition, target: {hosts: [client-1, client-3, node-1, node-2]}, against: node-3, duration: 3s}",
+      "{at: 2s720ms498us520ns, action: duplicate, target: node-2, against: node-1, direction: from, duplicate: 50%, duration: 1s600ms}",
+      "{at: 4s665ms410us, action: duplicate, target: node-2, against: node-3, direction: from, duplicate: 50%, duration: 950ms}",
+      "{at: 4s671ms510us, action: pause, target: node-1, duration: 4s400ms}",
+      "{at: 6s1ns, action: crash, target: node-3, duration: 6s}",
+      "{at: 9s71ms510us1ns, action: pause, target: node-1, duration: 1s866ms}",
+      "{at: 10s357ms832us660ns, action: crash, target: {hosts: [node-1, node-2]}, duration: 14ms}"
+    };
+
+    assertThatThrownBy(() -> search(QueryPolicy.LINEARIZABLE, Flush.SYNC).holdsWith(297, faults))
+        .hasMessageStartingWith("\"progress\" is violated");
   }
 
   @Test
