@@ -84,7 +84,7 @@ public final class Inspection {
     return scrutiny;
   }
 
-  /** What a run with {@code survives} has done so far. */
+  /** Returns the counts of effects, timers and met faults; empty without {@code survives}. */
   public Activity activity() {
     return activity;
   }

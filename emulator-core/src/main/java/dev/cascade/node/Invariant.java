@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 public record Invariant(String name, Mode mode, Predicate<World> condition) {
   /** When the condition must be true. */
   public enum Mode {
-    /** After each publish, and when a process ends. */
+    /** The condition must hold after each publish, and when a process ends. */
     ALWAYS,
     /** At least once in a search. */
     SOMETIMES,

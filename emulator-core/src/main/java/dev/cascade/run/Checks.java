@@ -98,13 +98,13 @@ public record Checks(
    * @param statesHash covers the published states
    */
   public record Contents(long resultsHash, long bytesHash, long statesHash) {
-    /** Of a run without published states. */
+    /** Creates the hashes of a run without published states. */
     public Contents(long resultsHash, long bytesHash) {
       this(resultsHash, bytesHash, 0);
     }
   }
 
-  /** Of a run without {@code survives}. */
+  /** Creates the results of a run without {@code survives}. */
   public Checks(
       List<Check> results,
       List<DrawnFault> drawn,

@@ -27,7 +27,7 @@ final class CallTable {
 
   private record Candidates(List<Integer> rules, List<Integer> redirects) {}
 
-  /** By rising priority. It only grows at its end, as rewritten classes hold its indices. */
+  /** Redirects by rising priority; append only, as rewritten classes hold their indices. */
   private final List<Redirect> redirects;
 
   private final boolean coversRuntime;

@@ -45,7 +45,7 @@ public final class Invariants {
     return states;
   }
 
-  /** What the end of the run shows about the blind spots of an invariant. */
+  /** Returns an invariant's blind spots, judged by the final states. */
   public BlindSpots blindSpots(InvariantWatch watch, long nowNanos) {
     states.beginReading(nowNanos, new ReadTypes());
     return new BlindSpots(watch, states);

@@ -150,7 +150,7 @@ public final class Coverage {
     return unused == null ? List.of() : unused;
   }
 
-  /** What a pass leaves untested, perhaps on purpose. */
+  /** Returns warnings about untested cases that may be intended. */
   public List<String> warnings() {
     List<String> all = new ArrayList<>(untested().map(Untested::warnings).orElse(List.of()));
     doubts.forEach(

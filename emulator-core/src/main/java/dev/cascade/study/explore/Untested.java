@@ -69,7 +69,7 @@ final class Untested {
     return warnings;
   }
 
-  /** What a kind of fault must meet to have an effect; null if it always has one. */
+  /** Returns the unit of a fault's effects, such as a message; null if it cannot miss. */
   static @Nullable String subjectOf(FaultKind.Type kind) {
     return switch (kind) {
       case PARTITION, LOSS, LATENCY -> "message";
