@@ -173,6 +173,11 @@ public final class Inspection {
     shard.pauseAt(listener.pauseAtNanos());
   }
 
+  /** Whether a crash can void a state that an invariant would have seen. */
+  boolean mayVoidStates() {
+    return cues != null && isTesting();
+  }
+
   /** A process records a state, an event or an outcome. */
   void observed() {
     isObserved = true;
@@ -293,9 +298,7 @@ public final class Inspection {
 
   void cue(Cues.Kind kind, String label, Address process, @Nullable Address receiver) {
     if (cues != null) {
-      if (kind == Cues.Kind.WRITE) {
-        voidStates.wrote(shard.nowNanos(), process);
-      }
+
       cues.on(shard.nowNanos(), kind, label, process, receiver);
       shard.pauseAt(cues.pauseAtNanos());
     }

@@ -29,17 +29,11 @@ abstract class ProcessDisk {
   abstract void set(String file, @Nullable Object content);
 
   public void write(String file, Object value) {
-    if (begins(Cues.Kind.WRITE, file)) {
-      set(file, copy(value));
-      changed(file);
-    }
+    change(file, () -> set(file, copy(value)));
   }
 
   public void delete(String file) {
-    if (begins(Cues.Kind.WRITE, file)) {
-      set(file, null);
-      changed(file);
-    }
+    change(file, () -> set(file, null));
   }
 
   public <T> Optional<T> read(String file, Class<T> type) {
@@ -71,7 +65,18 @@ abstract class ProcessDisk {
     return !process.isDead() && host.isUp();
   }
 
-  final void changed(String file) {
+  final void change(String file, Runnable change) {
+    if (!begins(Cues.Kind.WRITE, file)) {
+      return;
+    }
+    Inspection inspection = host.shard().inspection();
+    Object before = inspection.mayVoidStates() ? table.summary(file) : null;
+    change.run();
+    if (inspection.mayVoidStates() && isAlive()) {
+      inspection.voidStates().wrote(host.nowNanos(), self, file, before, table.summary(file));
+    } else if (inspection.mayVoidStates()) {
+      inspection.voidStates().skipped(host.nowNanos(), self, file);
+    }
     if (isAlive()) {
       host.acts();
       cue(Cues.Kind.WRITE, file);
@@ -108,10 +113,7 @@ abstract class ProcessDisk {
     @Override
     public void append(String file, Object record) {
       Objects.requireNonNull(record, "A record of a log cannot be null.");
-      if (begins(Cues.Kind.WRITE, file)) {
-        visible().append(file, copy(record));
-        changed(file);
-      }
+      change(file, () -> visible().append(file, copy(record)));
     }
 
     @Override

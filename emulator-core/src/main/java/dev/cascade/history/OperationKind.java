@@ -1,5 +1,8 @@
 package dev.cascade.history;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -7,12 +10,29 @@ import java.util.stream.Stream;
 /**
  * The kind of an operation, by which progress is judged. Not API.
  *
- * @param name the first word of a user's text for it: {@code get} for {@code get cart-7}
+ * @param name the first word of a user's text for it: {@code get} for {@code get cart-7}. A
+ *     record's default text begins with its class, so its components that are enums, booleans or
+ *     null are added.
  * @param mayBeRefused whether a working system may refuse it again and again, as far as is known
  * @param mayWait whether its model can make it wait for another operation, as for a held lock
  */
 public record OperationKind(String name, boolean mayBeRefused, boolean mayWait) {
   private static final Pattern WORD = Pattern.compile("\\p{L}+");
+
+  /** Components that name a kind whatever their type; Jepsen calls it {@code f}. */
+  private static final List<String> KIND_NAMES =
+      List.of("kind", "type", "op", "f", "method", "verb");
+
+  private static final ClassValue<List<Method>> ACCESSORS =
+      new ClassValue<>() {
+        @Override
+        protected List<Method> computeValue(Class<?> type) {
+          return Stream.of(type.getRecordComponents())
+              .map(RecordComponent::getAccessor)
+              .filter(Method::trySetAccessible)
+              .toList();
+        }
+      };
 
   private static final ClassValue<Boolean> HAS_PRECONDITION =
       new ClassValue<>() {
@@ -37,9 +57,32 @@ public record OperationKind(String name, boolean mayBeRefused, boolean mayWait) 
     Class<?> type = operation.getClass();
     String text = operation.toString();
     return new OperationKind(
-        firstWord(text.startsWith(type.getName()) ? type.getSimpleName() : text),
+        firstWord(text.startsWith(type.getName()) ? type.getSimpleName() : text)
+            + (type.isRecord() && text.startsWith(type.getSimpleName() + "[")
+                ? variant(operation)
+                : ""),
         true,
         HAS_PRECONDITION.get(type));
+  }
+
+  /** Returns {@code " PUT"} for {@code Op[type=PUT, key=7]}, also if the type is a string. */
+  private static String variant(SequentialOperation<?, ?> operation) {
+    StringBuilder variant = new StringBuilder();
+    for (Method accessor : ACCESSORS.get(operation.getClass())) {
+      Object value;
+      try {
+        value = accessor.invoke(operation);
+      } catch (ReflectiveOperationException failed) {
+        throw new IllegalArgumentException("Cannot read " + accessor, failed);
+      }
+      if (value instanceof Boolean || value == null) {
+        variant.append(' ').append(accessor.getName()).append('=').append(value);
+      } else if (!value.equals(operation.object())
+          && (value instanceof Enum || KIND_NAMES.contains(accessor.getName()))) {
+        variant.append(' ').append(value);
+      }
+    }
+    return variant.toString();
   }
 
   private static String firstWord(String text) {

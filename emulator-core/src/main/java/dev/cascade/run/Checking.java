@@ -71,6 +71,9 @@ final class Checking {
   Checks checks(
       @Nullable RunFailure failure, boolean isWhole, List<DrawnFault> drawn, SeriesStore series) {
     List<RecordedOperation> history = operations.history();
+    if (inspection.activity().hasExceededAtOnce()) {
+      usages.add(Usage.of(Usage.Topic.EXCESS, "", "", true));
+    }
     return new Checks(
         failure != null ? violatedBy(failure) : isWhole ? ofWholeRun() : List.of(),
         drawn,
@@ -174,6 +177,13 @@ final class Checking {
   }
 
   private Check progress() {
+    long unfollowed = inspection.activity().unfollowedMessages();
+    if (unfollowed > 0 && !inspection.downHosts().isEmpty()) {
+      return Check.unknown(
+          Checks.PROGRESS,
+          "The routes of %d messages were not followed, so the clients of a host that stays down are not known. Maybe fewer hosts?"
+              .formatted(unfollowed));
+    }
     Check check = liveness.of(operations.history());
     Stalls.Stall stall =
         check.outcome() == Checks.Outcome.HOLDS
@@ -244,8 +254,12 @@ final class Checking {
       spots.addTypesTo(usages);
     }
     List<Address> running = inspection.running();
-    if (mode != Invariant.Mode.ALWAYS) {
-      spots.addMuteReplicas(running, usages);
+    Optional<String> overlooked = spots.unseenRepeat(inspection.voidStates());
+    if (overlooked.isEmpty() && mode != Invariant.Mode.ALWAYS) {
+      overlooked =
+          spots
+              .silentProcess(running::contains, usages)
+              .or(() -> spots.muteReplica(running, usages));
     }
     if (mode == Invariant.Mode.EVENTUALLY) {
       double share = liveness.shareTrue(watch);
@@ -259,14 +273,7 @@ final class Checking {
     return spots
         .tautology()
         .map(reason -> Check.untested(check.name(), reason))
-        .or(
-            () ->
-                mode == Invariant.Mode.ALWAYS
-                    ? Optional.empty()
-                    : spots
-                        .silentProcess(running::contains, usages)
-                        .map(reason -> Check.unknown(check.name(), reason)))
-        .orElse(check);
+        .orElse(overlooked.map(reason -> Check.unknown(check.name(), reason)).orElse(check));
   }
 
   private static Check linearizable(List<RecordedOperation> history) {

@@ -188,7 +188,9 @@ final class Stalls {
       List<Attempt> wrong =
           gap.failed.stream().filter(one -> !mayBeRight(one, gap, facet)).toList();
       String name = name(gap.failed.get(0), facet);
-      if (isLong(gap, wrong) && isBeyondChance(gap, wrong, others)) {
+      if (wrong.size() >= ATTEMPTS_MIN
+          && isLong(gap, wrong)
+          && isBeyondChance(gap, wrong, others)) {
         return Optional.of(stall(name, gap));
       } else if (doubt == null && wrong.size() < gap.failed.size()) {
         doubt =
@@ -268,8 +270,7 @@ final class Stalls {
     boolean isAloneSilent =
         failures == 0 && sample.size() >= ATTEMPTS_MIN && !hasRefusals && downHosts.isEmpty();
     double share = (failures + 1.0) / (sample.size() + 2); // Laplace's rule of succession
-    return wrong.size() >= ATTEMPTS_MIN
-        && (isAloneSilent || StrictMath.pow(share, wrong.size()) < CHANCE_MAX);
+    return isAloneSilent || StrictMath.pow(share, wrong.size()) < CHANCE_MAX;
   }
 
   private Stall stall(String name, Gap gap) {
@@ -286,12 +287,14 @@ final class Stalls {
 
   /**
    * A living client that waits for its last operation for longer than the bound. The last one of a
-   * key is only a doubt, as its client may have given it up.
+   * key is only a doubt, as its client may have given it up, unless it {@link #blocksItsKey}.
    */
   private Optional<Stall> hanging(Set<String> excused) {
+    Optional<RecordedOperation> ofKey =
+        overdue(one -> Arrays.asList(one.client(), one.operation().object()), excused);
     if (doubt == null) {
       doubt =
-          overdue(one -> Arrays.asList(one.client(), one.operation().object()), excused)
+          ofKey
               .map(
                   one ->
                       "%s by %s never ends, and its key is not tried again. If the client gives it up, call unknown()."
@@ -299,14 +302,61 @@ final class Stalls {
               .orElse(null);
     }
     return overdue(RecordedOperation::client, excused)
-        .map(
-            one ->
-                new Stall(
-                    waitsFromNanos(one) + time.boundNanos(),
-                    "No operation of %s succeeds %s Others do.\n  The last: %s\n  Maybe it hangs, or lacks a timeout? If it gives up, call unknown()."
-                        .formatted(
-                            one.client(), time.span(waitsFromNanos(one)), Liveness.words(one)),
-                    one));
+        .map(one -> hanging(one, CLIENT))
+        .or(() -> ofKey.filter(this::blocksItsKey).map(one -> hanging(one, CLIENT | KEY)));
+  }
+
+  private Stall hanging(RecordedOperation one, int facet) {
+    return new Stall(
+        waitsFromNanos(one) + time.boundNanos(),
+        "No %s succeeds %s Others do.\n  The last: %s\n  Maybe it hangs, or lacks a timeout? If it gives up, call unknown()."
+            .formatted(
+                name(new Attempt(one, OperationKind.of(one.operation())), facet),
+                time.span(waitsFromNanos(one)),
+                Liveness.words(one)),
+        one);
+  }
+
+  /**
+   * Whether a client evidently waits for an open operation: it used that key too often to miss it
+   * by chance since, and goes on with each of its earlier keys that has no open operation.
+   */
+  private boolean blocksItsKey(RecordedOperation open) {
+    Map<Object, Attempt> lastByKey = new LinkedHashMap<>();
+    int earlier = 0;
+    int later = 0;
+    int uses = 0;
+    for (Attempt one : attempts) {
+      Object key = one.recorded.operation().object();
+      if (!one.recorded.client().equals(open.client())) {
+        continue;
+      }
+      if (one.recorded.invoked().order() > open.invoked().order()) {
+        later++;
+        lastByKey.replace(key, one);
+      } else {
+        earlier++;
+        uses += Objects.equals(key, open.operation().object()) ? 1 : 0;
+        lastByKey.put(key, one);
+      }
+    }
+    List<Attempt> ended =
+        lastByKey.values().stream().filter(one -> one.recorded.ended() != null).toList();
+    return downHosts.isEmpty()
+        && chanceOfAllAmong(uses, earlier, later) < CHANCE_MAX
+        && !ended.isEmpty()
+        && ended.stream().allMatch(one -> one.beginNanos() > time.endNanos() - time.boundNanos());
+  }
+
+  /**
+   * The chance that some marked operations all fall into one of two groups: Fisher's exact test.
+   */
+  private static double chanceOfAllAmong(int marked, long group, long others) {
+    double chance = 1;
+    for (int i = 0; i < marked; i++) {
+      chance *= (double) (group - i) / (others + group - i);
+    }
+    return chance;
   }
 
   private Optional<RecordedOperation> overdue(
@@ -341,11 +391,8 @@ final class Stalls {
     String words =
         "%d of %d operations get no answer, although progressWithin has passed since the last fault."
             .formatted(silent.size(), late.size());
-    double chance = 1; // that all of them are among the late ones, as in Fisher's exact test
-    for (int i = 0; i < silent.size(); i++) {
-      chance *= (double) (late.size() - i) / (healthy + late.size() - i);
-    }
-    if (chance >= CHANCE_MAX || !downHosts.isEmpty()) {
+    if (chanceOfAllAmong(silent.size(), late.size(), healthy) >= CHANCE_MAX
+        || !downHosts.isEmpty()) {
       doubt = words;
       return Optional.empty();
     }

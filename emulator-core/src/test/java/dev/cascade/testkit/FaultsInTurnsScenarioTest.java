@@ -137,6 +137,35 @@ class FaultsInTurnsScenarioTest {
         .contains(words);
   }
 
+  /** Books order after order: first into a file, then as done. */
+  private static FaultSearchAssert bookings(String base) {
+    return assertThat(
+            system(
+                1,
+                (server, message) -> {
+                  int order = server.stored("done") + 1;
+                  server.disk.write("total", server.stored(base) + 1);
+                  server.disk.sync();
+                  server.disk.write("done", order);
+                  server.disk.sync();
+                  server.env.publish(order);
+                },
+                1,
+                Peer.IDLE))
+        .under(crashes("server"))
+        .always("once", world -> world.unique(Integer.class, order -> order));
+  }
+
+  @Test
+  void doubledWriteWithOnePublishDoesNotPass() {
+    String crash = "{at: 1s, afterEffects: 2, action: crash, target: server, duration: 1s}";
+
+    assertThatThrownBy(() -> bookings("total").holdsWith(1, crash))
+        .message()
+        .containsIgnoringWhitespaces("changed its file (total) twice");
+    bookings("done").holdsWith(1, crash); // the second write changes nothing
+  }
+
   private static FaultSearchAssert transfers() {
     return assertThat(
             system(

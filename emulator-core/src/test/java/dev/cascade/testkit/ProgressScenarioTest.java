@@ -11,13 +11,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.history.Invocation;
+import dev.cascade.history.OperationKind;
 import dev.cascade.history.Register;
+import dev.cascade.history.SequentialOperation;
 import dev.cascade.node.Address;
 import dev.cascade.node.World;
 import dev.cascade.testkit.Peer.Note;
 import java.time.Duration;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,6 +132,56 @@ class ProgressScenarioTest {
             .under(crashes("server"));
 
     assertThat(warningsOf(search, 1)).contains("get k1 by client-1/client never ends");
+  }
+
+  @Test
+  void findsAKeyThatWaitsBesideOthers() {
+    FaultSearchAssert search =
+        assertThat(
+                system(
+                    1,
+                    server(".* k1", ""),
+                    1,
+                    client(
+                        client -> {
+                          if (client.open.isEmpty()) ask(client, SERVER, "get k1");
+                          ask(client, SERVER, "get k2");
+                        })))
+            .under(crashes("server"));
+
+    assertThatThrownBy(() -> search.holdsWith(1, RESTART.replace("1s", "2050ms")))
+        .message()
+        .containsIgnoringWhitespaces("No \"get k1\" of client-1/client succeeds", "Maybe it hangs");
+  }
+
+  record Op(String type, String object, boolean isFast, Integer value)
+      implements SequentialOperation<Integer, Integer> {
+    @Override
+    public Integer initial() {
+      return 0;
+    }
+
+    @Override
+    public Integer next(Integer state) {
+      return value == null ? state : value;
+    }
+
+    @Override
+    public Integer result(Integer state) {
+      return state;
+    }
+  }
+
+  @Test
+  void oneRecordCanHoldSeveralKinds() {
+    assertThat(
+            Stream.of(
+                    new Op("put", "a", true, 1),
+                    new Op("put", "b", true, 2),
+                    new Op("get", "a", true, null))
+                .map(one -> OperationKind.of(one).name())
+                .distinct())
+        .containsExactly("Op put isFast=true", "Op get isFast=true value=null");
   }
 
   @Test

@@ -18,10 +18,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.fault.FaultKind;
 import dev.cascade.node.Address;
+import dev.cascade.node.World;
 import dev.cascade.testkit.Peer.Note;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Issue 82: a check that could not have failed does not pass, and what may be intended warns. */
@@ -107,19 +110,39 @@ class SearchCoverageScenarioTest {
         "has published no Integer since its restart");
   }
 
+  private static FaultSearchAssert onlyTheFirstPublishes(BiConsumer<Peer, Object> second) {
+    return assertThat(
+            system(
+                2,
+                (server, message) -> {
+                  if (server.env.self().equals(SERVER)) server.env.publish(++server.count);
+                  else second.accept(server, message);
+                },
+                1,
+                IDLE))
+        .under(pauses());
+  }
+
   @Test
-  void warnsOfAReplicaThatNeverPublished() {
+  void comparisonNeedsEachReplicaUnlessItWithdraws() {
+    Predicate<World> areEqual =
+        world -> world.current(Integer.class).stream().distinct().count() == 1;
+
+    assertInconclusive(
+        onlyTheFirstPublishes(IDLE).atEnd("equal", areEqual),
+        "server-2/server runs, but has never published");
+    onlyTheFirstPublishes((server, message) -> server.env.withdraw())
+        .atEnd("equal", areEqual)
+        .holdsIn(1);
+  }
+
+  @Test
+  void warnsOfASilentReplicaIfEachIsJudgedAlone() {
     FaultSearchAssert search =
-        assertThat(
-                system(
-                    2,
-                    (server, message) -> {
-                      if (server.env.self().equals(SERVER)) server.env.publish(++server.count);
-                    },
-                    1,
-                    IDLE))
-            .under(pauses())
-            .atEnd("equal", world -> world.current(Integer.class).stream().distinct().count() == 1);
+        onlyTheFirstPublishes(IDLE)
+            .atEnd(
+                "advanced",
+                world -> world.current(Integer.class).stream().allMatch(count -> count > 1));
 
     assertThat(warningsOf(search, 1)).contains("server-2/server runs, but has never published");
   }

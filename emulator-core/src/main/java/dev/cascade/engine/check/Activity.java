@@ -19,6 +19,8 @@ public final class Activity {
   private final Map<Route, Long> lastSentNanos = new LinkedHashMap<>();
   private final Usages timers = new Usages();
   private long effects;
+  private long unfollowedMessages;
+  private boolean hasExceededAtOnce;
 
   private record Route(String fromHost, Address to) {}
 
@@ -38,7 +40,23 @@ public final class Activity {
     Route route = new Route(from.host(), to);
     if (lastSentNanos.size() < FOLLOWED_MAX || lastSentNanos.containsKey(route)) {
       lastSentNanos.put(route, nowNanos);
+    } else {
+      unfollowedMessages++;
     }
+  }
+
+  /** The number of messages that {@link #receivers} omits. */
+  public long unfollowedMessages() {
+    return unfollowedMessages;
+  }
+
+  /** Notes that a replayed fault has made too many hosts fail. */
+  public void exceededAtOnce() {
+    hasExceededAtOnce = true;
+  }
+
+  public boolean hasExceededAtOnce() {
+    return hasExceededAtOnce;
   }
 
   public void usedDisk() {

@@ -81,9 +81,29 @@ public final class BlindSpots {
   }
 
   /**
-   * Notes a process that never published what its peers do, if a replica that lags would matter.
+   * Describes a write that a crash has doubled, if the condition would be false with both
+   * publishes.
    */
-  public void addMuteReplicas(List<Address> running, Usages doubts) {
+  public Optional<String> unseenRepeat(VoidStates states) {
+    return states.repeats().stream()
+        .filter(
+            one ->
+                watch.openLapse().isEmpty()
+                    && new SupposedWorld(
+                            world, one.process(), one.state().getClass(), one.state(), true)
+                        .refutes(invariant))
+        .findFirst()
+        .map(
+            one ->
+                "%s changed its file (%s) twice for %s, but a crash prevented the first publish. With both, the condition is false. Maybe publish right after the sync that makes it true?"
+                    .formatted(one.process(), one.file(), one.state()));
+  }
+
+  /**
+   * Describes a process that never published what its peers do, if the condition compares them. If
+   * it judges each alone, as it may with leaders, such a process is a doubt.
+   */
+  public Optional<String> muteReplica(List<Address> running, Usages doubts) {
     for (Class<?> type : watch.readTypes().current()) {
       SortedMap<Address, ?> states = world.byProcess(type);
       for (Address process : running) {
@@ -95,19 +115,31 @@ public final class BlindSpots {
         if (peer != null
             && !states.containsKey(process)
             && !world.hasPublished(process, type)
+            && !world.hasWithdrawn(process)
             && !isFalseWith(process, type, states.get(peer))
             && isFalseWith(process, type, world.ever(type).get(0))) {
-          doubts.add(
-              Usage.doubt(
-                  invariant.name(),
-                  "%s runs, but has never published a %s, so the condition overlooks it. Maybe publish at the start?"
-                      .formatted(process, type.getSimpleName())));
+          String words =
+              "%s runs, but has never published a %s, so the condition overlooks it. Maybe publish at the start, or call env.withdraw() there?"
+                  .formatted(process, type.getSimpleName());
+          if (!isFalseIfAllHave(world.ever(type).get(0), process, type)) {
+            return Optional.of(words);
+          }
+          doubts.add(Usage.doubt(invariant.name(), words));
         }
       }
     }
+    return Optional.empty();
+  }
+
+  private boolean isFalseIfAllHave(Object state, Address missing, Class<?> type) {
+    SupposedWorld all = new SupposedWorld(world, missing, type, state, false);
+    for (Address process : world.byProcess(type).keySet()) {
+      all = new SupposedWorld(all, process, type, state, false);
+    }
+    return all.refutes(invariant);
   }
 
   private boolean isFalseWith(Address process, Class<?> type, @Nullable Object state) {
-    return new SupposedWorld(world, process, type, state).refutes(invariant);
+    return new SupposedWorld(world, process, type, state, false).refutes(invariant);
   }
 }

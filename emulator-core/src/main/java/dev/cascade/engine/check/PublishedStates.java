@@ -10,8 +10,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -52,6 +54,7 @@ final class PublishedStates implements World {
   private final List<PublishedState> blamed = new ArrayList<>();
   private final SortedMap<Address, Map<Class<?>, PublishedState>> lost =
       new TreeMap<>(); // in crashes
+  private final Set<Address> withdrawn = new TreeSet<>();
   private ReadTypes asked = new ReadTypes();
   private long hash;
   private boolean hasReadAny;
@@ -98,6 +101,11 @@ final class PublishedStates implements World {
   /** Notes that a process has no state on purpose. */
   void forget(Address process) {
     lost.remove(process);
+    withdrawn.add(process);
+  }
+
+  boolean hasWithdrawn(Address process) {
+    return withdrawn.contains(process);
   }
 
   /** The last states of processes that have ended since, and have published none in their place. */

@@ -16,8 +16,10 @@ import org.jspecify.annotations.Nullable;
  * The world with one state more, to try whether a condition depends on a state that is missing.
  *
  * @param state null for one that can be counted, but not read
+ * @param isRepeat whether it doubles an earlier publish, and is not a current state
  */
-record SupposedWorld(World real, Address process, Class<?> stateType, @Nullable Object state)
+record SupposedWorld(
+    World real, Address process, Class<?> stateType, @Nullable Object state, boolean isRepeat)
     implements World {
 
   /** Whether a condition is false here; not if it fails on a state that it cannot read. */
@@ -39,7 +41,7 @@ record SupposedWorld(World real, Address process, Class<?> stateType, @Nullable 
   @Override
   public <T> SortedMap<Address, T> byProcess(Class<T> type) {
     SortedMap<Address, T> all = new TreeMap<>(real.byProcess(type));
-    if (type == stateType) {
+    if (type == stateType && !isRepeat) {
       all.put(process, type.cast(state));
     }
     return all;
@@ -53,6 +55,11 @@ record SupposedWorld(World real, Address process, Class<?> stateType, @Nullable 
   @Override
   public <T> List<T> ever(Class<T> type) {
     List<T> all = real.ever(type);
+    if (isRepeat && all.contains(state)) {
+      List<T> doubled = new ArrayList<>(all);
+      doubled.add(all.indexOf(state), type.cast(state));
+      return doubled;
+    }
     return type == stateType && all.isEmpty() ? current(type) : all;
   }
 

@@ -31,6 +31,8 @@ public record Usage(Topic topic, String owner, String subject, long asked, long 
     TIMER,
     /** An address that got messages, and whether a process ever had it. */
     ADDRESS,
+    /** A replayed fault that made more hosts fail than {@code atOnce} allows. */
+    EXCESS,
     /** A sentence on something in this run that may be intended, or a defect. */
     DOUBT
   }

@@ -21,7 +21,11 @@ public final class FileTable {
   private record Change(long number, String file, @Nullable Object before) {}
 
   /** A log that shares its earlier records with its earlier versions. */
-  private record Appended(@Nullable Object before, Object last) {}
+  private record Appended(@Nullable Object before, Object last, int count) {
+    Appended(@Nullable Object before, Object last) {
+      this(before, last, before instanceof Appended log ? log.count + 1 : 1);
+    }
+  }
 
   private final Map<String, Object> files = new TreeMap<>();
   private final Deque<Change> unsynced = new ArrayDeque<>(0);
@@ -63,6 +67,12 @@ public final class FileTable {
   public @Nullable Object read(String file) {
     Object content = files.get(file);
     return content instanceof Appended ? records(file) : content;
+  }
+
+  /** Returns a value that differs after each change: the content, or a log's number of appends. */
+  public @Nullable Object summary(String file) {
+    Object content = files.get(file);
+    return content instanceof Appended log ? (Object) log.count() : content;
   }
 
   public List<Object> records(String file) {

@@ -61,6 +61,17 @@ final class FailedHosts {
     return failed;
   }
 
+  /**
+   * Counts the fault of a step. Without the faults that shrinking took, a host may be ready later.
+   */
+  void replay(DrawnFault fault) {
+    drawn.add(fault);
+    long now = engine.nowNanos();
+    if (!byEntry.isEmpty() && room(fault.kind(), now, at(now), List.of()) < 0) {
+      engine.inspection().activity().exceededAtOnce();
+    }
+  }
+
   /** The number of further hosts that a fault may hit; negative if too many have failed. */
   int room(FaultKind.Type type, long nowNanos, Set<String> failed, List<HostInfo> hosts) {
     return space.atOnce() == null || !type.failsHosts()

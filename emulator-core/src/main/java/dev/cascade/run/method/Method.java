@@ -22,6 +22,7 @@ import dev.cascade.run.MissedFault;
 import dev.cascade.run.RunJournal;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.scenario.DrawnFault;
+import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.FaultReach;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
@@ -70,6 +71,7 @@ public final class Method {
   private final List<MethodStep> waiting = new ArrayList<>();
   private final PropertyWatch visible;
   private final @Nullable FaultDraw draw;
+  private final @Nullable FailedHosts replayed;
   private final Calm calm;
   private final Interruptions interruptions;
   private final Set<String> seen = new TreeSet<>();
@@ -113,6 +115,10 @@ public final class Method {
     this.draw =
         scenario.drawsFaults()
             ? new FaultDraw(scenario, engine, agenda, calm, this::perform)
+            : null;
+    this.replayed =
+        draw == null && scenario.faults() != null
+            ? new FailedHosts(scenario, engine, new ArrayList<>())
             : null;
     if (draw != null) {
       interruptions.drawWith(draw);
@@ -304,6 +310,9 @@ public final class Method {
   private void perform(MethodStep step) {
     long now = engine.nowNanos();
     calm.add(step, startNanos(step));
+    if (replayed != null) {
+      DrawnSteps.drawn(step).ifPresent(replayed::replay);
+    }
     engine.beginStep(step.name());
     if (step.deed() instanceof MethodStep.Inject inject) {
       inject(now, step, inject.fault());

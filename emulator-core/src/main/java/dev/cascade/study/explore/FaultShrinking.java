@@ -1,5 +1,6 @@
 package dev.cascade.study.explore;
 
+import dev.cascade.engine.check.Usage;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.fault.FaultSpaceCopy;
@@ -165,7 +166,7 @@ public final class FaultShrinking {
     try (Batch<Verdict> batch = runner.start(List.of(variant), seeds, Evaluation.VERDICT)) {
       for (Finished<Verdict> run : batch) {
         progress.accept(++runs);
-        if (run.result().firstViolation(check) != null) {
+        if (run.result().firstViolation(check) != null && isWithinLimits(run.result())) {
           RunResult found = run.result();
           List<DrawnFault> faults =
               candidate.drawsFaults()
@@ -178,6 +179,11 @@ public final class FaultShrinking {
       }
     }
     return false;
+  }
+
+  private static boolean isWithinLimits(RunResult run) {
+    return run.findings().checks().usage().stream()
+        .noneMatch(one -> one.topic() == Usage.Topic.EXCESS);
   }
 
   private boolean isOver() {

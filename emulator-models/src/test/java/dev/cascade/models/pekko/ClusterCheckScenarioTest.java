@@ -11,7 +11,10 @@ import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.engine.check.Usage;
 import dev.cascade.fault.FaultKind;
+import dev.cascade.fault.FaultSpace;
+import dev.cascade.fault.FaultSpaceCopy;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
@@ -19,6 +22,7 @@ import dev.cascade.run.diagram.MessageLines;
 import dev.cascade.run.diagram.MessagesSvg;
 import dev.cascade.run.diagram.SpaceTime;
 import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.Scenario;
 import dev.cascade.testkit.Counterexample;
 import java.time.Duration;
 import java.util.List;
@@ -242,6 +246,29 @@ class ClusterCheckScenarioTest {
                     "pekko.cluster.seed-nodes = [\"pekko://node@a:1\", \"pekko://node@b:1\"]"))
         .hasMessageContainingAll("sees node-1 Up", "sees node-2, node-3 Up");
     check.accept("");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"17s, true", "70s, false"})
+  void replayNotesACrashBeforeTheLastNodeIsBack(String second, boolean isExcess) {
+    Scenario scenario = checking(72, empty(""), CONVERGES).scenario();
+    Scenario limited =
+        DrawnSteps.drawing(
+            scenario, FaultSpaceCopy.of(FaultSpace.of()).atOnce(1).draw(false).build());
+
+    RunResult run =
+        Emulation.of(limited)
+            .with(
+                DrawnSteps.adding(
+                    List.of(
+                        "{at: 15s, action: crash, target: node-3, duration: 1s}",
+                        "{at: %s, action: crash, target: node-2, duration: 1s}".formatted(second))))
+            .run();
+
+    assertThat(
+            run.findings().checks().usage().stream()
+                .anyMatch(one -> one.topic() == Usage.Topic.EXCESS))
+        .isEqualTo(isExcess);
   }
 
   @ParameterizedTest
