@@ -22,7 +22,7 @@ public final class Guard {
   private final Recent recent = new Recent();
   private List<Shard> all = List.of();
   private Thread owner = Thread.currentThread();
-  private boolean working = true; // construction counts as work
+  private volatile boolean working = true; // construction counts as work
   private @Nullable Moment failedAt; // written before the failure itself
   private @Nullable PlainProcesses plain; // only in a search with such processes
   private volatile boolean isStuck;
@@ -303,6 +303,10 @@ public final class Guard {
       return;
     }
     isStuck = true;
+    if (!working) { // the owner has just left, and might never be released
+      isStuck = false;
+      return;
+    }
     fail(RunFailure.Kind.STUCK, actor, message, turn.trace());
     StuckThreads.unwind(turn.thread());
     owner.interrupt();
