@@ -100,6 +100,7 @@ final class Rules {
               "dev.cascade.engine.agent.ClockAndChance",
               "recognizes the real clock, to replace it"),
           Map.entry("dev.cascade.engine.agent.EarlyReferences", "the same for method references"),
+          Map.entry("dev.cascade.engine.agent.RealClock", "recognizes real times, to warn of them"),
           Map.entry(
               "dev.cascade.run.WallClock",
               "slows a run to the wall clock and stops one after a limit"),

@@ -1,11 +1,14 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.agent.Instrumenting;
-import dev.cascade.engine.agent.OutsideReadings;
+import dev.cascade.engine.agent.QueueWorkers;
 import dev.cascade.engine.agent.RealCall;
+import dev.cascade.engine.agent.RealClock;
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.random.RandomStream;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,15 +23,20 @@ import java.util.TreeSet;
  * more.
  */
 final class PlainProcesses implements Sentry.Emulator {
+  /** Nine years, which no machine has been up: emulated and real nanoTime differ by their size. */
+  private static final long UPTIME_NANOS = 1L << 58;
+
+  private static final long START_NANOS = Duration.between(Instant.EPOCH, START).toNanos();
+
   private final Shard shard;
   private final Sentry sentry;
   private final Map<String, Machine> machines = new TreeMap<>();
-  private final Map<String, Long> readings = new TreeMap<>(); // by calling method
+  private final Set<String> feeders = new TreeSet<>(); // methods that have added to a queue
   private final Map<String, String> doubts = new TreeMap<>(); // by the method to allow
-  private String answered = "";
 
   /** It outlasts a reboot, after which random ids must differ from the earlier ones. */
-  private record Machine(long nanoOrigin, Random random, Set<String> allowed) {}
+  private record Machine(
+      long nanoOrigin, Random random, Set<String> allowed, Map<RealClock, Long> lastReadings) {}
 
   PlainProcesses(Shard shard) {
     Instrumenting.installForPlainProcesses();
@@ -50,7 +58,11 @@ final class PlainProcesses implements Sentry.Emulator {
         name -> {
           RandomStream stream = shard.stream("jdk").fork(name);
           Random random = new Random(stream.nextLong());
-          return new Machine(Sentry.Emulator.nanoOrigin(random), random, new TreeSet<>());
+          return new Machine(
+              UPTIME_NANOS + Sentry.Emulator.nanoOrigin(random),
+              random,
+              new TreeSet<>(),
+              new EnumMap<>(RealClock.class));
         });
   }
 
@@ -84,33 +96,48 @@ final class PlainProcesses implements Sentry.Emulator {
   }
 
   @Override
-  public void answering(String caller) {
-    answered = caller;
+  public void feeding(Object queue, String caller) {
+    if (feeders.add(caller) && QueueWorkers.isAnyWaitingAt(queue.getClass())) {
+      doubts.put(
+          caller,
+          "A process adds to a queue%s that a real thread may take from. The search does not test that thread's work. Use a child actor."
+              .formatted(Sentry.place()));
+    }
   }
 
-  /** Walking the stack is costly, so only a method's 1st, 2nd, 4th, … reading does it. */
-  private void noteReading() {
-    if (Long.bitCount(readings.merge(answered, 1L, Long::sum)) == 1) {
-      OutsideReadings.aroundThisTurn()
-          .forEach(
-              (method, place) ->
-                  doubts.put(
-                      method,
-                      "The clock is also read outside the processes (%s). A timeout that counts from that time may never fire. Read it inside the process."
-                          .formatted(place)));
+  @Override
+  public void comparing(double first, double second, String caller) {
+    Machine machine = isInTurn() ? machines.get(host().name()) : null;
+    if (machine == null || doubts.containsKey(caller)) {
+      return;
+    }
+    for (Map.Entry<RealClock, Long> last : machine.lastReadings().entrySet()) {
+      if (last.getKey().isMixed(first, second, last.getValue(), shard.nowNanos())) {
+        doubts.put(
+            caller,
+            "A process compares its emulated clock with a real time%s, maybe from a static field or the test. Such a timeout fires at once or never. Read both times inside the process."
+                .formatted(Sentry.place()));
+      }
     }
   }
 
   @Override
   public Instant now() {
-    noteReading();
-    return START.plusNanos(host().clockNanos());
+    return Instant.EPOCH.plusNanos(read(RealClock.WALL, START_NANOS + host().clockNanos()));
   }
 
   @Override
   public long nanoTime() {
-    noteReading();
-    return machine().nanoOrigin() + host().monotonicNanos();
+    return read(RealClock.MONOTONIC, machine().nanoOrigin() + host().monotonicNanos());
+  }
+
+  /** A static field outlasts host and run, so it gets the real time, which can be recognized. */
+  private long read(RealClock clock, long emulatedNanos) {
+    if (Sentry.isInitializingClass()) {
+      return clock.nanos();
+    }
+    machine().lastReadings().put(clock, emulatedNanos);
+    return emulatedNanos;
   }
 
   @Override

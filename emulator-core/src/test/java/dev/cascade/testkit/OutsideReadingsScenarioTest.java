@@ -8,18 +8,27 @@ import dev.cascade.fault.FaultKind;
 import dev.cascade.node.Env;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Scenario;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
+import scala.concurrent.duration.Deadline;
 
 /** Times, generators and threads that a plain process has from outside its run. */
 class OutsideReadingsScenarioTest {
@@ -34,6 +43,16 @@ class OutsideReadingsScenarioTest {
     static boolean isLong() {
       return System.nanoTime() - START > ofSeconds(5).toNanos();
     }
+  }
+
+  private static final class InLambda {
+    static final long START = LongStream.generate(() -> System.nanoTime()).limit(1).sum();
+  }
+
+  private static long millisAtDepth(int calls) {
+    return calls == 0
+        ? System.currentTimeMillis()
+        : LongStream.of(0).map(unused -> millisAtDepth(calls - 1)).sum();
   }
 
   private static final class Background {
@@ -68,15 +87,15 @@ class OutsideReadingsScenarioTest {
   @Test
   void staticReadingWarnsInEachSearchThatUsesItAndInNoOther() {
     assertThat(warnings(env -> Uptime.isLong()))
-        .contains("Uptime.<clinit>", "(OutsideReadingsScenarioTest.java:")
+        .contains("Uptime.isLong", "(OutsideReadingsScenarioTest.java:")
         .isEqualTo(warnings(env -> Uptime.isLong()));
     assertThat(warnings(env -> inAMinute())).doesNotContain("clock");
   }
 
   @Test
-  void deadlineOfTheTestWarnsIfAProcessReadsTheClockUnlessAllowed() {
+  void deadlineOfTheTestWarnsUnlessAllowed() {
     Instant deadline = inAMinute();
-    String method = getClass().getName() + ".inAMinute";
+    String method = getClass().getName() + ".deadlineOfTheTestWarnsUnlessAllowed";
 
     assertThat(warnings(env -> Instant.now().isAfter(deadline))).contains(method);
     assertThat(warnings(env -> deadline)).doesNotContain(method);
@@ -84,9 +103,86 @@ class OutsideReadingsScenarioTest {
             warnings(
                 env -> {
                   env.allow(method);
-                  return Instant.now();
+                  return Instant.now().isAfter(deadline);
                 }))
         .doesNotContain(method);
+  }
+
+  @Test
+  void staticReadingInALambdaWarns() {
+    assertThat(warnings(env -> System.nanoTime() - InLambda.START)).contains("real time");
+  }
+
+  @Test
+  void deepReadingWarnsWhenAnotherThreadRunsTheSearch() {
+    long deadline = millisAtDepth(4) + 5000;
+
+    assertThat(
+            CompletableFuture.supplyAsync(
+                    () -> warnings(env -> deadline < System.currentTimeMillis()))
+                .join())
+        .contains("real time");
+  }
+
+  @Test
+  void readingWarnsInOtherTypesAndUnits() {
+    long nanos = System.nanoTime();
+    Instant instant = Instant.now();
+    ZonedDateTime zoned = ZonedDateTime.now(ZoneOffset.UTC);
+    Deadline deadline = Deadline.now();
+    List<Function<Env<Object>, Object>> uses =
+        List.of(
+            env -> Long.compare(nanos, System.nanoTime()),
+            env -> System.nanoTime() / 1e9 - nanos / 1e9,
+            env -> System.currentTimeMillis() / 1000 > instant.getEpochSecond(),
+            env -> System.nanoTime() / 1_000_000_000 - nanos / 1_000_000_000,
+            env -> Duration.between(instant, Instant.now()),
+            env -> ChronoUnit.SECONDS.between(instant, Instant.now()),
+            env -> zoned.until(ZonedDateTime.now(ZoneOffset.UTC), ChronoUnit.SECONDS),
+            env -> deadline.isOverdue(),
+            env -> deadline.timeLeft());
+
+    assertThat(uses).allSatisfy(use -> assertThat(warnings(use)).contains("real time"));
+  }
+
+  @Test
+  void stopwatchOfTheTestAndSoundTimeoutsDoNotWarn() {
+    long stopwatch = System.nanoTime();
+    long timeoutLikeUptime = ofSeconds(stopwatch / 1_000_000_000).toNanos();
+
+    assertThat(
+            warnings(
+                env ->
+                    List.of(
+                        stopwatch > 0,
+                        System.nanoTime() - timeoutLikeUptime,
+                        System.nanoTime() < Long.MAX_VALUE,
+                        Instant.now().isAfter(Instant.MIN),
+                        Instant.now().isBefore(inAMinute()))))
+        .doesNotContain("clock");
+  }
+
+  @Test
+  void queueWarnsOnlyWhileARealThreadWaits() throws InterruptedException {
+    BlockingQueue<String> jobs = new LinkedBlockingQueue<>();
+    Thread worker =
+        new Thread(
+            () -> {
+              try {
+                jobs.take();
+              } catch (InterruptedException ended) {
+                Thread.currentThread().interrupt();
+              }
+            });
+    worker.setDaemon(true);
+    worker.start();
+    while (LockSupport.getBlocker(worker) == null) {
+      Thread.onSpinWait();
+    }
+
+    assertThat(warnings(env -> jobs.add("job"))).contains("real thread");
+    worker.join();
+    assertThat(warnings(env -> jobs.add("job"))).doesNotContain("real thread");
   }
 
   @Nested
@@ -100,7 +196,7 @@ class OutsideReadingsScenarioTest {
 
     @Test
     void readingInTheSetupWarns() {
-      assertThat(warnings(env -> System.currentTimeMillis() - startMillis)).contains(".begin");
+      assertThat(warnings(env -> System.currentTimeMillis() - startMillis)).contains("real time");
     }
   }
 

@@ -75,7 +75,7 @@ final class CallRewriter extends MethodVisitor {
           public MethodVisitor visitMethod(
               int access, String name, String descriptor, String signature, String[] thrown) {
             MethodVisitor next = super.visitMethod(access, name, descriptor, signature, thrown);
-            String caller = type + "." + LAMBDA.matcher(name).replaceFirst("$1");
+            String caller = caller(type, name);
             return RealCall.isHarmless(caller)
                 ? next
                 : new CallRewriter(
@@ -88,6 +88,11 @@ final class CallRewriter extends MethodVisitor {
         },
         0);
     return writer.toByteArray();
+  }
+
+  /** Names a method as users allow it: a lambda counts as the method around it. */
+  static String caller(String type, String method) {
+    return type + "." + LAMBDA.matcher(method).replaceFirst("$1");
   }
 
   private static Map<String, Integer> locals(ClassReader reader) {

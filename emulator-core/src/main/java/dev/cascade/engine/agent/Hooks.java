@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The methods that rewritten classes call; no API. They do nothing outside a host's turn. */
 public final class Hooks {
+  /** Below any emulated time, even one in seconds; it spares most comparisons the look-up. */
+  private static final long LEAST_TIME = 1L << 28;
+
   private Hooks() {}
 
   /** Precedes a call that matches a rule; the values are its receiver and arguments. */
@@ -60,6 +63,35 @@ public final class Hooks {
   /** Precedes each backward jump, and the body of each lambda. */
   public static void looping() {
     StuckThreads.poll();
+  }
+
+  /** Precedes a comparison or subtraction, and returns its first operand. */
+  public static long comparing(long first, long second, String caller) {
+    if (first > LEAST_TIME || second > LEAST_TIME) {
+      report((double) first, (double) second, caller);
+    }
+    return first;
+  }
+
+  public static double comparing(double first, double second, String caller) {
+    if (first > LEAST_TIME || second > LEAST_TIME) {
+      report(first, second, caller);
+    }
+    return first;
+  }
+
+  public static void comparing(@Nullable Object first, @Nullable Object second, String caller) {
+    if (isInTurn()) {
+      report(RealClock.numberOf(first), RealClock.numberOf(second), caller);
+    }
+  }
+
+  private static void report(double first, double second, String caller) {
+    Sentry sentry = Sentry.current();
+    Sentry.Emulator emulator = sentry == null ? null : sentry.emulator();
+    if (emulator != null) {
+      emulator.comparing(first, second, caller);
+    }
   }
 
   /** Follows a call that has seeded a generator. */

@@ -71,7 +71,10 @@ public final class Instrumenting implements ClassFileTransformer {
           isInstalled = false; // until the loaded classes are rewritten
           // Loads what transform() needs.
           fileOf(Instrumenting.class)
-              .ifPresent(file -> LoopRewriter.rewrite(CallRewriter.rewrite(file)));
+              .ifPresent(
+                  file ->
+                      LoopRewriter.rewrite(
+                          ComparisonRewriter.rewrite("", CallRewriter.rewrite(file))));
           CallTable table = CallTable.current();
           Map<Class<?>, byte[]> files = new LinkedHashMap<>();
           addLoaded(jvm, files);
@@ -82,7 +85,11 @@ public final class Instrumenting implements ClassFileTransformer {
                 .warnings()
                 .forEach(
                     warning -> Wrapping.of("warning: " + warning, 2).forEach(System.err::println));
-            table = table.with(early.redirects()).with(ClockAndChance.ALL);
+            table =
+                table
+                    .with(early.redirects())
+                    .with(ClockAndChance.ALL)
+                    .with(List.of(QueueWorkers.FEEDING));
           }
           table.with(redirects).makeCurrent();
           if (!isTransforming) {
@@ -112,7 +119,8 @@ public final class Instrumenting implements ClassFileTransformer {
     files.forEach(
         (type, file) -> {
           if ((CallTable.current().concerns(type.getName(), file)
-                  || getsPolls(type.getName(), file))
+                  || getsPolls(type.getName(), file)
+                  || ComparisonRewriter.concerns(type.getName(), file))
               && canBeLinked(type)) {
             concerned.add(type);
           }
@@ -201,6 +209,9 @@ public final class Instrumenting implements ClassFileTransformer {
       }
       byte[] hooked =
           CallTable.current().concerns(type, bytes) ? CallRewriter.rewrite(bytes) : null;
+      if (ComparisonRewriter.concerns(type, bytes)) {
+        hooked = ComparisonRewriter.rewrite(type, hooked == null ? bytes : hooked);
+      }
       return getsPolls(type, bytes)
           ? LoopRewriter.rewrite(hooked == null ? bytes : hooked)
           : hooked;

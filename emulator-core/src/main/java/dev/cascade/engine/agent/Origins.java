@@ -90,6 +90,12 @@ public final class Origins {
     return !isFramework(name) && !startsWithAny(name, WITHOUT_POLLS);
   }
 
+  static boolean mayCompareTimes(String name) {
+    return needsPolls(name)
+        || name.equals("scala.concurrent.duration.Deadline")
+        || name.equals("com.google.common.base.Stopwatch");
+  }
+
   /** Whether a class is of the user's code, or of one of its libraries. */
   static boolean isUsers(Class<?> type) {
     return !isFramework(type.getName()) && isChecked(type);

@@ -98,7 +98,6 @@ public final class RedirectedCall {
     if (!isAnswered()) {
       return proceed(values);
     }
-    ClockAndChance.emulator().answering(caller);
     return redirect.answer().to(this, values);
   }
 }

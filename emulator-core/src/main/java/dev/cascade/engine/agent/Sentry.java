@@ -22,6 +22,7 @@ public final class Sentry {
   private final @Nullable Emulator emulator;
   private final Set<Object> generators = Collections.newSetFromMap(new WeakHashMap<>());
   private volatile @Nullable Throwable failure; // a foreign thread may set it
+  private volatile boolean isRefused;
 
   /** The state from which {@link Redirect}s answer a copy's calls. */
   public interface Emulator {
@@ -58,8 +59,11 @@ public final class Sentry {
     /** Learns that a static initializer hands work to a real thread, which is not refused. */
     default void initializerUsesThread(String caller) {}
 
-    /** Learns which method makes the call that is answered next. */
-    default void answering(String caller) {}
+    /** Learns the operands of a comparison or subtraction, which may be times. */
+    default void comparing(double first, double second, String caller) {}
+
+    /** Learns that a method is about to add to a blocking queue. */
+    default void feeding(Object queue, String caller) {}
 
     /** Says what to do about a call that no redirect answers, in whole sentences. */
     String advice(RealCall.Kind kind, String caller);
@@ -96,6 +100,11 @@ public final class Sentry {
 
   public boolean hasFailed() {
     return failure != null;
+  }
+
+  /** Whether the first failure is a refusal, and not an exception of the code. */
+  public boolean isRefused() {
+    return isRefused;
   }
 
   /** Runs a turn of the copy, and throws its first failure. */
@@ -143,6 +152,9 @@ public final class Sentry {
   /** Fails the run, and returns an exception for the caller to throw. */
   public IllegalStateException refuse(String message) {
     IllegalStateException refusal = new IllegalStateException(message);
+    if (failure == null) {
+      isRefused = true;
+    }
     fail(refusal);
     if (emulator != null) {
       emulator.refused(refusal);
@@ -269,7 +281,7 @@ public final class Sentry {
                     .anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
   }
 
-  static boolean isTurn(StackWalker.StackFrame frame) {
+  private static boolean isTurn(StackWalker.StackFrame frame) {
     return frame.getClassName().equals("dev.cascade.engine.Shard")
         || (frame.getClassName().equals(Sentry.class.getName())
             && frame.getMethodName().equals("turn"));
