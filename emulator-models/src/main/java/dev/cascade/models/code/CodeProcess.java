@@ -1,5 +1,6 @@
 package dev.cascade.models.code;
 
+import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.node.Env;
@@ -60,10 +61,18 @@ final class CodeProcess implements Host {
           env.context().getSelf().tell(new Step(() -> code.start().accept(host)));
           return Behaviors.receiveMessage(
               step -> {
-                host.sentry.turn(step.work());
+                host.turn(step.work());
                 return Behaviors.same();
               });
         });
+  }
+
+  private void turn(Runnable work) {
+    try {
+      sentry.turn(work);
+    } catch (IllegalStateException failure) {
+      throw sentry.isRefused() ? new CannotEmulateException(failure) : failure;
+    }
   }
 
   @Override

@@ -214,6 +214,19 @@ class DetectionScenarioTest {
   }
 
   @Test
+  void wrapsARefusalAt80Columns() {
+    Emulation emulation =
+        Shop.with(host -> host.scheduler().schedule(() -> Instant.now(), 1, SECONDS));
+
+    assertThatThrownBy(() -> EmulationAssertions.assertThat(emulation).isRepeatable())
+        .satisfies(
+            refusal ->
+                assertThat(refusal.getMessage().lines().takeWhile(line -> !line.contains("seed:")))
+                    .anyMatch(line -> line.contains("JavaCode.allowing"))
+                    .allMatch(line -> line.length() <= 80 || !line.strip().contains(" ")));
+  }
+
+  @Test
   void aClientThatCopiesShareFailsTheRun() {
     AtomicReference<Host> first = new AtomicReference<>();
     JavaCode sharing =
