@@ -1,15 +1,14 @@
 package dev.cascade.cli;
 
+import static dev.cascade.cli.GateRun.COMPOSE;
+import static dev.cascade.cli.GateRun.PODS;
 import static dev.cascade.study.audit.result.Comparison.Verdict.OPEN;
 import static dev.cascade.study.audit.result.Comparison.Verdict.PASSED;
 import static dev.cascade.study.audit.result.Comparison.Verdict.WORSE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.study.audit.result.Comparison.Verdict;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,29 +19,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** An objection needs a deep cut or a stated need, and an outage is no pass (issue 82). */
 @Tag("incident")
 class GateEvidenceScenarioTest {
-  private static final String COMPOSE =
-      "services: {web: {image: example/shop, ports: ['80:8000'], %s}}";
-
-  private static final String PODS =
-      """
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: web}
-      spec:
-        replicas: 2
-        selector: {matchLabels: {app: web}}
-        template:
-          metadata: {labels: {app: web}}
-          spec:
-            terminationGracePeriodSeconds: %s
-            containers:
-              - {name: main, image: example/shop, ports: [{containerPort: 8080}], %s}
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata: {name: web}
-      spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 8080}]}
-      """;
 
   private static final String TWO_PATHS =
       """
@@ -71,8 +47,7 @@ class GateEvidenceScenarioTest {
             rate: %s
       """;
 
-  /** Files in which each side has its own text for the @. */
-  private record Inputs(String system, String facts) {
+  private record Inputs(String system, String facts) implements GateRun.Template {
     Change gives(String before, String after, Verdict verdict, String words) {
       return new Change(this, before, after, verdict, words);
     }
@@ -95,7 +70,10 @@ class GateEvidenceScenarioTest {
   }
 
   private static Inputs pod(String grace, String keys) {
-    return new Inputs(PODS.formatted(grace, keys), "services: {web: {rate: 2/s}}");
+    return new Inputs(
+        PODS.formatted(keys)
+            .replaceFirst("( +)containers:", "$1terminationGracePeriodSeconds: " + grace + "\n$0"),
+        "services: {web: {rate: 2/s}}");
   }
 
   private static Inputs liveness(String keys) {
@@ -135,34 +113,14 @@ class GateEvidenceScenarioTest {
         pod("@", hook.formatted("20")).gives("30", "25", WORSE, "shorter-grace/web"));
   }
 
-  private String side(String name, Inputs files, String value) throws IOException {
-    Path side = Files.createDirectories(folder.resolve(name));
-    Path system =
-        side.resolve(files.system().startsWith("services") ? "compose.yaml" : "shop.yaml");
-    Files.writeString(system, files.system().replace("@", value));
-    if (files.facts().isEmpty()) {
-      return system.toString();
-    }
-    Files.createDirectories(side.resolve(".cascade"));
-    Files.writeString(side.resolve(".cascade/system.yaml"), files.facts().replace("@", value));
-    return side.toString();
-  }
-
   @ParameterizedTest
   @MethodSource("timeouts")
   void judgesTimeouts(Change change) throws IOException {
-    String before = side("old", change.files(), change.before());
-    String after = side("new", change.files(), change.after());
+    GateRun run = GateRun.of(folder, change.files(), change.before(), change.after());
 
-    Cli.Said said =
-        new Cli(folder)
-            .keeping("audit", after, "--baseline", before, "--remedies", "0", "-o", "json");
-
-    assertThat(said.code()).as(said.out() + said.err()).isLessThan(2);
-    JsonNode report = OutputOptions.parse(said.out());
-    String comment = Files.readString(Path.of(report.at("/markdown").asText()));
-    assertThat(said.code()).as(comment).isEqualTo(change.verdict() == WORSE ? 1 : 0);
-    assertThat(report.at("/comparison/changes/0/verdict").asText())
+    String comment = run.comment();
+    assertThat(run.code()).as(comment).isEqualTo(change.verdict() == WORSE ? 1 : 0);
+    assertThat(run.report().at("/comparison/changes/0/verdict").asText())
         .as(comment)
         .isEqualToIgnoringCase(change.verdict().name());
     assertThat(comment).contains(change.words());

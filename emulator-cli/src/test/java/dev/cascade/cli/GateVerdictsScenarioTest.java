@@ -1,11 +1,10 @@
 package dev.cascade.cli;
 
+import static dev.cascade.cli.GateRun.COMPOSE;
+import static dev.cascade.cli.GateRun.PODS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.cascade.cli.option.OutputOptions;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -16,25 +15,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A new limit gets an objection if it contradicts what is stated; other losses are only told. */
 @Tag("incident")
 class GateVerdictsScenarioTest {
-  private static final String PODS =
-      """
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: web}
-      spec:
-        replicas: 2
-        selector: {matchLabels: {app: web}}
-        template:
-          metadata: {labels: {app: web}}
-          spec:
-            containers:
-              - {name: main, image: example/shop, ports: [{containerPort: 8080}], %s}
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata: {name: web}
-      spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 8080}]}
-      """;
 
   private static final String INGRESS =
       PODS.formatted("args: []").replace("LoadBalancer", "ClusterIP")
@@ -61,21 +41,18 @@ class GateVerdictsScenarioTest {
           spec: {template: {spec: {containers: [{name: a, image: job, resources: {limits: {memory: @}}}]}}}
       """;
 
-  private static final String COMPOSE =
-      "services: {web: {image: example/shop, ports: ['80:8000'], %s}}";
   private static final String NGINX = "nginx.ingress.kubernetes.io/proxy-";
   private static final String LIVENESS = "livenessProbe: {httpGet: {path: /up, port: 8080}}";
   private static final String TOLD = "tolerates less than before";
   private static final String PASSED = "Not worse if";
 
-  /** Files in which each side has its own text for the @. */
-  private record Inputs(String deployment, String facts, String values) {
-    Inputs(String deployment, String facts) {
-      this(deployment, facts, "");
+  private record Inputs(String system, String facts, String values) implements GateRun.Template {
+    Inputs(String system, String facts) {
+      this(system, facts, "");
     }
 
     Inputs with(String newValues) {
-      return new Inputs(deployment, facts, "topology." + newValues);
+      return new Inputs(system, facts, "topology." + newValues);
     }
 
     Change gives(String expected, String before, String after) {
@@ -93,8 +70,8 @@ class GateVerdictsScenarioTest {
 
   @TempDir Path folder = Path.of("");
 
-  private static Inputs plain(String deployment) {
-    return new Inputs(deployment, "");
+  private static Inputs plain(String system) {
+    return new Inputs(system, "");
   }
 
   private static Inputs pod(String keys) {
@@ -249,33 +226,13 @@ class GateVerdictsScenarioTest {
     judges(change);
   }
 
-  private String side(String name, Inputs files, String value) throws IOException {
-    Path side = folder.resolve(name);
-    Files.createDirectories(side.resolve(".cascade"));
-    Files.writeString(
-        side.resolve(files.deployment().startsWith("services") ? "compose.yaml" : "shop.yaml"),
-        files.deployment().replace("@", value));
-    if (!files.facts().isEmpty()) {
-      Files.writeString(side.resolve(".cascade/system.yaml"), files.facts().replace("@", value));
-    }
-    Files.writeString(side.resolve(".cascade/values.yaml"), files.values().replace("@", value));
-    return side.toString();
-  }
-
   @ParameterizedTest
   @MethodSource("changes")
   void judges(Change change) throws IOException {
-    String before = side("old", change.files(), change.before());
-    String after = side("new", change.files(), change.after());
+    GateRun run = GateRun.of(folder, change.files(), change.before(), change.after());
 
-    Cli.Said said =
-        new Cli(folder)
-            .keeping("audit", after, "--baseline", before, "--remedies", "0", "-o", "json");
-
-    assertThat(said.code()).as(said.out() + said.err()).isLessThan(2);
-    JsonNode report = OutputOptions.parse(said.out());
-    String comment = Files.readString(Path.of(report.at("/markdown").asText()));
-    assertThat(said.code()).as(comment).isEqualTo(change.expected().contains("/") ? 1 : 0);
+    String comment = run.comment();
+    assertThat(run.code()).as(comment).isEqualTo(change.expected().contains("/") ? 1 : 0);
     assertThat(comment).contains(change.expected()).doesNotContain("3650d");
     assertThat(comment.isEmpty()).as(comment).isEqualTo(change.expected().isEmpty());
   }
