@@ -125,7 +125,7 @@ class AuditDigestTest {
             .toList();
 
     assertThat(AuditDigest.of(audit.report(), new Paint(false)).fit(21))
-        .contains("  lint     no preStop (10), no readiness probe (10), single replica (10)")
+        .contains("  lint     no preStop (10), no app readiness probe (10), single replica (10)")
         .noneMatch(row -> row.contains("part-1"));
   }
 }
