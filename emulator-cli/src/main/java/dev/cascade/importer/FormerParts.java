@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Handles values for the loads and calls that earlier releases assumed. A part comes back if the
- * files still hint at it; otherwise its values are left out, with a warning.
+ * Handles values for the loads, calls and services that earlier releases assumed. A part comes back
+ * if the files still hint at it; otherwise its values are left out, with a warning.
  */
 final class FormerParts {
   private static final Pattern LOAD =
@@ -31,6 +31,9 @@ final class FormerParts {
   private static final Pattern CALL =
       Pattern.compile(
           "(?<part>(?<owner>topology\\.(?:.*\\.deployments\\.)?(?<caller>[^.]+).*?)\\.calls\\.(?<target>[a-z0-9-]+))(\\..*)?");
+
+  private static final Pattern SERVICE =
+      Pattern.compile("(?<part>topology\\.(?<target>[a-z0-9-]+))(\\..*)?");
 
   private final Draft draft;
   private final ValuesFile values;
@@ -99,7 +102,10 @@ final class FormerParts {
 
   /** The paths of the parts that have values but are gone. An unknown name stays an error. */
   List<String> gone(String scenario) {
-    List<Matcher> parts = Stream.concat(named(LOAD).stream(), named(CALL).stream()).toList();
+    Stream<Matcher> services =
+        named(SERVICE).stream().filter(part -> draft.leftOut.contains(part.group("target")));
+    List<Matcher> parts =
+        Stream.concat(services, Stream.concat(named(LOAD).stream(), named(CALL).stream())).toList();
     if (parts.isEmpty()) {
       return List.of();
     }
@@ -108,8 +114,8 @@ final class FormerParts {
         .filter(
             part ->
                 !draft.behind(part.group("target")).isEmpty()
-                    || draft.oneShots.contains(part.group("target")))
-        .filter(part -> part.pattern().equals(LOAD) || has(document, part.group("owner")))
+                    || draft.leftOut.contains(part.group("target")))
+        .filter(part -> !part.pattern().equals(CALL) || has(document, part.group("owner")))
         .map(part -> part.group("part"))
         .filter(path -> !has(document, path))
         .distinct()

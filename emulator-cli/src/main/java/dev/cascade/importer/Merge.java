@@ -56,7 +56,7 @@ final class Merge {
         entry ->
             merged.unusedEntries.add(
                 new Draft.Entry(deployedName(entry.target()), null, null, entry.origin())));
-    deployed.oneShots.forEach(name -> merged.oneShots.add(Names.plain(name, name)));
+    deployed.leftOut.forEach(name -> merged.leftOut.add(Names.plain(name, name)));
     merged.network.merge(traced.network);
     noteRealNames();
     merged.unemulatedFailures.addAll(deployed.unemulatedFailures);

@@ -67,7 +67,7 @@ public final class Planned {
     facts = plan.facts().tree;
   }
 
-  /** A values file without the loads and calls that are gone; each gets a warning. */
+  /** A values file without the parts that are gone; each gets a warning. */
   public ScenarioSource withoutFormerParts(ScenarioSource values, Consumer<Draft.Note> warnings) {
     return new ScenarioSource(
         values.name(),

@@ -60,4 +60,38 @@ class FormerValuesGateTest {
     assertThat(imported.code()).isEqualTo(code);
     assertThat(audited.code()).as(audited.toString()).isEqualTo(code);
   }
+
+  /** In 0.4 the console had users, and the job was a server. It refused unknown names too. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "app/.cascade | topology.fill.replicas: 2 | 0 | topology.fill are left out",
+        "app/.cascade | topology.ghost.replicas: 2 | 2 | no item is called (ghost)",
+        "out | load.admin-users.rate: 3/s | 0 | the users of admin",
+        "out | topology.fill.replicas: 2 | 2 | Correct or remove these values"
+      })
+  void handlesValuesOfConsolesAndJobs(String place, String values, int code, String words)
+      throws IOException {
+    Cli cli = new Cli(folder);
+    String app = Files.createDirectories(folder.resolve("app")).toString();
+    Files.createDirectories(folder.resolve(place));
+    cli.file(place + "/values.yaml", values);
+    cli.file(
+        "app/compose.yaml",
+        """
+        services:
+          web: {image: shop/web, ports: [80]}
+          admin: {image: adminer, ports: [8080]}
+          fill: {image: shop/fill, restart: 'no', command: ./fill}
+        """);
+
+    Cli.Said said = cli.call("import", app, "--out", folder.resolve("out").toString());
+
+    assertThat(said.out() + said.err()).containsIgnoringWhitespaces(words);
+    assertThat(said.code()).isEqualTo(code);
+    if (code == 0) {
+      assertThat(cli.keeping("audit", app, "--baseline", app).code()).isZero();
+    }
+  }
 }

@@ -160,4 +160,20 @@ class FormerValuesTest {
     assertThat(settings(SHOP.formatted(STORES), call + ".timeout: 2s"))
         .containsKey(call + ".target");
   }
+
+  @Test
+  void valueBringsTheUsersOfAConsoleBack() throws IOException {
+    String source =
+        POD.formatted("")
+            + """
+        ---
+        {apiVersion: v1, kind: Pod, metadata: {name: admin, labels: {app: admin}}, spec: {containers: [{name: a, image: adminer}]}}
+        ---
+        {apiVersion: v1, kind: Service, metadata: {name: admin}, spec: {type: NodePort, selector: {app: admin}, ports: [{port: 80}]}}
+        """;
+
+    assertThat(settings(source, "{}")).doesNotContainKey("load.admin-users.target");
+    assertThat(settings(source, "load.admin-users.rate: 1/s"))
+        .containsKey("load.admin-users.target");
+  }
 }

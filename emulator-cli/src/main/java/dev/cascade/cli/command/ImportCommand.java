@@ -118,7 +118,10 @@ public final class ImportCommand implements Callable<Integer> {
               "cascade: No fact of %s was applied. Maybe name it as a SOURCE?".formatted(here));
     }
     if (!imported.valuesProblems().isEmpty()) {
-      screen.err().println("cascade: The scenario was written, but your values no longer fit it:");
+      screen.err().println("cascade: The scenario was written, but your values no longer fit it.");
+      screen
+          .err()
+          .println("Correct or remove these values, or state their parts in %s:".formatted(here));
       throw new ScenarioException(imported.valuesProblems());
     }
     return ExitCode.AS_EXPECTED.code;

@@ -290,7 +290,7 @@ public final class Compose implements Calls.Directory {
   }
 
   private void expose(Program program) {
-    if (!program.takesLoad()) {
+    if (!program.takesLoad() && !program.isTelemetry) {
       return;
     }
     Node place = program.place.get("ports");
@@ -304,13 +304,13 @@ public final class Compose implements Calls.Directory {
             .filter(other -> other.place.text("image").matches("(.*/)?traefik(:.*)?"))
             .findFirst()
             .orElse(null);
-    if (isRouted && router != null && !router.equals(program)) {
+    if (program.takesLoad() && isRouted && router != null && !router.equals(program)) {
       router.service.report(
           new Claim.Calls(program.service.name), Strength.OWN_ADDRESS, labels.origin());
     }
     if (!place.items().isEmpty() || (isRouted && router == null)) {
-      draft.entries.add(
-          new Draft.Entry(program.service.name, null, null, place.or(labels).origin()));
+      (program.takesLoad() ? draft.entries : draft.unusedEntries)
+          .add(new Draft.Entry(program.service.name, null, null, place.or(labels).origin()));
     }
   }
 

@@ -69,11 +69,11 @@ public final class Draft {
   public final Map<String, Group> groups = new LinkedHashMap<>();
   public final List<Entry> entries = new ArrayList<>();
 
-  /** The node ports and registries that are assumed to have no users. */
+  /** The node ports, consoles and registries that are assumed to have no users. */
   public final List<Entry> unusedEntries = new ArrayList<>();
 
-  /** The jobs that were removed from the services, as they run only once. */
-  public final Set<String> oneShots = new LinkedHashSet<>();
+  /** The removed services: jobs that run once, and outside parts for which nobody has a client. */
+  public final Set<String> leftOut = new LinkedHashSet<>();
 
   /**
    * Settings of all calls to a service or group, by its name: a mesh's timeout, retries and pools.

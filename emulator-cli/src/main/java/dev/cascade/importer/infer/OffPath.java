@@ -94,7 +94,7 @@ public final class OffPath {
                       new Claim.NeverCalls(service.name), Strength.DECLARED, reason.origin()));
       if (once.isPresent()) {
         draft.services.remove(service.name);
-        draft.oneShots.add(service.name);
+        draft.leftOut.add(service.name);
       } else {
         draft.unusedEntries.add(new Draft.Entry(service.name, null, null, program.place.origin()));
       }

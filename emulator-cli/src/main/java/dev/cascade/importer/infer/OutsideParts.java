@@ -297,6 +297,7 @@ final class OutsideParts {
                 Shown.name(name));
           } else {
             draft.services.remove(name);
+            draft.leftOut.add(name);
           }
         });
   }

@@ -23,10 +23,15 @@ record Entries(List<Workload> workloads, ClusterNames names, Draft draft, Notes 
     if (target == null) {
       MissingTargets.note(name.text(), name, route.title(), draft, notes);
     }
-    return target != null && takesLoad(target) ? target : null;
+    return target != null && admitsUsers(target, name) ? target : null;
   }
 
-  private boolean takesLoad(String target) {
+  /** Whether an exposed service takes load. Remembers a console, to which values may give users. */
+  private boolean admitsUsers(String target, Node place) {
+    if (workloads.stream()
+        .anyMatch(one -> one.service().name.equals(target) && one.program().isTelemetry)) {
+      draft.unusedEntries.add(new Draft.Entry(target, null, null, place.origin()));
+    }
     return !target.isEmpty()
         && workloads.stream()
             .noneMatch(one -> one.service().name.equals(target) && !one.program().takesLoad());
@@ -38,7 +43,7 @@ record Entries(List<Workload> workloads, ClusterNames names, Draft draft, Notes 
 
   void expose(@Nullable String target, Node place) {
     if (target != null
-        && takesLoad(target)
+        && admitsUsers(target, place)
         && draft.entries.stream().noneMatch(entry -> entry.target().equals(target))) {
       draft.entries.add(new Draft.Entry(target, null, null, place.origin()));
     }
@@ -50,7 +55,7 @@ record Entries(List<Workload> workloads, ClusterNames names, Draft draft, Notes 
   void exposeNodePorts(Map<String, Node> places) {
     places.forEach(
         (target, place) -> {
-          if (!takesLoad(target)
+          if (!admitsUsers(target, place)
               || draft.entries.stream().anyMatch(entry -> entry.target().equals(target))) {
             return;
           }
