@@ -90,6 +90,7 @@ class ChangelogTest {
           "`import` applies `.cascade/values.yaml`",
           "`import` reads Resilience4j",
           "`sweep` and `tipsOver` refuse",
+          "`rescue` checks a threshold",
           "a `values.yaml` of 0.4",
           "a source folder that matches",
           "a pod gets its sidecar's",

@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 final class Caveats {
   private final PropertySpec spec;
   private final Expression expression;
-
   private @Nullable String deadSum;
-
   private long lastSatisfiedNanos;
 
   Caveats(CompiledProperty property) {

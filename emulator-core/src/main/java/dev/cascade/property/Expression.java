@@ -174,6 +174,13 @@ public final class Expression {
     return parsed.reads();
   }
 
+  /** Whether it reads gauges, and no data that are older than this. */
+  public boolean readsGaugesWithin(long nanos) {
+    return reads().stream().anyMatch(Quantity.OfGauges.class::isInstance)
+        && reads().stream().noneMatch(Expression::isOfWholeRun)
+        && longestWindowNanos() <= nanos;
+  }
+
   /** Whether it reads a count since the start, such as {@code total}. */
   boolean countsWholeRun() {
     return reads().stream().anyMatch(read -> isOfWholeRun(read) && isCount(read));

@@ -3,6 +3,8 @@ package dev.cascade.property;
 import dev.cascade.metrics.Aggregation;
 import dev.cascade.metrics.GaugeReplay;
 import dev.cascade.metrics.Range;
+import dev.cascade.metrics.Readings;
+import dev.cascade.metrics.Selector;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -43,9 +45,10 @@ final class Instants {
     if (visit(instant -> seen.add(condition.at(instant)))) {
       return seen.stream().reduce(Judgement::either).orElse(Judgement.UNKNOWN);
     }
+    Judgement limits = mayExceedBounds() ? Judgement.UNKNOWN : bounds;
     return new Judgement(
-        seen.contains(Judgement.of(false)) ? Truth.FALSE : bounds.worst().or(Truth.UNKNOWN),
-        seen.contains(Judgement.of(true)) ? Truth.TRUE : bounds.best().and(Truth.UNKNOWN));
+        seen.contains(Judgement.of(false)) ? Truth.FALSE : limits.worst().or(Truth.UNKNOWN),
+        seen.contains(Judgement.of(true)) ? Truth.TRUE : limits.best().and(Truth.UNKNOWN));
   }
 
   /** The least and the greatest value that a quantity is known to have had; null without data. */
@@ -69,9 +72,15 @@ final class Instants {
 
   /** The bounds lack the time between the end of one gauge and the beginning of the next. */
   boolean mayExceedBounds() {
+    return reads.stream().map(Quantity.OfGauges::selector).anyMatch(this::mayHaveGap);
+  }
+
+  private boolean mayHaveGap(Selector selector) {
+    Readings readings = tick.readings();
     return tick.isLive()
-        && reads.stream()
-            .anyMatch(read -> new GaugeReplay(tick.readings()).hasEnd(read.selector()));
+        ? new GaugeReplay(readings).hasEnd(selector)
+        : readings.gaugesAtEnd(selector, tick.tick()) < readings.gauges(selector, tick.tick())
+            && readings.varyingGauges(selector, tick.tick()) > 1;
   }
 
   /** Visits the instants that are known; returns whether these are all. */

@@ -43,7 +43,7 @@ public final class TickView {
   }
 
   /** A view of the newest tick of a running emulation, which knows the order of its changes. */
-  static TickView live(Readings readings, List<Occurrence> occurrences) {
+  public static TickView live(Readings readings, List<Occurrence> occurrences) {
     TickView view = during(readings, readings.store().ticks() - 1, occurrences);
     view.isLive = true;
     return view;

@@ -17,9 +17,9 @@ import dev.cascade.property.PropertyWatch;
 import dev.cascade.property.Result;
 import dev.cascade.property.SteadyState;
 import dev.cascade.property.SteadyStateCheck;
+import dev.cascade.property.TickView;
 import dev.cascade.property.TimelineFinding;
 import dev.cascade.property.TimelineWatch;
-import dev.cascade.property.Truth;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.Limit;
@@ -258,18 +258,19 @@ final class Judges {
     for (Limit limit : scenario.thresholds().getOrDefault(property, List.of())) {
       Double measured =
           Expression.number(limit.number(), vocabulary).measureOrNull(readings, lastTick);
-      Result result =
-          measured == null
-              ? Result.UNKNOWN
-              : isTrue(limit, lastTick) ? Result.HOLDS : Result.VIOLATED;
+      Result result = measured == null ? Result.UNKNOWN : inLastTick(limit);
       verdicts.add(new ThresholdVerdict(limit, result, measured));
     }
     return verdicts;
   }
 
-  private boolean isTrue(Limit limit, int tick) {
-    return Expression.condition(limit.condition(), vocabulary).judge(readings, tick).worst()
-        != Truth.FALSE;
+  private Result inLastTick(Limit limit) {
+    Expression condition = Expression.condition(limit.condition(), vocabulary);
+    return switch (condition.judge(TickView.live(readings, List.of())).worst()) {
+      case TRUE -> Result.HOLDS;
+      case FALSE -> Result.VIOLATED;
+      case UNKNOWN -> Result.UNKNOWN;
+    };
   }
 
   private static Verdict verdict(Ending ending, List<Match> matches) {

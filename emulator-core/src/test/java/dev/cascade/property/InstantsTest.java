@@ -82,6 +82,10 @@ class InstantsTest {
     assertThat(run.tick().results())
         .extracting(PropertyResult::result)
         .containsExactly(some, single);
+    assertThat(
+            Expression.condition(SUM + " >= 1", Emulated.VOCABULARY).judge(run.readings, 1).worst())
+        .as("a stored tick cannot rule out a gap")
+        .isEqualTo(Truth.UNKNOWN);
   }
 
   @Test

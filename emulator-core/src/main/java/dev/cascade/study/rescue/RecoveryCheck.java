@@ -7,15 +7,22 @@ import dev.cascade.metrics.SeriesStore;
 import dev.cascade.property.Expression;
 import dev.cascade.property.Judgement;
 import dev.cascade.property.PropertySpec;
+import dev.cascade.property.Result;
+import dev.cascade.property.Severity;
 import dev.cascade.property.Truth;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.random.DurationText;
+import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.Toll;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.study.compare.LoadHarm;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Checks whether a system has recovered by the end of a run: the conditions of the properties that
@@ -25,6 +32,9 @@ import java.util.List;
 public final class RecoveryCheck {
   /** Failure ratio below which the system counts as recovered. */
   private static final double FAILED_MAX = 0.01;
+
+  /** The prefix of the properties that watch the end of a run. */
+  private static final String WATCH = "rescue-watch-";
 
   private final List<PropertySpec> properties;
   private final Duration calm;
@@ -72,6 +82,54 @@ public final class RecoveryCheck {
     }
   }
 
+  /**
+   * An emulation that judges gauges while it runs, as its recording lacks the order of their
+   * changes.
+   */
+  Emulation watching(Scenario scenario, Duration from) {
+    Vocabulary words = MetricVocabulary.vocabulary(scenario);
+    long calmFromNanos = scenario.timing().duration().minus(calm).toNanos();
+    long dataFromNanos = Math.max(from.toNanos(), scenario.timing().warmup().toNanos());
+    List<PropertySpec> own = propertiesIn(scenario);
+    ScenarioPatch patch = ScenarioPatch.EMPTY;
+    for (int i = 0; i < own.size(); i++) {
+      PropertySpec property = own.get(i);
+      if (Expression.condition(property.expression(), words)
+          .readsGaugesWithin(calmFromNanos - dataFromNanos)) {
+        String condition =
+            "seconds() < %s || %s(%s\n)"
+                .formatted(
+                    BigDecimal.valueOf(calmFromNanos, 9).toPlainString(),
+                    property.mode() == PropertySpec.Mode.NEVER ? "!" : "",
+                    property.expression());
+        patch =
+            patch.add(
+                "properties",
+                PropertySpec.always(WATCH + i, condition).withSeverity(Severity.WARN));
+      }
+    }
+    return patch.equals(ScenarioPatch.EMPTY)
+        ? Emulation.of(scenario)
+        : Emulation.of(scenario).with(patch);
+  }
+
+  /**
+   * The properties for a run of this scenario: a threshold's condition names the end of its run.
+   */
+  private List<PropertySpec> propertiesIn(Scenario scenario) {
+    return properties.stream()
+        .map(
+            one ->
+                scenario.thresholds().containsKey(one.name())
+                    ? named(one.name(), scenario).orElse(one)
+                    : one)
+        .toList();
+  }
+
+  private static Optional<PropertySpec> named(String name, Scenario scenario) {
+    return scenario.properties().stream().filter(one -> one.name().equals(name)).findFirst();
+  }
+
   /** Looks at the end of a run; property windows exclude data before {@code from}. */
   End endOf(RunResult result, Duration from) {
     List<Toll.Load> loads = Tolls.loads(result, result.scenario().timing().duration().minus(calm));
@@ -96,12 +154,23 @@ public final class RecoveryCheck {
     }
     Vocabulary words = MetricVocabulary.vocabulary(result.scenario());
     Readings readings = new Readings(store, from.toNanos());
-    return properties.stream()
-        .allMatch(property -> isTrue(property, words, readings, end - calm.toNanos()));
+    List<PropertySpec> own = propertiesIn(result.scenario());
+    for (int i = 0; i < own.size(); i++) {
+      boolean isWatched = named(WATCH + i, result.scenario()).isPresent();
+      if ((isWatched && result.property(WATCH + i).result().result() == Result.VIOLATED)
+          || !isTrue(own.get(i), words, readings, end - calm.toNanos(), isWatched)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private static boolean isTrue(
-      PropertySpec property, Vocabulary words, Readings readings, long fromNanos) {
+      PropertySpec property,
+      Vocabulary words,
+      Readings readings,
+      long fromNanos,
+      boolean isWatched) {
     Expression expression = Expression.condition(property.expression(), words);
     Truth bad = property.mode() == PropertySpec.Mode.NEVER ? Truth.TRUE : Truth.FALSE;
     boolean isKnown = false;
@@ -111,10 +180,12 @@ public final class RecoveryCheck {
       }
       Judgement judgement = expression.judgeOrDoubt(readings, tick);
       Truth truth = bad == Truth.TRUE ? judgement.best() : judgement.worst();
-      if (truth == bad) {
+      boolean hasData = judgement.worst() != Truth.UNKNOWN || judgement.best() != Truth.UNKNOWN;
+      // With data, only the order of changes is unknown, which the watch has seen.
+      if (truth == bad || (truth == Truth.UNKNOWN && hasData && !isWatched)) {
         return false;
       }
-      isKnown |= truth != Truth.UNKNOWN;
+      isKnown |= hasData;
     }
     return isKnown;
   }

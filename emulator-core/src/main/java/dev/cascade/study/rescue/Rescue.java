@@ -1,7 +1,6 @@
 package dev.cascade.study.rescue;
 
 import dev.cascade.random.DurationText;
-import dev.cascade.run.Emulation;
 import dev.cascade.run.batch.Evaluation;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
@@ -97,6 +96,7 @@ public record Rescue(
       List<Long> seeds,
       Set<String> lockingOut,
       Map<String, Long> lostMessages) {
+    RecoveryCheck recovery = plan.recovery();
     Map<String, Variant> variants = new LinkedHashMap<>();
     Map<Variant, Duration> moments = new LinkedHashMap<>();
     BiFunction<Remedy, Duration, Variant> planned =
@@ -104,7 +104,7 @@ public record Rescue(
           Variant variant =
               variants.computeIfAbsent(
                   remedy.name() + " at " + DurationText.format(at),
-                  name -> Variant.of(name, Emulation.of(plan.applied(remedy, at))));
+                  name -> Variant.of(name, recovery.watching(plan.applied(remedy, at), at)));
           moments.put(variant, at);
           return variant;
         };
@@ -117,7 +117,7 @@ public record Rescue(
         attempts.add(new Attempt(one, at, variant, without));
       }
     }
-    RecoveryCheck recovery = plan.recovery();
+
     Evaluation<End> ending =
         Evaluation.of(
             End.class,

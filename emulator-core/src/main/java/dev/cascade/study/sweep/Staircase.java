@@ -4,6 +4,7 @@ import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.SteppedLoad;
 import dev.cascade.property.Expression;
+import dev.cascade.property.Judgement;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Result;
 import dev.cascade.property.Vocabulary;
@@ -178,9 +179,9 @@ public final class Staircase {
   private static Result judge(
       PropertySpec property, Vocabulary words, Readings readings, int tick) {
     boolean isNever = property.mode() == PropertySpec.Mode.NEVER;
-    return switch (Expression.condition(property.expression(), words)
-        .judgeOrDoubt(readings, tick)
-        .worst()) {
+    Judgement judgement =
+        Expression.condition(property.expression(), words).judgeOrDoubt(readings, tick);
+    return switch (isNever ? judgement.best() : judgement.worst()) {
       case TRUE -> isNever ? Result.VIOLATED : Result.HOLDS;
       case FALSE -> isNever ? Result.HOLDS : Result.VIOLATED;
       case UNKNOWN -> Result.UNKNOWN;
