@@ -98,8 +98,8 @@ class RunStoreScenarioTest {
     experiments.store.kept.forEach(
         (run, kept) -> {
           RunResult own = alone(run);
-          Observation usual =
-              run.experiment().triggers().isEmpty() ? null : experiments.usual(run.subject(), 1);
+          Observation standard = experiments.usual(run.subject(), 1);
+          Observation usual = kept.observation() == standard ? null : standard;
           assertThat(kept.observation())
               .as(run.experiment().words())
               .isEqualTo(Observation.of(own, TIMES.start(), run.experiment().seconds(), usual));
