@@ -76,6 +76,7 @@
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <netty.version>4.2.22.Final</netty.version>
+    <asm.version>9.9.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
 
     <!-- Tests -->
@@ -148,6 +149,13 @@
         <groupId>org.apache.pekko</groupId>
         <artifactId>pekko-bom_${scala.binary.version}</artifactId>
         <version>${pekko.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>org.ow2.asm</groupId>
+        <artifactId>asm-bom</artifactId>
+        <version>${asm.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

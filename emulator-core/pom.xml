@@ -87,6 +87,11 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
 
+    <!-- For emulated JVMs; the copy in Byte Buddy lacks the tree and the analyzer. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-commons</artifactId>
+    </dependency>
     <!-- Only for engine.agent; tests have it from AssertJ, and the command line brings it. -->
     <dependency>
       <groupId>net.bytebuddy</groupId>
@@ -167,7 +172,7 @@
   </build>
 
   <profiles>
-    <!-- The test kit shares a class path with the user's application, so the jar has private copies of two libraries:
+    <!-- The test kit shares a class path with the user's application, so the jar has private copies of three libraries: an older ASM cannot read the JDK,
          CEL fails with a protobuf older than its own, and Spring's clients and servers offer CBOR once they find it.
          The launcher's quick build needs no copies, and saves their time. -->
     <profile>
@@ -198,6 +203,7 @@
                       <include>com.google.protobuf:*</include>
                       <include>com.google.guava:*</include>
                       <include>org.antlr:*</include>
+                      <include>org.ow2.asm:*</include>
                       <include>org.threeten:*</include>
                       <include>com.fasterxml.jackson.dataformat:jackson-dataformat-cbor</include>
                     </includes>
@@ -234,6 +240,10 @@
                     <relocation>
                       <pattern>org.antlr.</pattern>
                       <shadedPattern>shaded.cascade.org.antlr.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.objectweb.asm.</pattern>
+                      <shadedPattern>shaded.cascade.org.objectweb.asm.</shadedPattern>
                     </relocation>
                     <relocation>
                       <pattern>org.threeten.</pattern>

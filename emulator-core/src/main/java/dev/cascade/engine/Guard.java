@@ -100,6 +100,11 @@ public final class Guard {
   /** A thread that works while another one waits for it; no API. */
   public interface Deputy {
     boolean worksFor(Thread waiting);
+
+    /** Whether it has got on since the last question, so that its long turn is not stuck. */
+    default boolean hasAdvanced() {
+      return false;
+    }
   }
 
   private boolean isAtWork() {
@@ -290,7 +295,7 @@ public final class Guard {
   synchronized void stuck(String actor) {
     StuckTurn turn = StuckTurn.of(owner);
     String message = turn.describe(actor);
-    if (!working) {
+    if (!working || (!isStuck && turn.thread() instanceof Deputy deputy && deputy.hasAdvanced())) {
       return;
     }
     if (wasStopped) {

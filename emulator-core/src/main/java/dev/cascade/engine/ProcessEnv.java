@@ -46,7 +46,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.jspecify.annotations.Nullable;
 
 /** The world as one process sees it, made of its shard and its host. */
-final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
+final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel {
   /**
    * About what idle Consul and etcd use; with more they miss no heartbeat
    * (docs/evidence/real-programs.md).
@@ -651,6 +651,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet {
     if (acts()) {
       shard.inspection().withdrawn(queue);
     }
+  }
+
+  @Override
+  public boolean isHalted() {
+    return !isAlive();
   }
 
   @Override

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The Java agent that this JVM loads into itself, by its command JVMTI.agent_load; no API. */
 public final class Agent {
+  @SuppressWarnings("UnusedVariable") // read by reflection
   private static volatile @Nullable Instrumentation given;
+
+  private static @Nullable Instrumentation common;
 
   private Agent() {}
 
@@ -48,12 +51,25 @@ public final class Agent {
     }
   }
 
+  /** Loads one more agent, whose transformers are independent of the others. */
+  public static Instrumentation another() {
+    try {
+      return attach();
+    } catch (IOException | JMException | ReflectiveOperationException failed) {
+      throw new IllegalStateException("It loads no agent (%s)".formatted(failed), failed);
+    }
+  }
+
   private static synchronized Instrumentation load()
       throws IOException, JMException, ReflectiveOperationException {
-    Instrumentation loaded = given;
-    if (loaded != null) {
-      return loaded;
+    if (common == null) {
+      common = attach();
     }
+    return common;
+  }
+
+  private static synchronized Instrumentation attach()
+      throws IOException, JMException, ReflectiveOperationException {
     Path jar = Files.createTempFile("cascade-agent", ".jar");
     jar.toFile().deleteOnExit();
     write(jar);
@@ -71,7 +87,7 @@ public final class Agent {
             .getDeclaredField("given");
     field.setAccessible(true);
     if (field.get(null) instanceof Instrumentation instrumentation) {
-      given = instrumentation;
+      field.set(null, null);
       return instrumentation;
     }
     throw new JMException(String.valueOf(answer).strip());

@@ -14,6 +14,7 @@ public final class Origins {
           "scala.concurrent.impl.FutureConvertersImpl", // AskStages rewrites it
           "shaded.cascade.",
           "org.agrona.",
+          "org.objectweb.asm.",
           "org.HdrHistogram.",
           "dev.cel.",
           "net.bytebuddy.",
@@ -67,7 +68,17 @@ public final class Origins {
   /** Marks a model of Cascade's whose processes are a user's. */
   public interface UsersProcesses {}
 
+  /** Marks a class loader of an emulated JVM, whose classes have their own hooks. */
+  public interface Isolated {}
+
   private Origins() {}
+
+  private static boolean isIsolated(@Nullable ClassLoader loader) {
+    return loader != null
+        && (loader instanceof Isolated
+            || isIsolated(loader.getParent())
+            || isIsolated(loader.getClass().getClassLoader()));
+  }
 
   /** Whether a model's processes are a user's plain ones. */
   public static boolean runsUsersProcesses(Object model) {
@@ -108,6 +119,7 @@ public final class Origins {
   static boolean isChecked(
       @Nullable ClassLoader loader, String name, @Nullable ProtectionDomain domain) {
     return loader != null
+        && !isIsolated(loader)
         && !isCascades(name, domain)
         && !startsWithAny(name, UNCHECKED)
         && (CallTable.current().coversRuntime() || !isRuntime(name))

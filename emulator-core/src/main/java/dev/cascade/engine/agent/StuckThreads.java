@@ -29,8 +29,13 @@ public final class StuckThreads {
     isAnyStuck = !STUCK.isEmpty();
   }
 
+  /** Whether the current thread must leave its loop. */
+  public static boolean isStuck() {
+    return isAnyStuck && STUCK.contains(Thread.currentThread());
+  }
+
   static void poll() {
-    if (isAnyStuck && STUCK.contains(Thread.currentThread())) {
+    if (isStuck()) {
       throw new Unwinding();
     }
   }

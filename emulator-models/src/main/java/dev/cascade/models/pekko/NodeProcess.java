@@ -1,11 +1,11 @@
 package dev.cascade.models.pekko;
 
 import com.typesafe.config.Config;
+import dev.cascade.jvm.os.Step;
+import dev.cascade.jvm.os.Timers;
 import dev.cascade.models.heartbeat.Heartbeats;
 import dev.cascade.models.pekko.jvm.Cores;
 import dev.cascade.models.pekko.jvm.Jvm;
-import dev.cascade.models.pekko.jvm.Step;
-import dev.cascade.models.pekko.jvm.Timers;
 import dev.cascade.models.pekko.store.StoreSettings;
 import dev.cascade.models.pekko.tcp.Kernel;
 import dev.cascade.models.pekko.tcp.Packet;
@@ -88,7 +88,7 @@ final class NodeProcess implements NodeObserver.Lifecycle {
             deployment::node,
             env.metrics().counter(NodeObserver.UNCONFIRMED, "node", env.host().name()));
     this.cores = new Cores(env);
-    this.timers = new Timers(env, Runnable::run);
+    this.timers = new Timers(env);
   }
 
   static ProcessSpec<Object> spec(Deployment deployment) {

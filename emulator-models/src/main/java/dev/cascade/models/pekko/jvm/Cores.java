@@ -1,5 +1,6 @@
 package dev.cascade.models.pekko.jvm;
 
+import dev.cascade.jvm.os.Step;
 import dev.cascade.node.Alarm;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;

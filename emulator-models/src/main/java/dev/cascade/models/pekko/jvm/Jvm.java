@@ -6,6 +6,8 @@ import dev.cascade.engine.Guard;
 import dev.cascade.engine.agent.AskStages;
 import dev.cascade.engine.agent.RealCall;
 import dev.cascade.engine.agent.Sentry;
+import dev.cascade.jvm.os.Step;
+import dev.cascade.jvm.os.Timers;
 import dev.cascade.node.Address;
 import dev.cascade.node.Alarm;
 import dev.cascade.node.Cost;
@@ -105,7 +107,7 @@ public final class Jvm implements Sentry.Emulator {
     this.sentry = new Sentry(env.host().name(), spec.allowed(), true, this);
     this.threads = new Threads(this, env.random("order"));
     this.actors = new Actors(this, spec.rules());
-    this.timers = new Timers(env, this::turn);
+    this.timers = new Timers(env, this::turn, Jvm::untilExit);
     this.commonPool =
         threads.dispatcher(Pool.Shape.fixed(Pool.Kind.FORK_JOIN, Math.max(2, spec.cores() - 1)));
     this.random = new Random(env.random("jvm").nextLong());

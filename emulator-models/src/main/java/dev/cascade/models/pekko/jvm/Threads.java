@@ -1,6 +1,7 @@
 package dev.cascade.models.pekko.jvm;
 
 import dev.cascade.engine.agent.Sentry;
+import dev.cascade.jvm.os.Timers;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.cascade.models.pekko.store;
 
-import dev.cascade.models.pekko.jvm.Step;
-import dev.cascade.models.pekko.jvm.Timers;
+import dev.cascade.jvm.os.Step;
+import dev.cascade.jvm.os.Timers;
 import dev.cascade.models.pekko.store.StoreRequest.Change;
 import dev.cascade.models.pekko.store.StoreRequest.UpdateLease;
 import dev.cascade.node.Disk;
@@ -93,7 +93,7 @@ final class StoreProcess {
     this.entry = entry;
     this.config = config;
     this.disk = env.disk(Disk.Lifetime.VOLUME);
-    this.timers = new Timers(env, Runnable::run);
+    this.timers = new Timers(env);
     this.random = env.random("times");
   }
 

@@ -1,8 +1,8 @@
 package dev.cascade.models.pekko.tcp;
 
 import dev.cascade.engine.TcpTimers;
-import dev.cascade.models.pekko.jvm.Step;
-import dev.cascade.models.pekko.jvm.Timers;
+import dev.cascade.jvm.os.Step;
+import dev.cascade.jvm.os.Timers;
 import dev.cascade.models.pekko.tcp.Packet.Ack;
 import dev.cascade.models.pekko.tcp.Packet.End;
 import dev.cascade.models.pekko.tcp.Packet.Forgotten;
@@ -54,7 +54,7 @@ public final class Kernel {
     this.env = env;
     this.nodes = nodes;
     this.unconfirmed = unconfirmed;
-    this.timers = new Timers(env, Runnable::run);
+    this.timers = new Timers(env);
   }
 
   public void arrived(Packet packet) {

@@ -1,7 +1,7 @@
 package dev.cascade.models.pekko.tcp;
 
 import dev.cascade.engine.TcpTimers;
-import dev.cascade.models.pekko.jvm.Timers;
+import dev.cascade.jvm.os.Timers;
 import dev.cascade.models.pekko.tcp.Packet.Ack;
 import dev.cascade.models.pekko.tcp.Packet.End;
 import dev.cascade.models.pekko.tcp.Packet.Part;

@@ -1,4 +1,4 @@
-package dev.cascade.models.pekko.jvm;
+package dev.cascade.jvm.os;
 
 import dev.cascade.node.Alarm;
 import dev.cascade.node.Env;
@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 public final class Timers {
   private final Env<Object> env;
   private final Alarm alarm;
+  private final Executor each;
   private final TreeSet<Timer> pending = new TreeSet<>();
   private long started;
   private long alarmNanos = Long.MAX_VALUE;
@@ -37,8 +38,14 @@ public final class Timers {
     }
   }
 
-  /** Creates timers whose tasks run in a turn of this executor. */
-  public Timers(Env<Object> env, Executor turns) {
+  /** Creates timers for a process that runs each {@link Step} which it gets. */
+  public Timers(Env<Object> env) {
+    this(env, Runnable::run, Runnable::run);
+  }
+
+  /** Creates timers whose due tasks run together in one executor, and each of them in another. */
+  public Timers(Env<Object> env, Executor turns, Executor each) {
+    this.each = each;
     this.env = env;
     this.alarm = env.alarm(new Step(() -> turns.execute(this::fire)));
   }
@@ -53,15 +60,15 @@ public final class Timers {
   }
 
   /** Whether the process was paused while its alarm rang. */
-  boolean isOverdue() {
+  public boolean isOverdue() {
     return alarmNanos < env.monotonicNanos();
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return pending.isEmpty();
   }
 
-  void cancelAll() {
+  public void cancelAll() {
     pending.clear();
     ringAt(Long.MAX_VALUE);
   }
@@ -73,7 +80,7 @@ public final class Timers {
         && pending.first().number < before) {
       Timer first = pending.first();
       first.cancel();
-      Jvm.untilExit(first.task);
+      each.execute(first.task);
     }
     ringAt(pending.isEmpty() ? Long.MAX_VALUE : pending.first().dueNanos);
   }

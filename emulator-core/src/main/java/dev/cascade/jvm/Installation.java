@@ -1,0 +1,188 @@
+package dev.cascade.jvm;
+
+import static dev.cascade.jvm.hook.Internals.UNSAFE;
+
+import dev.cascade.jvm.classes.GeneratedClasses;
+import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.classes.LoadingHooks;
+import dev.cascade.jvm.classes.SharingHooks;
+import dev.cascade.jvm.hook.Bridge;
+import dev.cascade.jvm.hook.HookTable;
+import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.hook.JdkClasses;
+import dev.cascade.jvm.hook.JdkRewriter;
+import dev.cascade.jvm.jdk.ChanceHooks;
+import dev.cascade.jvm.jdk.ClockHooks;
+import dev.cascade.jvm.jdk.CollectorHooks;
+import dev.cascade.jvm.jdk.DescriptorHooks;
+import dev.cascade.jvm.jdk.MonitorHooks;
+import dev.cascade.jvm.jdk.ProcessHooks;
+import dev.cascade.jvm.jdk.RefusalHooks;
+import dev.cascade.jvm.jdk.ThreadHooks;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.process.IdentityHashes;
+import dev.cascade.jvm.process.Outside;
+import dev.cascade.jvm.process.Statics;
+import dev.cascade.text.Wrapping;
+import java.lang.instrument.ClassFileTransformer;
+import java.lang.instrument.UnmodifiableClassException;
+import java.security.ProtectionDomain;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Puts the hooks into the real JVM, once. */
+public final class Installation implements ClassFileTransformer {
+  private static final List<Class<?>> HOOKS =
+      List.of(
+          // The process
+          Outside.class,
+          Statics.class,
+          IdentityHashes.class,
+          // Classes
+          LoadingHooks.class,
+          SharingHooks.class,
+          GeneratedClasses.class,
+          // Network
+
+          // Threads
+          ThreadHooks.class,
+          MonitorHooks.class,
+          // Files
+          DescriptorHooks.class,
+          // The rest of the JDK
+          ClockHooks.class,
+          ChanceHooks.class,
+          CollectorHooks.class,
+          ProcessHooks.class,
+          RefusalHooks.class);
+
+  /** The classes of the JDK that are rewritten, or need not be. */
+  private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
+
+  private static boolean isTried;
+  private static volatile @Nullable Throwable failure;
+
+  private Installation() {}
+
+  /**
+   * Installs the hooks, unless that is done.
+   *
+   * @throws IllegalStateException if this JVM does not fit
+   */
+  public static synchronized void require() {
+    if (!isTried) {
+      isTried = true;
+      try {
+        install();
+      } catch (ReflectiveOperationException
+          | UnmodifiableClassException
+          | RuntimeException
+          | LinkageError
+          | InternalError unfit) {
+        failure = unfit instanceof ExceptionInInitializerError ? unfit.getCause() : unfit;
+      }
+    }
+    Throwable cause = failure;
+    if (cause != null) {
+      throw new IllegalStateException(
+          String.join(
+              "\n",
+              Wrapping.ofLines(
+                  "JVM programs cannot run in this JVM (%s %s on %s): %s. Maybe a HotSpot JDK 17, 21 or 25 on Linux, with -XX:+EnableDynamicAgentLoading?"
+                      .formatted(
+                          System.getProperty("java.vm.name"),
+                          Runtime.version(),
+                          System.getProperty("os.name"),
+                          Objects.requireNonNullElse(cause.getMessage(), cause)))),
+          cause);
+    }
+  }
+
+  private static void install() throws ReflectiveOperationException, UnmodifiableClassException {
+    HookTable table = new HookTable(HOOKS);
+    if (!table.unmatched().isEmpty()) {
+      throw new LinkageError("It lacks " + String.join(", ", table.unmatched()));
+    }
+    HOOKS.forEach(UNSAFE::ensureClassInitialized);
+    UNSAFE.ensureClassInitialized(GuestThread.class);
+    Bridge.define(table);
+    JdkRewriter.install(table);
+    List<Class<?>> loaded = unseen();
+    rehearse();
+    Internals.AGENT.addTransformer(new Installation(), true);
+    for (loaded.addAll(unseen()); !loaded.isEmpty(); loaded = unseen()) {
+      Internals.AGENT.retransformClasses(loaded.toArray(Class<?>[]::new));
+    }
+  }
+
+  /** Loads what the transformer needs, as it does not see the classes that it loads itself. */
+  private static void rehearse() {
+    for (String name :
+        List.of(
+            "java/lang/Thread",
+            "java/lang/ClassLoader",
+            "java/lang/System",
+            "java/io/RandomAccessFile")) {
+      byte[] file = Objects.requireNonNull(JdkClasses.file(name));
+      var unused = JdkRewriter.installed().rewrite(file);
+      unused = Loaders.rewrite(ClassLoader.getSystemClassLoader(), file);
+    }
+    IdentityHashes.stamp(SEEN);
+    IdentityHashes.stampIdentity(SEEN);
+  }
+
+  /** To read a class's file is much cheaper than to have the JVM transform the class. */
+  private static List<Class<?>> unseen() {
+    List<Class<?>> concerned = new ArrayList<>();
+    for (Class<?> type : Internals.AGENT.getAllLoadedClasses()) {
+      String name = type.getName().replace('.', '/');
+      if (JdkClasses.contains(type.getModule())
+          && Internals.AGENT.isModifiableClass(type)
+          && SEEN.add(name)) {
+        byte[] file = JdkClasses.file(name);
+        if (file != null
+            && JdkRewriter.installed().concerns(name, file, !UNSAFE.shouldBeInitialized(type))) {
+          concerned.add(type);
+        }
+      }
+    }
+    return concerned;
+  }
+
+  @Override
+  public byte @Nullable [] transform(
+      Module module,
+      @Nullable ClassLoader loader,
+      @Nullable String name,
+      @Nullable Class<?> loaded,
+      ProtectionDomain domain,
+      byte[] file) {
+    boolean isJdk = JdkClasses.contains(module);
+    try {
+      if (isJdk && name != null) {
+        SEEN.add(name);
+        return JdkRewriter.installed().concerns(name, file, false)
+            ? JdkRewriter.installed().rewrite(file)
+            : null;
+      }
+      return loader == null ? null : Loaders.rewrite(loader, file);
+    } catch (RuntimeException
+        | LinkageError
+        | StackOverflowError failed) { // the JVM would ignore it
+      String reason = "The class %s cannot be rewritten (%s)".formatted(name, failed);
+      GuestThread thread = GuestThread.carried();
+      if (isJdk) {
+        failure = new LinkageError(reason, failed);
+      }
+      if (thread != null) {
+        thread.jvm().fail(GuestJvm.refusal(reason + ".", List.of(thread)));
+      }
+      return null;
+    }
+  }
+}

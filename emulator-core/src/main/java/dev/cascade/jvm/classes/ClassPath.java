@@ -1,0 +1,205 @@
+package dev.cascade.jvm.classes;
+
+import dev.cascade.jvm.hook.JdkClasses;
+import dev.cascade.jvm.hook.ProgramRewriter;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.FileSystemNotFoundException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A program's jars and folders, with the classes that were read and rewritten. All runs share it.
+ */
+public final class ClassPath {
+  /** Class paths that are kept; each may hold 100 MB. */
+  private static final int KEPT_MAX = 8;
+
+  private static final Map<List<Path>, ClassPath> KEPT = new LinkedHashMap<>(KEPT_MAX, 1, true);
+
+  private final Map<Path, Source> sources = new LinkedHashMap<>();
+  private final Map<String, List<Source>> byFolder = new LinkedHashMap<>();
+  private final List<Source> folders = new ArrayList<>();
+  private final Map<String, Optional<ClassFile>> classes = new ConcurrentHashMap<>();
+  private final Map<String, List<URL>> resources = new ConcurrentHashMap<>();
+  private final URLClassLoader finder;
+  private @Nullable SharedClasses shared;
+
+  /**
+   * One element of the class path.
+   *
+   * @param jar null for a folder
+   */
+  record Source(Path path, URL url, @Nullable JarFile jar, @Nullable Manifest manifest) {
+    byte @Nullable [] read(String name) throws IOException {
+      if (jar == null) {
+        File file = new File(path.toFile(), name);
+        return file.isFile() ? Files.readAllBytes(file.toPath()) : null;
+      }
+      JarEntry entry = jar.getJarEntry(name);
+      try (InputStream in = entry == null ? null : jar.getInputStream(entry)) {
+        return in == null ? null : in.readAllBytes();
+      }
+    }
+  }
+
+  /** A class as it is stored. */
+  static final class ClassFile {
+    final Source source;
+    final byte[] bytes;
+    private byte @Nullable [] given;
+    private byte[] rewritten = {};
+
+    private ClassFile(Source source, byte[] bytes) {
+      this.source = source;
+      this.bytes = bytes;
+    }
+
+    /** Rewrites it for a fresh loader; another agent may have changed it first. */
+    synchronized byte[] rewrite(byte[] file) {
+      if (!Arrays.equals(file, given)) {
+        rewritten = ProgramRewriter.rewrite(file, null, false);
+        given = Arrays.equals(file, bytes) ? bytes : file;
+      }
+      return rewritten;
+    }
+  }
+
+  private ClassPath(List<Path> paths) {
+    paths.forEach(this::add);
+    finder =
+        new URLClassLoader(
+            sources.values().stream().map(Source::url).toArray(URL[]::new),
+            ClassLoader.getPlatformClassLoader());
+  }
+
+  /**
+   * Opens jars and folders, and those that their manifests name.
+   *
+   * @throws IllegalArgumentException if one cannot be read
+   */
+  public static synchronized ClassPath of(List<Path> paths) {
+    ClassPath found =
+        KEPT.computeIfAbsent(
+            paths.stream().map(path -> path.toAbsolutePath().normalize()).toList(), ClassPath::new);
+    if (KEPT.size() > KEPT_MAX) {
+      KEPT.remove(KEPT.keySet().iterator().next());
+    }
+    return found;
+  }
+
+  private void add(Path path) {
+    if (sources.containsKey(path)) {
+      return;
+    }
+    try {
+      JarFile jar =
+          Files.isDirectory(path)
+              ? null
+              : new JarFile(path.toFile(), false, JarFile.OPEN_READ, Runtime.version());
+      Source source =
+          new Source(path, path.toUri().toURL(), jar, jar == null ? null : jar.getManifest());
+      sources.put(path, source);
+      if (jar == null) {
+        folders.add(source);
+        byFolder.values().forEach(list -> list.add(source));
+      } else {
+        jar.versionedStream()
+            .map(entry -> JdkClasses.packageOf(entry.getName()))
+            .distinct()
+            .forEach(
+                folder ->
+                    byFolder.computeIfAbsent(folder, any -> new ArrayList<>(folders)).add(source));
+      }
+      linksOf(source).forEach(this::add);
+    } catch (IOException unreadable) {
+      throw new IllegalArgumentException(
+          "The jar (%s) %s."
+              .formatted(
+                  path,
+                  Files.exists(path)
+                      ? "cannot be read: " + unreadable.getMessage()
+                      : "does not exist"),
+          unreadable);
+    }
+  }
+
+  private static List<Path> linksOf(Source source) {
+    String links =
+        source.manifest() == null
+            ? null
+            : source.manifest().getMainAttributes().getValue("Class-Path");
+    List<Path> paths = new ArrayList<>();
+    for (String link :
+        links == null || links.isBlank() ? new String[0] : links.strip().split(" +")) {
+      try {
+        paths.add(Path.of(source.path().toUri().resolve(link)).normalize());
+      } catch (IllegalArgumentException | FileSystemNotFoundException noFile) {
+        // The JVM skips it too.
+      }
+    }
+    return paths.stream().filter(Files::exists).toList();
+  }
+
+  /** The absolute paths of all its jars and folders. */
+  public List<Path> paths() {
+    return List.copyOf(sources.keySet());
+  }
+
+  public boolean hasClass(String name) {
+    return find(name.replace('.', '/')) != null;
+  }
+
+  /** Takes a name with slashes, and returns null if there is no such class. */
+  @Nullable ClassFile find(String name) {
+    return classes.computeIfAbsent(name, this::read).orElse(null);
+  }
+
+  private Optional<ClassFile> read(String name) {
+    try {
+      for (Source source : byFolder.getOrDefault(JdkClasses.packageOf(name), folders)) {
+        byte[] bytes = source.read(name + ".class");
+        if (bytes != null) {
+          return Optional.of(new ClassFile(source, bytes));
+        }
+      }
+      return Optional.empty();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Finds a resource in the JDK and on the class path. */
+  List<URL> resources(String name) throws IOException {
+    List<URL> found = resources.get(name);
+    if (found == null) {
+      found = Collections.list(finder.getResources(name));
+      resources.put(name, found);
+    }
+    return found;
+  }
+
+  synchronized SharedClasses shared(Function<SharedClasses, ProgramLoader> loader) {
+    if (shared == null) {
+      shared = new SharedClasses(this, loader);
+    }
+    return shared;
+  }
+}

@@ -1,0 +1,124 @@
+package dev.cascade.jvm.classes;
+
+import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.hook.JdkClasses;
+import dev.cascade.jvm.hook.JdkStatics;
+import dev.cascade.jvm.hook.ProgramRewriter;
+import dev.cascade.jvm.hook.StaticLayout;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.process.Outside;
+import java.lang.invoke.MethodHandle;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+
+/** The class loaders of one process. */
+public final class Loaders {
+  private static final MethodHandle OPEN =
+      Internals.method("java/lang/Module", "implAddOpens", String.class, Module.class);
+
+  /** The names of the classes that it has defined in a shared loader. */
+  final Set<String> generated = new TreeSet<>();
+
+  /** The constants of shared enums, by the name of their class. */
+  final Map<String, Object[]> constants = new LinkedHashMap<>();
+
+  private final ProgramLoader system;
+  private final List<String> opens;
+
+  /** The loaders that the program has made. */
+  private final List<ClassLoader> own = new ArrayList<>();
+
+  /**
+   * Creates or finds the system class loader.
+   *
+   * @param api the class of Cascade that drivers call
+   * @param opens as in a {@code Launch}
+   */
+  public Loaders(ClassPath path, boolean isShared, Class<?> api, List<String> opens) {
+    this.system =
+        isShared
+            ? path.shared(shared -> new ProgramLoader(path, shared, api)).loader
+            : new ProgramLoader(path, null, api);
+    this.opens = opens;
+    open(system);
+  }
+
+  public ClassLoader system() {
+    return system;
+  }
+
+  public ClassPath path() {
+    return system.path;
+  }
+
+  /** Finds the static fields of a class of the JDK, or of a shared one. */
+  public StaticLayout layout(int id) {
+    return system.shared == null ? JdkStatics.layouts().get(id) : system.shared.byId(id);
+  }
+
+  void add(ClassLoader loader) {
+    own.add(loader);
+    open(loader);
+  }
+
+  private void open(ClassLoader loader) {
+    for (String opened : opens) {
+      String[] parts = opened.split("/", 2);
+      Outside.run(
+          () ->
+              ModuleLayer.boot()
+                  .findModule(parts[0])
+                  .filter(module -> module.getPackages().contains(parts[1]))
+                  .ifPresent(
+                      module -> Internals.call(OPEN, module, parts[1], loader.getUnnamedModule())));
+    }
+  }
+
+  @SuppressWarnings("ReferenceEquality")
+  private boolean hasMade(ClassLoader loader) {
+    for (int i = own.size() - 1; i >= 0; i--) {
+      if (own.get(i) == loader) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Rewrites a class that is being defined; returns null if it is no program's. */
+  public static byte @Nullable [] rewrite(ClassLoader loader, byte[] file) {
+    GuestThread thread = GuestThread.carried();
+    if (!(loader instanceof ProgramLoader)
+        && (thread == null || !thread.jvm().part(Loaders.class).hasMade(loader))) {
+      return null;
+    }
+    ClassReader header = new ClassReader(file);
+    String name = header.getClassName();
+    if (JdkClasses.hasPackageOf(name) || "java/lang/reflect/Proxy".equals(header.getSuperName())) {
+      return null;
+    }
+    if (thread != null) {
+      thread.countLoadedClass();
+    }
+    if (!(loader instanceof ProgramLoader program)) {
+      return rewriteOwn(file);
+    } else if (program.shared != null) {
+      program.shared.add(name, file);
+      return ProgramRewriter.rewrite(file, program.shared, true);
+    }
+    ClassPath.ClassFile stored = program.path.find(name);
+    return stored == null ? rewriteOwn(file) : stored.rewrite(file);
+  }
+
+  /** Rewrites a class that only the calling process has. */
+  static byte[] rewriteOwn(byte[] file) {
+    return ProgramRewriter.rewrite(
+        file, GuestJvm.current().part(Loaders.class).system.shared, false);
+  }
+}

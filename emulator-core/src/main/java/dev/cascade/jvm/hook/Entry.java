@@ -1,0 +1,45 @@
+package dev.cascade.jvm.hook;
+
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+
+import org.objectweb.asm.tree.MethodInsnNode;
+
+/** The hooks that the rewriters call by themselves. */
+enum Entry {
+  IS_EMULATED("isEmulated", "()Z"),
+  BEGIN_OUTSIDE("beginOutside", "(Z)V"),
+  END_OUTSIDE("endOutside", "()V"),
+  REFUSE_NATIVE("refuseNative", "(Ljava/lang/String;)V"),
+  INHERITS("inherits", "(Ljava/lang/Object;Ljava/lang/String;)Z"),
+  ENTER("enter", "(Ljava/lang/Object;)V"),
+  ENTER_JDK_BLOCK("enterJdkBlock", "(Ljava/lang/Object;)V"),
+  ENTER_JDK_METHOD("enterJdkMethod", "(Ljava/lang/Object;)V"),
+  EXIT("exitMonitor", "()V"),
+  LEAVE_IF_DEAD("leaveIfDead", "()V"),
+  LOOP("loop", "()V"),
+  SPIN("spin", "()V"),
+  READS_CLOCK("readsClock", "()V"),
+  STAMP("stamp", "(Ljava/lang/Object;)V"),
+  STAMP_IDENTITY("stampIdentity", "(Ljava/lang/Object;)V"),
+  BEGIN_INITIALIZER("beginInitializer", "(Ljava/lang/Class;)V"),
+  END_INITIALIZER("endInitializer", "()V"),
+  AWAIT_INITIALIZER("awaitInitializer", "(Ljava/lang/Class;)V"),
+  INITIALIZE("initialize", "(I)V"),
+  IS_SHARED("isShared", "(Ljava/lang/Class;)Z"),
+  GET_REFERENCE("getReference", "(I)Ljava/lang/Object;"),
+  PUT_REFERENCE("putReference", "(Ljava/lang/Object;I)V"),
+  GET_BITS("getBits", "(I)J"),
+  PUT_BITS("putBits", "(JI)V");
+
+  private final String method;
+  private final String descriptor;
+
+  Entry(String method, String descriptor) {
+    this.method = method;
+    this.descriptor = descriptor;
+  }
+
+  MethodInsnNode call() {
+    return new MethodInsnNode(INVOKESTATIC, Bridge.NAME, method, descriptor, false);
+  }
+}

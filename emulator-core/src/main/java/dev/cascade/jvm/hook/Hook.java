@@ -1,0 +1,52 @@
+package dev.cascade.jvm.hook;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a public static method that emulated threads call at some methods of the JDK. Real threads
+ * get the original.
+ *
+ * <p>Its parameters are the first few of the target's receiver and arguments. Object stands for a
+ * type that is not accessible, and long for int. A target whose types do not fit is not meant. A
+ * hook that linking can reach, as those of monitors and hashes, must use no lambda.
+ */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface Hook {
+  /** The place of a hook. */
+  enum At {
+    /** Replaces the body, or each call of a native or abstract method. */
+    INSTEAD,
+    /** Runs first. If it returns a value, that replaces the last argument that it takes. */
+    BEFORE,
+    /** Runs at each return. It takes the result first, if there is one, and returns a new one. */
+    AFTER,
+    /** The target runs as on a real thread, unless the hook returns false. */
+    OUTSIDE,
+    /** Has no target: {@link Entry} names it. */
+    ENTRY
+  }
+
+  At at();
+
+  /**
+   * The targets, as {@code java/lang/Thread.sleep} for all overloads, or with the start of a
+   * descriptor. A JDK in which none of them exists is refused.
+   */
+  String[] of() default {};
+
+  /** Names a boolean method beside it; if that returns false, an {@code INSTEAD} does not apply. */
+  String when() default "";
+
+  /** The first release of Java that has a target. */
+  int since() default 0;
+
+  /** The last release of Java that surely has a target. */
+  int until() default Integer.MAX_VALUE;
+
+  /** Whether real threads call it too. */
+  boolean onEveryThread() default false;
+}

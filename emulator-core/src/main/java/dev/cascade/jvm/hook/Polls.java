@@ -1,0 +1,89 @@
+package dev.cascade.jvm.hook;
+
+import static org.objectweb.asm.Opcodes.GOTO;
+import static org.objectweb.asm.Opcodes.IINC;
+import static org.objectweb.asm.Opcodes.ISTORE;
+import static org.objectweb.asm.Opcodes.POP2;
+import static org.objectweb.asm.Opcodes.PUTFIELD;
+import static org.objectweb.asm.Opcodes.PUTSTATIC;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+
+/**
+ * Adds the calls at which a program's thread notices its death, or lets time pass in a busy wait.
+ */
+final class Polls {
+  /** The handlers that would catch the error with which a dead thread unwinds. */
+  private static final List<String> CATCH_ALL = List.of("java/lang/Throwable", "java/lang/Error");
+
+  private Polls() {}
+
+  static void addTo(Body body) {
+    InsnList code = body.code;
+    Map<AbstractInsnNode, Entry> polls = new LinkedHashMap<>();
+    for (AbstractInsnNode node = code.getFirst(); node != null; node = node.getNext()) {
+      if (node instanceof JumpInsnNode jump && code.indexOf(jump.label) < code.indexOf(jump)) {
+        polls.put(jump, onlyReads(jump) ? Entry.SPIN : Entry.LOOP);
+      } else if (node instanceof MethodInsnNode call && readsClock(call)) {
+        polls.put(call, Entry.READS_CLOCK);
+      } else if (node instanceof MethodInsnNode call && call.name.equals("onSpinWait")) {
+        polls.put(call, Entry.SPIN);
+      }
+    }
+    Set<AbstractInsnNode> handlers = new LinkedHashSet<>();
+    for (TryCatchBlockNode block : new ArrayList<>(body.method.tryCatchBlocks)) {
+      handlers.add(Body.instructionAt(block.handler)); // the JDK may wrap that error
+      if (block.type == null || CATCH_ALL.contains(block.type)) {
+
+        int at = code.indexOf(block.handler); // one that covers itself would loop
+        if (block.start.equals(block.handler)) {
+          body.method.tryCatchBlocks.remove(block);
+        } else if (code.indexOf(block.start) < at && at < code.indexOf(block.end)) {
+          block.end = block.handler;
+        }
+      }
+    }
+    for (AbstractInsnNode first : handlers) {
+      body.before(first, Code.of(Entry.LEAVE_IF_DEAD.call()));
+    }
+    for (Map.Entry<AbstractInsnNode, Entry> poll : polls.entrySet()) {
+      body.before(poll.getKey(), Code.of(poll.getValue().call()));
+    }
+  }
+
+  private static boolean readsClock(MethodInsnNode call) {
+    return call.owner.equals("java/lang/System")
+        ? call.name.equals("nanoTime") || call.name.equals("currentTimeMillis")
+        : call.owner.startsWith("java/time/")
+            && (call.name.equals("now")
+                || call.name.equals("instant")
+                || call.name.equals("millis"));
+  }
+
+  /** Whether a loop stores and discards nothing, so that it probably waits for another thread. */
+  private static boolean onlyReads(JumpInsnNode jump) {
+    boolean hasExit = jump.getOpcode() != GOTO;
+    for (AbstractInsnNode node = jump.label; !node.equals(jump); node = node.getNext()) {
+      int opcode = node.getOpcode();
+      if ((opcode >= ISTORE && opcode <= POP2)
+          || opcode == IINC
+          || opcode == PUTFIELD
+          || opcode == PUTSTATIC
+          || (node instanceof MethodInsnNode call && call.desc.endsWith(")V"))) {
+        return false;
+      }
+      hasExit |= node instanceof JumpInsnNode;
+    }
+    return hasExit;
+  }
+}

@@ -1,0 +1,241 @@
+package dev.cascade.jvm.hook;
+
+import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
+import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ACC_SYNCHRONIZED;
+import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
+import static org.objectweb.asm.Opcodes.GETSTATIC;
+import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.ICONST_1;
+import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
+import static org.objectweb.asm.Opcodes.MONITORENTER;
+import static org.objectweb.asm.Opcodes.MONITOREXIT;
+import static org.objectweb.asm.Opcodes.NEW;
+import static org.objectweb.asm.Opcodes.POP;
+import static org.objectweb.asm.Opcodes.PUTSTATIC;
+import static org.objectweb.asm.Opcodes.RETURN;
+import static org.objectweb.asm.Opcodes.V1_8;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.GeneratorAdapter;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+
+/** Rewrites one class of a program. Only emulated threads run it, so it keeps no real monitor. */
+public final class ProgramRewriter {
+  private final HookTable table = JdkRewriter.installed().table;
+  private final ClassNode type;
+  private final @Nullable Sharing sharing;
+  private final boolean isShared;
+  private final Set<String> tooLarge;
+
+  /** Describes the classes that processes share, each with its own static fields. */
+  public interface Sharing {
+    /** Returns null for a class that needs no initialization. */
+    @Nullable StaticLayout layout(String type);
+
+    /** Finds a field, also an inherited one; null if it stays in its class. */
+    @Nullable Integer slot(String owner, String field);
+
+    /** Returns a class or its nearest superclass, to which another one may cast. */
+    String accessible(String type, String from);
+  }
+
+  private ProgramRewriter(
+      ClassNode type, @Nullable Sharing sharing, boolean isShared, Set<String> tooLarge) {
+    this.type = type;
+    this.sharing = sharing;
+    this.isShared = isShared;
+    this.tooLarge = tooLarge;
+  }
+
+  /**
+   * Returns the new class file.
+   *
+   * @param sharing null if the process has loaded all its classes anew
+   * @param isShared false for a class of one of the program's own loaders
+   */
+  public static byte[] rewrite(byte[] file, @Nullable Sharing sharing, boolean isShared) {
+    ClassReader reader = new ClassReader(file);
+    Set<String> tooLarge = new LinkedHashSet<>();
+    while (true) {
+      ClassNode type = Body.read(reader);
+      ProgramRewriter rewriter = new ProgramRewriter(type, sharing, isShared, tooLarge);
+      List<Body> bodies = new ArrayList<>();
+      for (int i = 0; i < type.methods.size(); i++) { // it may add some
+        bodies.add(rewriter.rewrite(type.methods.get(i)));
+      }
+      try {
+        return Body.write(reader, type, bodies);
+      } catch (MethodTooLargeException large) {
+        if (!tooLarge.add(large.getMethodName())) {
+          throw large;
+        }
+      }
+    }
+  }
+
+  private Body rewrite(MethodNode method) {
+    Body body = new Body(type, method);
+    if (body.code.size() == 0) {
+      return body;
+    }
+    AbstractInsnNode[] original = body.code.toArray();
+    Polls.addTo(body);
+    for (AbstractInsnNode node : original) {
+      rewrite(body, node);
+    }
+    if ((method.access & ACC_SYNCHRONIZED) != 0) {
+      method.access &= ~ACC_SYNCHRONIZED;
+      body.surround(Code.of(body.lock(), Entry.ENTER.call()), Entry.EXIT);
+    }
+    if (method.name.equals("finalize") && method.desc.equals("()V")) { // not for the collector
+      InsnList isReal =
+          Code.of(Entry.IS_EMULATED.call(), new InsnNode(ICONST_1), new InsnNode(Opcodes.IXOR));
+      if (original.length > 4) { // HotSpot ignores an empty one
+        body.code.insert(body.when(isReal, Code.of(new InsnNode(RETURN))));
+      }
+    }
+    if (isShared) {
+      initializeInEachProcess(body);
+    } else if (method.name.equals(Code.INITIALIZER)) {
+      body.surround(
+          Code.of(Code.classOf(type.name), Entry.BEGIN_INITIALIZER.call()), Entry.END_INITIALIZER);
+    }
+    return body;
+  }
+
+  private void rewrite(Body body, AbstractInsnNode node) {
+    int opcode = node.getOpcode();
+    if (node instanceof MethodInsnNode call) {
+      if (opcode == INVOKESTATIC) {
+        awaitInitializer(body, node, call.owner);
+      }
+      Calls.rewrite(table, body, call, false);
+    } else if (node instanceof InvokeDynamicInsnNode site) {
+      wrapMethodReference(site);
+    } else if (node instanceof FieldInsnNode field
+        && (opcode == GETSTATIC || opcode == PUTSTATIC)) {
+      awaitInitializer(body, node, field.owner);
+      moveToProcess(body, field);
+    } else if (opcode == NEW) {
+      awaitInitializer(body, node, ((TypeInsnNode) node).desc);
+    } else if (opcode == MONITORENTER) {
+      body.replace(node, Code.of(Entry.ENTER.call()));
+    } else if (opcode == MONITOREXIT) {
+      body.replace(node, Code.of(new InsnNode(POP), Entry.EXIT.call()));
+    }
+  }
+
+  /** The JVM would stop the real thread while another emulated one waits in that initializer. */
+  private void awaitInitializer(Body body, AbstractInsnNode use, String owner) {
+    if (!isShared
+        && !owner.equals(type.name)
+        && !JdkClasses.hasPackageOf(owner)
+        && !tooLarge.contains(body.method.name)) {
+      body.before(use, Code.of(Code.classOf(owner), Entry.AWAIT_INITIALIZER.call()));
+    }
+  }
+
+  private void moveToProcess(Body body, FieldInsnNode field) {
+    Integer slot = JdkStatics.slot(field.owner, field.name);
+    if (slot != null) {
+      body.replace(field, StaticLayout.access(field, slot));
+      return;
+    }
+    slot = sharing == null ? null : sharing.slot(field.owner, field.name);
+    if (sharing == null || slot == null) {
+      return;
+    }
+    InsnList access =
+        StaticLayout.access(
+            field, slot, sharing.accessible(Type.getType(field.desc).getInternalName(), type.name));
+    if (isShared) {
+      body.replace(field, access);
+    } else { // its loader may have a class of that name too
+      body.replaceIf(field, Code.of(Code.classOf(field.owner), Entry.IS_SHARED.call()), access);
+    }
+  }
+
+  /** Turns {@code System::nanoTime} into a lambda, whose call is rewritten like any other. */
+  private void wrapMethodReference(InvokeDynamicInsnNode site) {
+    if (!site.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
+        || !(site.bsmArgs[1] instanceof Handle target)) {
+      return;
+    }
+    boolean isStatic = target.getTag() == H_INVOKESTATIC;
+    if (table.target(target.getOwner(), target.getName(), target.getDesc(), isStatic) == null
+        && Calls.stampFor(target.getOwner(), target.getName(), target.getDesc()) == null) {
+      return;
+    }
+    Type[] operands =
+        Code.operands(target.getOwner(), isStatic, target.getDesc()).toArray(new Type[0]);
+    Type[] captured = Type.getArgumentTypes(site.desc);
+    System.arraycopy(captured, 0, operands, 0, captured.length);
+    MethodNode lambda =
+        new MethodNode(
+            ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC,
+            "lambda$hooked$" + type.methods.size(),
+            Type.getMethodDescriptor(Type.getReturnType(target.getDesc()), operands),
+            null,
+            null);
+    GeneratorAdapter code = new GeneratorAdapter(lambda, lambda.access, lambda.name, lambda.desc);
+    code.loadArgs();
+    code.visitMethodInsn(
+        isStatic ? INVOKESTATIC : target.isInterface() ? INVOKEINTERFACE : INVOKEVIRTUAL,
+        target.getOwner(),
+        target.getName(),
+        target.getDesc(),
+        target.isInterface());
+    code.returnValue();
+    lambda.maxLocals = 2 * operands.length;
+    type.methods.add(lambda);
+    site.bsmArgs[1] =
+        new Handle(
+            H_INVOKESTATIC,
+            type.name,
+            lambda.name,
+            lambda.desc,
+            (type.access & ACC_INTERFACE) != 0);
+  }
+
+  private void initializeInEachProcess(Body body) {
+    MethodNode method = body.method;
+    StaticLayout layout = Objects.requireNonNull(sharing).layout(type.name);
+    if (layout == null) {
+      return;
+    }
+    if (method.name.equals(Code.INITIALIZER)) {
+      method.name = StaticLayout.INITIALIZER;
+      method.access = ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC;
+      if ((type.access & ACC_INTERFACE) != 0 && (type.version & 0xffff) < V1_8) {
+        type.version = V1_8; // the first in which an interface may have such a method
+      }
+    } else if (method.name.equals("<init>")
+        || (Code.isStatic(method.access)
+            && (method.access & (ACC_PRIVATE | ACC_SYNTHETIC)) != (ACC_PRIVATE | ACC_SYNTHETIC))) {
+      body.code.insert(Code.of(new LdcInsnNode(layout.id()), Entry.INITIALIZE.call()));
+    }
+  }
+}

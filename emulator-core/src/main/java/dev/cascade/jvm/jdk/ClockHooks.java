@@ -1,0 +1,53 @@
+package dev.cascade.jvm.jdk;
+
+import static dev.cascade.jvm.hook.Hook.At.ENTRY;
+import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
+
+import dev.cascade.engine.agent.Sentry;
+import dev.cascade.jvm.hook.Hook;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.process.GuestThread;
+import java.util.concurrent.TimeUnit;
+
+/** The clocks of a process. */
+public final class ClockHooks {
+  /** The time of one reading; about that of clock_gettime in Linux's vDSO. */
+  private static final long READING_NANOS = 25;
+
+  private static final long START_NANOS =
+      TimeUnit.SECONDS.toNanos(Sentry.Emulator.START.getEpochSecond());
+
+  /** The time up to which the program's readings have moved nanoTime, ahead of the engine. */
+  private long readNanos;
+
+  /** Precedes the program's own readings. Those of the JDK may happen only in a first run. */
+  @Hook(at = ENTRY)
+  public static void readsClock() {
+    GuestThread thread = GuestThread.current();
+    thread.spin();
+    ClockHooks clock = thread.jvm().part(ClockHooks.class);
+    clock.readNanos = Math.max(clock.readNanos + READING_NANOS, thread.jvm().nowNanos());
+  }
+
+  /** Its origin differs between processes, by up to 13 days. */
+  @Hook(at = INSTEAD, of = "java/lang/System.nanoTime")
+  public static long nanoTime() {
+    GuestJvm jvm = GuestJvm.current();
+    return (jvm.seed() >>> 14) + Math.max(jvm.nowNanos(), jvm.part(ClockHooks.class).readNanos);
+  }
+
+  @Hook(at = INSTEAD, of = "java/lang/System.currentTimeMillis")
+  public static long currentTimeMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(epochNanos());
+  }
+
+  @Hook(at = INSTEAD, of = "jdk/internal/misc/VM.getNanoTimeAdjustment")
+  public static long nanosSince(long epochSeconds) {
+    return epochNanos() - TimeUnit.SECONDS.toNanos(epochSeconds);
+  }
+
+  /** The host's wall clock. */
+  public static long epochNanos() {
+    return START_NANOS + GuestJvm.current().env().nowNanos();
+  }
+}

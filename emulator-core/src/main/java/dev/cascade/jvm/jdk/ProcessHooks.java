@@ -1,0 +1,108 @@
+package dev.cascade.jvm.jdk;
+
+import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
+
+import dev.cascade.jvm.hook.Hook;
+import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.process.Statics;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A process's environment, streams, signals and exit. */
+public final class ProcessHooks {
+  private static final String RUNTIME = "java/lang/Runtime.";
+  private static final String SYSTEM = "java/lang/System";
+
+  /** The heap that a program is told of, and sizes its caches by. Nothing enforces it. */
+  private static final long HEAP_BYTES = 512L << 20;
+
+  private final Map<Integer, Long> signalHandlers = new TreeMap<>();
+  private boolean isExiting;
+
+  /** Runs the shutdown hooks, and halts. A second caller waits for that. */
+  @Hook(at = INSTEAD, of = "java/lang/Shutdown.exit")
+  public static void exit(int status) {
+    GuestThread thread = GuestThread.current();
+    ProcessHooks own = thread.jvm().part(ProcessHooks.class);
+    if (own.isExiting) {
+      throw thread.stop();
+    }
+    own.isExiting = true;
+    try {
+      Internals.call(Internals.method("java/lang/ApplicationShutdownHooks", "runHooks"));
+      Internals.call(Internals.method("java/io/DeleteOnExitHook", "runHooks"));
+    } finally {
+      halt(Runtime.getRuntime(), status);
+    }
+  }
+
+  @Hook(at = INSTEAD, of = RUNTIME + "halt")
+  public static void halt(Runtime runtime, int status) {
+    throw GuestJvm.current().halt(status & 0xff);
+  }
+
+  @Hook(at = INSTEAD, of = "jdk/internal/misc/Signal.handle0")
+  public static long handleSignal(int signal, long handler) {
+    return Objects.requireNonNullElse(
+        GuestJvm.current().part(ProcessHooks.class).signalHandlers.put(signal, handler), 0L);
+  }
+
+  /** Delivers a signal to the calling process. */
+  @Hook(at = INSTEAD, of = "jdk/internal/misc/Signal.raise0")
+  public static void raise(int signal) {
+    GuestJvm jvm = GuestJvm.current();
+    if (jvm.part(ProcessHooks.class).signalHandlers.getOrDefault(signal, 0L) == 0) { // SIG_DFL
+      throw jvm.halt(128 + signal);
+    }
+    Internals.call(Internals.method("jdk/internal/misc/Signal", "dispatch", int.class), signal);
+  }
+
+  @Hook(at = INSTEAD, of = RUNTIME + "availableProcessors")
+  public static int cores() {
+    return GuestJvm.current().launch().cores();
+  }
+
+  @Hook(
+      at = INSTEAD,
+      of = {RUNTIME + "maxMemory", RUNTIME + "totalMemory"})
+  public static long heapBytes() {
+    return HEAP_BYTES;
+  }
+
+  @Hook(at = INSTEAD, of = RUNTIME + "freeMemory")
+  public static long freeBytes() {
+    return HEAP_BYTES / 2;
+  }
+
+  @Hook(at = INSTEAD, of = "java/lang/ProcessEnvironment.getenv()")
+  public static Map<String, String> environment() {
+    return Collections.unmodifiableMap(GuestJvm.current().launch().environment());
+  }
+
+  @Hook(at = INSTEAD, of = "java/lang/ProcessEnvironment.getenv(L")
+  public static @Nullable String variable(String name) {
+    return environment().get(name);
+  }
+
+  @Hook(at = INSTEAD, of = SYSTEM + ".setIn0")
+  public static void setIn(InputStream stream) {
+    Statics.set(SYSTEM, "in", stream);
+  }
+
+  @Hook(at = INSTEAD, of = SYSTEM + ".setOut0")
+  public static void setOut(PrintStream stream) {
+    Statics.set(SYSTEM, "out", stream);
+  }
+
+  @Hook(at = INSTEAD, of = SYSTEM + ".setErr0")
+  public static void setErr(PrintStream stream) {
+    Statics.set(SYSTEM, "err", stream);
+  }
+}

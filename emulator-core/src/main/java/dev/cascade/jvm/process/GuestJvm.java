@@ -1,0 +1,207 @@
+package dev.cascade.jvm.process;
+
+import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.engine.LowLevel;
+import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.hook.StaticLayout;
+import dev.cascade.node.Env;
+import dev.cascade.random.Hash64;
+import dev.cascade.text.Wrapping;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.agrona.collections.Long2LongHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** One emulated JVM, from its start to its end. */
+public final class GuestJvm {
+  private final Env<Object> env;
+  private final Launch launch;
+  private final Observer observer;
+  private final long seed;
+  private final long startNanos;
+  private final Threads threads;
+  private final Statics statics;
+  private final Monitors monitors = new Monitors();
+  private final Descriptors descriptors = new Descriptors(this);
+  private final Terminal terminal = new Terminal(this);
+  private final Long2LongHashMap draws = new Long2LongHashMap(-1);
+  private final List<Object> parts = new ArrayList<>();
+  private final List<Runnable> endings = new ArrayList<>();
+  private @Nullable Throwable failure;
+  private @Nullable Integer status;
+  private boolean isDead;
+
+  /**
+   * The process around a JVM. It is called outside the emulation, and must run no code of the
+   * program.
+   */
+  public interface Observer {
+    void printed(String line);
+
+    /** A thread ends with an exception. */
+    void uncaught(GuestThread thread, Throwable thrown);
+
+    /** The JVM has ended by itself. */
+    void exited(int status);
+  }
+
+  /**
+   * Creates a JVM without threads.
+   *
+   * @param layouts finds the static fields of a class by its id
+   */
+  public GuestJvm(
+      Env<Object> env, Launch launch, IntFunction<StaticLayout> layouts, Observer observer) {
+    this.env = env;
+    this.launch = launch;
+    this.observer = observer;
+    this.seed = env.random("jvm").nextLong();
+    this.startNanos = env.monotonicNanos();
+    this.statics = new Statics(layouts);
+    this.threads = new Threads(this);
+  }
+
+  public static GuestJvm current() {
+    return GuestThread.current().jvm();
+  }
+
+  /** A thread calls it through {@link GuestThread#systemCall}. */
+  public Env<Object> env() {
+    return env;
+  }
+
+  public Launch launch() {
+    return launch;
+  }
+
+  public Threads threads() {
+    return threads;
+  }
+
+  public Monitors monitors() {
+    return monitors;
+  }
+
+  public Statics statics() {
+    return statics;
+  }
+
+  public Descriptors descriptors() {
+    return descriptors;
+  }
+
+  public Terminal terminal() {
+    return terminal;
+  }
+
+  Observer observer() {
+    return observer;
+  }
+
+  /** The time since the start of the run. */
+  public long nowNanos() {
+    return env.monotonicNanos();
+  }
+
+  public long startNanos() {
+    return startNanos;
+  }
+
+  /** Differs between all starts of a run. */
+  public long seed() {
+    return seed;
+  }
+
+  /**
+   * Draws a number. The JDK fills its caches only in the first run of a real JVM, and may draw for
+   * that. So a draw shifts only those of its own purpose and turn.
+   */
+  public long draw(long purpose) {
+    long count = Math.max(draws.get(purpose) + 1, threads.turns() << Integer.SIZE);
+    draws.put(purpose, count);
+    return Hash64.mix(Hash64.combine(Hash64.combine(seed, purpose), count));
+  }
+
+  /** Gives it the state that some hooks keep for each process. */
+  public void add(Object part) {
+    parts.add(part);
+  }
+
+  public <T> T part(Class<T> type) {
+    for (int i = 0; i < parts.size(); i++) {
+      if (parts.get(i).getClass() == type) {
+        return type.cast(parts.get(i));
+      }
+    }
+    throw new IllegalStateException("The process has no " + type.getName());
+  }
+
+  /** Adds what the engine does after the last thread has ended, also by a crash or with the run. */
+  public void onEnd(Runnable action) {
+    endings.add(action);
+  }
+
+  /** Fails the run after this turn. */
+  public void fail(Throwable cause) {
+    failure = failure == null ? cause : failure;
+  }
+
+  /** Fails the run with the calling thread's stack, which a program cannot catch; never returns. */
+  public Error refuse(String reason) {
+    GuestThread thread = GuestThread.current();
+    thread.leaveIfDead();
+    Outside.run(() -> fail(refusal(reason, List.of(thread))));
+    throw thread.stop();
+  }
+
+  /** Refuses the use of something that has leaked out of its process. */
+  public Error refuseForeign(String thing) {
+    throw refuse(
+        "The program uses a %s of another process, probably from a static field of the JDK. Please report this stack."
+            .formatted(thing));
+  }
+
+  /** Returns a failure that a search does not count as a find. */
+  public static CannotEmulateException refusal(String reason, List<GuestThread> shown) {
+    return new CannotEmulateException(
+        new IllegalStateException(String.join("\n", Wrapping.ofLines(reason)) + Stacks.of(shown)));
+  }
+
+  /** Ends the process from one of its threads; never returns. */
+  public Error halt(int exitStatus) {
+    status = exitStatus;
+    throw GuestThread.current().stop();
+  }
+
+  boolean isHalted() {
+    return isDead || ((LowLevel) env).isHalted();
+  }
+
+  public boolean isDead() {
+    return isDead;
+  }
+
+  void afterTurn() {
+    Throwable thrown = failure;
+    Integer exitStatus = status;
+    if (thrown != null) {
+      kill();
+      throw Internals.rethrow(thrown);
+    } else if (exitStatus != null) {
+      terminal.finish();
+      kill();
+      observer.exited(exitStatus);
+    }
+  }
+
+  /** Ends it as SIGKILL does: no finally block of the program runs. Only the engine calls it. */
+  public void kill() {
+    if (!isDead) {
+      isDead = true;
+      threads.kill();
+      statics.clear();
+      endings.forEach(Runnable::run);
+    }
+  }
+}

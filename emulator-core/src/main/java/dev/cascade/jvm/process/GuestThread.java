@@ -1,0 +1,226 @@
+package dev.cascade.jvm.process;
+
+import static dev.cascade.jvm.hook.Internals.UNSAFE;
+
+import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.os.Timers;
+import java.lang.invoke.MethodHandle;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An emulated thread. The program's Thread object is never really started; a {@link Carrier} runs
+ * it.
+ */
+public final class GuestThread {
+  /** The deadline of a wait without a limit. */
+  public static final long NEVER = Long.MAX_VALUE;
+
+  /** Rounds of a busy wait after which time passes; a guess at 100 µs of reading a clock. */
+  private static final int SPINS = 2000;
+
+  /** The first and the longest of these steps. They grow, so that long busy waits stay cheap. */
+  private static final long SPIN_NANOS_MIN = 10_000;
+
+  private static final long SPIN_NANOS_MAX = 1_000_000;
+
+  private static final long INTERRUPTED = UNSAFE.objectFieldOffset(Thread.class, "interrupted");
+  private static final MethodHandle EXIT = Internals.method("java/lang/Thread", "exit");
+
+  /** Unwinds the threads of a dead process; the program's handlers pass it on. */
+  private static final class Death extends Error {
+    Death() {
+      super("The process has ended.", null, false, false);
+    }
+  }
+
+  final HeldMonitors held = new HeldMonitors();
+  @Nullable Carrier carrier;
+  Timers.@Nullable Timer nextTurn;
+  long deadlineNanos = NEVER;
+  boolean isWoken;
+  boolean isDone;
+  int classesLoaded;
+
+  /** The monitor that must be free before it runs again. */
+  @Nullable Object wanted;
+
+  private final GuestJvm jvm;
+  private final Thread thread;
+  private Thread.State state = Thread.State.RUNNABLE;
+  private boolean hasPermit;
+  private boolean isParked;
+  private int spins;
+  private long spinNanos = SPIN_NANOS_MIN;
+
+  GuestThread(GuestJvm jvm, Thread thread) {
+    this.jvm = jvm;
+    this.thread = thread;
+  }
+
+  /** Returns the calling thread, also while it is {@link Outside}; null for a real one. */
+  public static @Nullable GuestThread carried() {
+    return Thread.currentThread() instanceof Carrier carrier ? carrier.guest : null;
+  }
+
+  public static GuestThread current() {
+    GuestThread guest = carried();
+    if (guest == null) {
+      throw new IllegalStateException("This code must run in a thread of a JvmProgram.");
+    }
+    return guest;
+  }
+
+  public GuestJvm jvm() {
+    return jvm;
+  }
+
+  /** The program's object for it. */
+  public Thread thread() {
+    return thread;
+  }
+
+  public Thread.State state() {
+    if (wanted != null && isWoken && jvm.monitors().ownerOf(wanted) != null) {
+      return Thread.State.BLOCKED;
+    }
+    return isDone ? Thread.State.TERMINATED : state;
+  }
+
+  /** Runs on the carrier, from the thread's start to its end. */
+  void live() {
+    try {
+      try {
+        thread.run();
+      } catch (Throwable thrown) {
+        leaveIfDead();
+        Outside.run(() -> jvm.observer().uncaught(this, thrown));
+        thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
+      } finally {
+        EXIT.invokeExact(thread);
+      }
+    } catch (Throwable ignored) {
+      // The JVM ignores an exception of the handler too.
+    }
+    isDone = true;
+  }
+
+  public void leaveIfDead() {
+    if (jvm.isDead()) {
+      throw new Death();
+    }
+  }
+
+  /** Tells the watchdog that this turn gets on. */
+  public void countLoadedClass() {
+    classesLoaded++;
+  }
+
+  /** The monotonic time after a wait; {@link #NEVER} if that lies beyond any run. */
+  public long deadlineAfter(long nanos) {
+    return nanos > NEVER / 4 ? NEVER : jvm.nowNanos() + nanos;
+  }
+
+  /**
+   * Lets others run until {@link #wake} or a deadline. That is the only way to wait. It may end
+   * early, as for an interrupt, so call it in a loop.
+   *
+   * @param shown RUNNABLE for input and output; WAITING becomes TIMED_WAITING with a deadline
+   * @return false, at once, if the deadline has passed
+   */
+  public boolean await(long untilNanos, Thread.State shown) {
+    leaveIfDead();
+    if (jvm.nowNanos() >= untilNanos) {
+      return false;
+    }
+    deadlineNanos = untilNanos;
+    state =
+        shown == Thread.State.WAITING && untilNanos != NEVER ? Thread.State.TIMED_WAITING : shown;
+    spins = 0;
+    spinNanos = SPIN_NANOS_MIN;
+    Objects.requireNonNull(carrier).suspend(held.realOneToRelease(wanted));
+    state = Thread.State.RUNNABLE;
+    leaveIfDead();
+    return true;
+  }
+
+  /** Waits until the process is dead; never returns. */
+  public Error stop() {
+    while (true) {
+      await(NEVER, Thread.State.RUNNABLE);
+    }
+  }
+
+  /** Ends its present wait soon. Any thread of the process may call it, and the engine. */
+  public void wake() {
+    jvm.threads().wake(this);
+  }
+
+  /** Calls the engine. If a crash falls there, it does not return. */
+  public <T extends @Nullable Object> T systemCall(Callable<T> call) {
+    leaveIfDead();
+    try {
+      return Outside.get(call);
+    } finally {
+      if (jvm.isHalted()) {
+        var unused = stop();
+      }
+    }
+  }
+
+  /** The same without a result. */
+  public void systemRun(Runnable call) {
+    var unused = systemCall(Executors.callable(call, true));
+  }
+
+  /** Counts a round of what may be a busy wait. */
+  public void spin() {
+    leaveIfDead();
+    if (++spins > SPINS) {
+      giveWay();
+    }
+  }
+
+  /** Lets a little time pass. */
+  public void giveWay() {
+    long nanos = spinNanos;
+    await(deadlineAfter(nanos), Thread.State.RUNNABLE);
+    spinNanos = Math.min(2 * nanos, SPIN_NANOS_MAX);
+  }
+
+  public void park(long untilNanos) {
+    isParked = true;
+    if (hasPermit || isInterrupted() || !await(untilNanos, Thread.State.WAITING)) {
+      spin();
+    }
+    isParked = false;
+    hasPermit = false;
+  }
+
+  public void unpark() {
+    hasPermit = true;
+    if (isParked) {
+      wake();
+    }
+  }
+
+  public boolean isInterrupted() {
+    return UNSAFE.getBoolean(thread, INTERRUPTED);
+  }
+
+  public void throwIfInterrupted(@Nullable String message) throws InterruptedException {
+    if (isInterrupted()) {
+      UNSAFE.putBoolean(thread, INTERRUPTED, false);
+      throw new InterruptedException(message);
+    }
+  }
+
+  /** Its frames, without those of the emulation. */
+  public List<StackTraceElement> stack() {
+    Carrier real = carrier;
+    return real == null ? List.of() : Outside.get(() -> Stacks.ofProgram(real.getStackTrace()));
+  }
+}

@@ -1,0 +1,133 @@
+package dev.cascade.jvm.process;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The monitors of a process. Only one thread runs, and few wait with a monitor, so short lists
+ * suffice, and no object needs a hash.
+ */
+@SuppressWarnings("ReferenceEquality")
+public final class Monitors {
+  /** The suspended threads that hold any. */
+  private final List<GuestThread> holders = new ArrayList<>();
+
+  private final List<GuestThread> entering = new ArrayList<>();
+  private final List<GuestThread> waiting = new ArrayList<>();
+
+  /** Code of the JDK takes the real monitor too, since real threads may share its object. */
+  public enum Kind {
+    PROGRAM,
+    JDK_BLOCK,
+    JDK_METHOD
+  }
+
+  Monitors() {}
+
+  /** Returns the suspended thread that holds a monitor, or null. */
+  @Nullable GuestThread ownerOf(Object monitor) {
+    for (int i = 0; i < holders.size(); i++) {
+      GuestThread one = holders.get(i);
+      if (one.wanted != monitor && one.held.contains(monitor)) {
+        return one;
+      }
+    }
+    return null;
+  }
+
+  /** Returns false, and queues the thread, if its monitor is taken. */
+  boolean admit(GuestThread thread) {
+    if (thread.wanted != null && ownerOf(thread.wanted) != null) {
+      entering.add(thread);
+      return false;
+    }
+    holders.remove(thread);
+    return true;
+  }
+
+  void suspended(GuestThread thread) {
+    if (thread.held.hasOtherThan(thread.wanted)) {
+      holders.add(thread);
+    }
+  }
+
+  boolean isEntering(GuestThread thread) {
+    return entering.contains(thread);
+  }
+
+  public void enter(GuestThread thread, Object monitor, Kind kind) {
+    if (!holders.isEmpty() && !thread.jvm().isDead() && ownerOf(monitor) != null) {
+      thread.wanted = monitor;
+      thread.isWoken = true; // only the monitor's release ends this wait
+      entering.add(thread);
+      thread.await(GuestThread.NEVER, Thread.State.BLOCKED);
+      thread.wanted = null;
+    }
+    thread.held.push(monitor, kind);
+  }
+
+  public void exit(GuestThread thread) {
+    Object monitor = thread.held.pop();
+    if (!entering.isEmpty() && !thread.held.contains(monitor)) {
+      released(monitor);
+    }
+  }
+
+  private void released(@Nullable Object monitor) {
+    for (int i = entering.size() - 1; i >= 0; i--) {
+      if (entering.get(i).wanted == monitor) {
+        GuestThread next = entering.remove(i);
+        next.isWoken = false;
+        next.wake();
+      }
+    }
+  }
+
+  public boolean isHeldBy(GuestThread thread, Object monitor) {
+    return thread.held.contains(Objects.requireNonNull(monitor)) || Thread.holdsLock(monitor);
+  }
+
+  public void requireOwner(GuestThread thread, Object monitor) {
+    if (!isHeldBy(thread, monitor)) {
+      throw new IllegalMonitorStateException("current thread is not owner");
+    }
+  }
+
+  /** Does {@link Object#wait}. */
+  public void await(GuestThread thread, Object monitor, long untilNanos)
+      throws InterruptedException {
+    requireOwner(thread, monitor);
+    thread.throwIfInterrupted(null);
+    released(monitor);
+    thread.wanted = monitor;
+    waiting.add(thread);
+    boolean isNotified = false;
+    while (!isNotified
+        && !thread.isInterrupted()
+        && thread.await(untilNanos, Thread.State.WAITING)) {
+      isNotified = !waiting.contains(thread);
+    }
+    thread.wanted = null;
+    if (!isNotified) {
+      waiting.remove(thread);
+      thread.throwIfInterrupted(null);
+    }
+  }
+
+  /** Wakes all waiting threads, or as HotSpot does the first. */
+  public void signal(Object monitor, boolean isForAll) {
+    for (Iterator<GuestThread> all = waiting.iterator(); all.hasNext(); ) {
+      GuestThread one = all.next();
+      if (one.wanted == monitor) {
+        all.remove();
+        one.wake();
+        if (!isForAll) {
+          return;
+        }
+      }
+    }
+  }
+}

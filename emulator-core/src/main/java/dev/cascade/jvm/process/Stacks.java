@@ -1,0 +1,58 @@
+package dev.cascade.jvm.process;
+
+import dev.cascade.jvm.hook.Bridge;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Shows the stacks of emulated threads. */
+public final class Stacks {
+  /** Frames of one thread, and threads, in a message. */
+  private static final int FRAMES_MAX = 8;
+
+  private static final int THREADS_MAX = 6;
+
+  private Stacks() {}
+
+  /** Drops the frames above the innermost hook, and those of the emulation below it. */
+  static List<StackTraceElement> ofProgram(StackTraceElement[] frames) {
+    List<StackTraceElement> all = List.of(frames);
+    int from =
+        IntStream.range(0, all.size())
+            .filter(i -> all.get(i).getClassName().startsWith(Bridge.class.getName()))
+            .findFirst()
+            .orElse(0);
+    return all.stream()
+        .skip(from)
+        .filter(
+            frame ->
+                frame.getFileName() != null
+                    && !frame.getClassName().startsWith("dev.cascade.jvm.")
+                    && !frame.getClassName().startsWith("java.lang.invoke."))
+        .toList();
+  }
+
+  /** Describes threads, each from its last call into the JDK. */
+  public static String of(List<GuestThread> threads) {
+    StringBuilder text = new StringBuilder();
+    for (GuestThread one : threads.subList(0, Math.min(THREADS_MAX, threads.size()))) {
+      List<StackTraceElement> stack = one.stack();
+      long inJdk = stack.stream().takeWhile(frame -> frame.getModuleName() != null).count();
+      text.append("\n  Thread \"").append(one.thread().getName()).append("\":");
+      stack.stream()
+          .skip(inJdk == stack.size() ? 0 : Math.max(0, inJdk - 1))
+          .limit(FRAMES_MAX)
+          .forEach(frame -> text.append(line(frame)));
+    }
+    return text.toString();
+  }
+
+  private static String line(StackTraceElement frame) {
+    String type = frame.getClassName();
+    return "\n    at %s.%s(%s:%d)"
+        .formatted(
+            type.substring(type.lastIndexOf('.') + 1),
+            frame.getMethodName(),
+            frame.getFileName(),
+            frame.getLineNumber());
+  }
+}

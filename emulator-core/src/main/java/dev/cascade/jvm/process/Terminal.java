@@ -1,0 +1,58 @@
+package dev.cascade.jvm.process;
+
+import static dev.cascade.jvm.hook.Internals.UNSAFE;
+
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The standard streams of a process. Its input is empty, and its output goes to the log by lines.
+ */
+public final class Terminal extends OutputStream implements Descriptor {
+  /** A longer line is split, as Docker's log drivers do. */
+  private static final int LINE_BYTES_MAX = 16 << 10;
+
+  private final GuestJvm jvm;
+  private final byte[] line = new byte[LINE_BYTES_MAX];
+  private int length;
+
+  Terminal(GuestJvm jvm) {
+    this.jvm = jvm;
+  }
+
+  @Override
+  public void write(int next) {
+    if (next == '\n' || length == line.length) {
+      GuestThread.current().systemRun(this::endLine);
+    }
+    if (next != '\n') {
+      line[length++] = (byte) next;
+    }
+  }
+
+  @Override
+  public int write(@Nullable Object base, long offset, int count) {
+    for (int i = 0; i < count; i++) {
+      write(UNSAFE.getByte(base, offset + i));
+    }
+    return count;
+  }
+
+  private void endLine() {
+    jvm.observer().printed(new String(line, 0, length, StandardCharsets.UTF_8));
+    length = 0;
+  }
+
+  /** Logs a last line that has no end. */
+  void finish() {
+    if (length > 0) {
+      endLine();
+    }
+  }
+
+  @Override
+  public int read(@Nullable Object base, long offset, int count) {
+    return -1;
+  }
+}

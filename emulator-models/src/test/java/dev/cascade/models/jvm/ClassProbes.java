@@ -1,0 +1,111 @@
+package dev.cascade.models.jvm;
+
+import java.io.ObjectStreamClass;
+import java.io.Serializable;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+
+/** Static fields, initializers and reflection. */
+@SuppressWarnings("serial")
+final class ClassProbes {
+  private static final List<String> ORDER = new ArrayList<>();
+  private static int count;
+  private static boolean flag;
+  private static float ratio = 0.5f;
+  private static short small = -3;
+
+  private ClassProbes() {}
+
+  @Gives("1")
+  public static Object ownStaticField() {
+    return ++count;
+  }
+
+  @Gives("[true, 0.5, -3]")
+  public static Object reflectsOnStaticFields() throws Exception {
+    ClassProbes.class.getDeclaredField("flag").set(null, true);
+    return List.of(
+        flag,
+        ClassProbes.class.getDeclaredField("ratio").getDouble(null),
+        ClassProbes.class.getDeclaredField("small").get(null));
+  }
+
+  interface Plain {
+    boolean IS_LISTED = ORDER.add("plain");
+  }
+
+  interface WithDefault {
+    boolean IS_LISTED = ORDER.add("default");
+
+    default void run() {}
+  }
+
+  static class Parent {
+    static {
+      ORDER.add("parent");
+    }
+  }
+
+  static class Child extends Parent implements Plain, WithDefault {
+    static {
+      ORDER.add("child");
+    }
+  }
+
+  @Gives("[parent, default, child]")
+  public static Object initializesInOrder() throws Exception {
+    Class.forName(Child.class.getName());
+    return ORDER;
+  }
+
+  static class Broken {
+    static final int VALUE = Integer.parseInt("none");
+  }
+
+  @Gives("[ExceptionInInitializerError, NoClassDefFoundError]")
+  public static Object failedInitializer() {
+    List<Object> seen = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      try {
+        seen.add(Broken.VALUE);
+      } catch (LinkageError failed) {
+        seen.add(failed.getClass().getSimpleName());
+      }
+    }
+    return seen;
+  }
+
+  enum Color {
+    RED,
+    BLUE
+  }
+
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface Painted {
+    Color value() default Color.BLUE;
+  }
+
+  @Painted
+  static class Wall implements Serializable {
+    static final Object LOCK = new Object();
+
+    synchronized void paint() {}
+  }
+
+  @Gives("[true, true, true, true]")
+  public static Object enumConstants() throws Exception {
+    return List.of(
+        Color.valueOf("RED") == Color.RED,
+        EnumSet.allOf(Color.class).iterator().next() == Color.RED,
+        Wall.class.getAnnotation(Painted.class).value() == Color.BLUE,
+        Painted.class.getMethod("value").getDefaultValue() == Color.BLUE);
+  }
+
+  @Gives("4212406500537954573")
+  public static Object defaultSerialVersion() {
+    return ObjectStreamClass.lookup(Wall.class).getSerialVersionUID();
+  }
+}

@@ -1,0 +1,197 @@
+package dev.cascade.models.jvm;
+
+import static dev.cascade.models.jvm.ConcurrencyProbes.go;
+import static dev.cascade.models.jvm.ConcurrencyProbes.log;
+import static dev.cascade.models.jvm.ConcurrencyProbes.nap;
+
+import java.io.PipedInputStream;
+import java.io.PipedOutputStream;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.Vector;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+
+/** Threads and monitors, of the program and inside the JDK. */
+final class ThreadProbes {
+  private static volatile boolean isSet;
+
+  private ThreadProbes() {}
+
+  @Gives("[NEW, BLOCKED, WAITING, TERMINATED]")
+  public static Object states() throws Exception {
+    Object lock = new Object();
+    List<Object> seen = log();
+    seen.add(new Thread(() -> {}).getState());
+    Thread other;
+    synchronized (lock) {
+      other =
+          go(
+              () -> {
+                synchronized (lock) {
+                  lock.wait();
+                }
+              });
+      nap(200);
+      seen.add(other.getState());
+    }
+    nap(200);
+    seen.add(other.getState());
+    other.interrupt();
+    other.join();
+    seen.add(other.getState());
+    return seen;
+  }
+
+  @Gives("5000")
+  public static Object pipedStreams() throws Exception {
+    PipedInputStream in = new PipedInputStream();
+    PipedOutputStream out = new PipedOutputStream(in);
+    go(
+        () -> {
+          out.write(new byte[5000]);
+          out.close();
+        });
+    return in.readAllBytes().length;
+  }
+
+  @Gives("2")
+  public static Object waitsInASynchronizedMethodOfTheJdk() throws Exception {
+    Hashtable<String, Integer> table = new Hashtable<>(Map.of("count", 0));
+    Runnable add =
+        () ->
+            table.compute(
+                "count",
+                (key, count) -> {
+                  nap(100);
+                  return count + 1;
+                });
+    Thread other = go(add::run);
+    add.run();
+    other.join();
+    return table.get("count");
+  }
+
+  @Gives("[first, second]")
+  public static Object sharesAMonitorWithTheJdk() throws Exception {
+    Vector<String> vector = new Vector<>();
+    Thread other;
+    synchronized (vector) {
+      other = go(() -> vector.add("second"));
+      nap(200);
+      vector.add("first");
+    }
+    other.join();
+    return vector;
+  }
+
+  @Gives("true")
+  public static Object spinsOnAField() {
+    go(
+        () -> {
+          nap(100);
+          isSet = true;
+        });
+    while (!isSet) {}
+    return isSet;
+  }
+
+  @Gives("true")
+  public static Object pollsTheClock() {
+    LongSupplier clock = System::currentTimeMillis;
+    long end = clock.getAsLong() + 50;
+    while (clock.getAsLong() < end) {}
+    return Instant.now().toEpochMilli() >= end;
+  }
+
+  private static final class SlowClass {
+    static final int VALUE;
+
+    static {
+      nap(200);
+      VALUE = 7;
+    }
+  }
+
+  @Gives("[7, 7]")
+  public static Object waitsForAnInitializer() throws Exception {
+    List<Object> seen = log();
+    Thread other = go(() -> seen.add(SlowClass.VALUE));
+    seen.add(SlowClass.VALUE);
+    other.join();
+    return seen;
+  }
+
+  @Gives("[true, true]")
+  public static Object subclassInheritsNativeMethods() throws Exception {
+    List<Object> seen = log();
+    Thread own =
+        new Thread() {
+          @Override
+          public void run() {
+            long start = System.nanoTime();
+            try {
+              sleep(100);
+            } catch (InterruptedException e) {
+              throw new IllegalStateException(e);
+            }
+            seen.add(System.nanoTime() - start >= 100_000_000);
+            seen.add(currentThread() == this);
+          }
+        };
+    own.start();
+    own.join();
+    return seen;
+  }
+
+  @Gives("rang 499500")
+  public static Object timerAndCommonPool() throws Exception {
+    CompletableFuture<String> rung = new CompletableFuture<>();
+    new Timer(true)
+        .schedule(
+            new TimerTask() {
+              @Override
+              public void run() {
+                rung.complete("rang");
+              }
+            },
+            100);
+    return rung.thenApplyAsync(word -> word + " " + IntStream.range(0, 1000).parallel().sum())
+        .orTimeout(30, TimeUnit.SECONDS)
+        .get();
+  }
+
+  @Gives("[true]")
+  public static Object virtualThreads() throws Exception {
+    if (Runtime.version().feature() < 21) {
+      return List.of(true);
+    }
+    ExecutorService pool =
+        (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+    Set<Object> seen = ConcurrentHashMap.newKeySet();
+    for (Future<Object> one :
+        pool.invokeAll(
+            Collections.<Callable<Object>>nCopies(
+                50,
+                () -> {
+                  nap(100);
+                  return Thread.class.getMethod("isVirtual").invoke(Thread.currentThread());
+                }))) {
+      seen.add(one.get());
+    }
+    return seen;
+  }
+}
