@@ -1,6 +1,9 @@
 package dev.cascade.metrics;
 
 import dev.cascade.node.MetricInfo;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +18,9 @@ public final class GaugeSeries extends Series {
   private @Nullable GaugeChanges timed;
   private int timedTick = -1;
   private double latest = Double.NaN; // each tick reads it, and the columns are seldom in the cache
+
+  /** The ticks within which it ended and began again; most gauges share the empty list. */
+  private List<Integer> restarts = List.of();
 
   GaugeSeries(SeriesKey key) {
     super(key);
@@ -76,7 +82,7 @@ public final class GaugeSeries extends Series {
 
   /** Whether it began, changed or ended within a tick. */
   boolean variesIn(int tick) {
-    return changedIn(changeAt(tick), tick);
+    return changedIn(changeAt(tick), tick) || restartsIn(tick);
   }
 
   /** Its changes within the newest tick; null if there are none, or they were not all kept. */
@@ -106,11 +112,29 @@ public final class GaugeSeries extends Series {
     gathered = null;
     timed = cell.changes;
     timedTick = tick;
+    if (cell.hasRestarted) {
+      addRestart(tick);
+    }
     boolean never = cell.min > cell.max;
     boolean same = cell.min == cell.max && cell.last == latest;
     if (!never && !same) {
       append(tick, cell.min, cell.max, cell.last);
     }
+  }
+
+  List<Integer> restarts() {
+    return restarts;
+  }
+
+  boolean restartsIn(int tick) {
+    return Collections.binarySearch(restarts, tick) >= 0;
+  }
+
+  void addRestart(int tick) {
+    if (restarts.isEmpty()) {
+      restarts = new ArrayList<>();
+    }
+    restarts.add(tick);
   }
 
   void append(int tick, double min, double max, double last) {

@@ -82,6 +82,12 @@ abstract sealed class Instrument {
     double min = Double.POSITIVE_INFINITY;
     double max = Double.NEGATIVE_INFINITY;
 
+    /** Whether it has lost its value since the last tick. */
+    boolean hasEnded;
+
+    /** Whether it got a value again after that. */
+    boolean hasRestarted;
+
     /** The number of owners; the gauge ends when the last one closes. */
     int holders;
 
@@ -108,13 +114,16 @@ abstract sealed class Instrument {
                 .formatted(key, value));
       }
       changeTo(value);
+      hasRestarted |= hasEnded;
       min = Math.min(min, value);
       max = Math.max(max, value);
       touch();
     }
 
     /** Merges the values that its counterpart in another JVM recorded since the last tick. */
-    void take(double newMin, double newMax, double newLast) {
+    void take(double newMin, double newMax, double newLast, boolean restarted) {
+      hasRestarted |= restarted || (hasEnded && newMin <= newMax);
+      hasEnded |= Double.isNaN(newLast) && newMin <= newMax;
       min = Math.min(min, newMin);
       max = Math.max(max, newMax);
       last = newLast;
@@ -141,6 +150,7 @@ abstract sealed class Instrument {
     }
 
     void end() {
+      hasEnded |= !Double.isNaN(last);
       changeTo(Double.NaN);
       touch();
     }
@@ -149,6 +159,8 @@ abstract sealed class Instrument {
     void drained() {
       super.drained();
       changes = null;
+      hasEnded = false;
+      hasRestarted = false;
       boolean ended = Double.isNaN(last);
       min = ended ? Double.POSITIVE_INFINITY : last;
       max = ended ? Double.NEGATIVE_INFINITY : last;

@@ -102,6 +102,11 @@ public final class Readings {
         && matching(selector).stream().anyMatch(one -> one.changeAt(tick) >= 0);
   }
 
+  /** Whether a gauge ends and begins again within a tick. */
+  public boolean hasRestart(Selector selector, int tick) {
+    return live(selector, tick).stream().anyMatch(one -> one.restartsIn(tick));
+  }
+
   /** How many gauges begin, change or end within a tick. */
   public int varyingGauges(Selector selector, int tick) {
     return (int) live(selector, tick).stream().filter(one -> one.variesIn(tick)).count();

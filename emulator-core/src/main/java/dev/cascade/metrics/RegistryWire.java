@@ -66,6 +66,7 @@ public final class RegistryWire {
       out.fixed(Double.doubleToRawLongBits(gauge.min));
       out.fixed(Double.doubleToRawLongBits(gauge.max));
       out.fixed(Double.doubleToRawLongBits(gauge.last));
+      out.number(gauge.hasRestarted ? 1 : 0);
       GaugeChanges changes = gauge.changes;
       out.number(changes == null ? 0 : changes.size());
       for (int i = 0; changes != null && i < changes.size(); i++) {
@@ -112,7 +113,8 @@ public final class RegistryWire {
       gauge.take(
           Double.longBitsToDouble(in.fixed()),
           Double.longBitsToDouble(in.fixed()),
-          Double.longBitsToDouble(in.fixed()));
+          Double.longBitsToDouble(in.fixed()),
+          in.number() == 1);
       for (long count = in.number(); count > 0; count--) {
         gauge.keep(in.number(), Double.longBitsToDouble(in.fixed()));
       }

@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  * each bucket that was hit.
  */
 public final class SeriesFile {
-  private static final String MAGIC = "cascade series 2";
+  private static final String MAGIC = "cascade series 3";
+
+  /** The format without the restarts of gauges. */
+  private static final String MAGIC_2 = "cascade series 2";
 
   /** The format whose metrics have no unit, role and vital. */
   private static final String MAGIC_1 = "cascade series 1";
@@ -54,9 +57,9 @@ public final class SeriesFile {
   }
 
   /**
-   * Reads a file of this or of the earlier format.
+   * Reads a file of this or of an earlier format.
    *
-   * @param today today's declarations, which give the metrics of the earlier format their meaning
+   * @param today today's declarations, which give the metrics of the first format their meaning
    */
   public static Content read(InputStream in, Supplier<List<MetricInfo>> today) {
     try {
@@ -123,6 +126,12 @@ public final class SeriesFile {
         out.writeUTF(series.key().labelValue(i));
       }
       out.writeUTF(series.kind().name());
+      if (series instanceof GaugeSeries gauge) {
+        put(gauge.restarts().size());
+        for (int tick : gauge.restarts()) {
+          put(tick);
+        }
+      }
       put(series.changes());
       int before = -1;
       for (int change = 0; change < series.changes(); change++) {
@@ -189,7 +198,7 @@ public final class SeriesFile {
 
     Content read(Supplier<List<MetricInfo>> today) throws IOException {
       String magic = in.readUTF();
-      if (!magic.equals(MAGIC) && !magic.equals(MAGIC_1)) {
+      if (!List.of(MAGIC, MAGIC_2, MAGIC_1).contains(magic)) {
         throw new IllegalArgumentException(
             "This is not a file of series (%s), or not of this version. Maybe repeat the run."
                 .formatted(MAGIC));
@@ -201,14 +210,14 @@ public final class SeriesFile {
         store.startTick(time);
       }
       List<MetricInfo> infos = new ArrayList<>();
-      MetricIndex known = magic.equals(MAGIC) ? null : new MetricIndex(today.get());
+      MetricIndex known = magic.equals(MAGIC_1) ? new MetricIndex(today.get()) : null;
       int infoCount = takeInt();
       for (int i = 0; i < infoCount; i++) {
         infos.add(info(known));
       }
       int seriesCount = takeInt();
       for (int i = 0; i < seriesCount; i++) {
-        series();
+        series(magic.equals(MAGIC));
       }
       store.endReading();
       return new Content(store, List.copyOf(infos));
@@ -247,13 +256,18 @@ public final class SeriesFile {
           in.readBoolean());
     }
 
-    private void series() throws IOException {
+    private void series(boolean hasRestarts) throws IOException {
       String name = in.readUTF();
       String[] labels = new String[2 * takeInt()];
       for (int i = 0; i < labels.length; i++) {
         labels[i] = in.readUTF();
       }
       Series series = store.create(SeriesKey.of(name, labels), kind());
+      if (hasRestarts && series instanceof GaugeSeries gauge) {
+        for (int left = takeInt(); left > 0; left--) {
+          gauge.addRestart(takeInt());
+        }
+      }
       int changes = takeInt();
       int tick = -1;
       for (int change = 0; change < changes; change++) {

@@ -79,8 +79,9 @@ final class Instants {
     Readings readings = tick.readings();
     return tick.isLive()
         ? new GaugeReplay(readings).hasEnd(selector)
-        : readings.gaugesAtEnd(selector, tick.tick()) < readings.gauges(selector, tick.tick())
-            && readings.varyingGauges(selector, tick.tick()) > 1;
+        : readings.hasRestart(selector, tick.tick())
+            || (readings.gaugesAtEnd(selector, tick.tick()) < readings.gauges(selector, tick.tick())
+                && readings.varyingGauges(selector, tick.tick()) > 1);
   }
 
   /** Visits the instants that are known; returns whether these are all. */

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.mesh.InBytes;
 import dev.cascade.mesh.OutBytes;
+import dev.cascade.metrics.Readings;
 import dev.cascade.metrics.RegistryWire;
+import dev.cascade.metrics.SeriesFile;
 import dev.cascade.random.RandomStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -86,6 +90,38 @@ class InstantsTest {
             Expression.condition(SUM + " >= 1", Emulated.VOCABULARY).judge(run.readings, 1).worst())
         .as("a stored tick cannot rule out a gap")
         .isEqualTo(Truth.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void storedTickCannotRuleOutTheGapOfARestart(boolean isRemote) {
+    Emulated run = new Emulated(0).watching(PropertySpec.always("both", SUM + " >= 2"));
+    Emulated source = isRemote ? new Emulated(0) : run;
+    RegistryWire sender = new RegistryWire(source.registry);
+    RegistryWire receiver = new RegistryWire(run.registry);
+    source.b.gauge("threads").set(1);
+    for (int tick = 0; tick < 3; tick++) {
+      if (tick == 1) {
+        source.a.close();
+        source.nanos++;
+      }
+      source.a.gauge("threads").set(1);
+      if (isRemote) {
+        OutBytes bytes = new OutBytes();
+        sender.write(bytes);
+        receiver.read(new InBytes(bytes.take()));
+      }
+      run.tick();
+    }
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    SeriesFile.write(run.store, List.of(), file);
+    Readings stored =
+        new Readings(SeriesFile.read(new ByteArrayInputStream(file.toByteArray())).store(), 0);
+    Expression both = Expression.condition(SUM + " >= 2", Emulated.VOCABULARY);
+
+    assertThat(run.finish().result()).isEqualTo(Result.VIOLATED);
+    assertThat(Stream.of(0, 1, 2).map(tick -> both.judge(stored, tick).worst()))
+        .containsExactly(Truth.TRUE, Truth.UNKNOWN, Truth.TRUE);
   }
 
   @Test
