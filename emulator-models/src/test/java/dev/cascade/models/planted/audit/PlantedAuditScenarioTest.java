@@ -9,9 +9,11 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.study.audit.Audit;
+import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.result.AuditReport;
 import dev.cascade.study.audit.result.Finding;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -98,14 +100,21 @@ class PlantedAuditScenarioTest {
     return failed;
   }
 
-  /** A loop that is said to depend on chance must repeat with most of five seeds. */
+  /**
+   * An audit tries consecutive seeds, so a gap in a finding's seeds is a run that recovered.
+   * Without one, the first new seed must repeat it. Otherwise as many new seeds must give its
+   * count, less three standard deviations of the binomial distribution.
+   */
   private static boolean repeatsAsClaimed(Finding finding, long firstSeed) {
-    int seeds = String.join(" ", finding.sentences()).contains("depends on chance") ? 5 : 1;
+    long tried = Collections.max(finding.seeds()) - Collections.min(finding.seeds()) + 1;
+    double share = (double) finding.seeds().size() / tried;
+    long seeds = finding.kind() == Kind.METASTABLE && share < 1 ? tried : 1;
+    double least = Math.max(1, seeds * share - 3 * Math.sqrt(seeds * share * (1 - share)));
     Emulation emulation = Audits.read(finding.scenarioText());
     return LongStream.range(firstSeed, firstSeed + seeds)
             .filter(seed -> showsViolation(emulation.withSeed(seed)))
             .count()
-        > seeds / 2;
+        >= least;
   }
 
   private static boolean showsViolation(Emulation emulation) {

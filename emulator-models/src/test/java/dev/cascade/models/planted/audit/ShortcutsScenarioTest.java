@@ -8,6 +8,7 @@ import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.execution.Effect;
 import dev.cascade.study.audit.execution.ExperimentRunner;
 import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.experiment.Timetable;
 import dev.cascade.study.audit.finding.Confirmation;
 import dev.cascade.study.audit.finding.OutageSearch;
@@ -53,7 +54,8 @@ class ShortcutsScenarioTest {
 
   @Test
   @EnabledIfSystemProperty(named = SEEDS, matches = ".+")
-  void printsTheWeaknessesThatOnlyTheFullSearchFinds() {
+  void shortcutsMissNoPlantedWeaknessExceptLoops() {
+    List<Long> missedLoops = new ArrayList<>();
     List<Long> missed = new ArrayList<>();
     try (Runner runner = Runner.onAllCores()) {
       for (long seed : Sample.of(SEEDS, "").toArray()) {
@@ -78,12 +80,15 @@ class ShortcutsScenarioTest {
                 ? "the same"
                 : firstThree(quick) + ", at full size " + firstThree(full));
         if (rank == 0 && fullRank > 0) {
-          missed.add(seed);
+          // docs/reference/audit/large-systems.md: a smaller system more often recovers by chance.
+          boolean isLoop = full.findings().get(fullRank - 1).kind() == Kind.METASTABLE;
+          (isLoop ? missedLoops : missed).add(seed);
         }
       }
     }
 
-    System.out.printf("%d weaknesses missed (aim: none): seeds %s%n", missed.size(), missed);
+    System.out.printf("%d loops missed (aim: none): seeds %s%n", missedLoops.size(), missedLoops);
+    assertThat(missed).as("-D%s= misses", SEEDS).isEmpty();
   }
 
   /** The ranked ids. To save runs, only faults without a quick finding get further seeds. */
