@@ -2525,6 +2525,10 @@ deployments: []
 #   watches, and lists again after a restart of the API server. None if absent. (a text)
 #   informer:
 
+#   Time from the first start of a new pod's program in which the pod is not ready, as with the
+#   initial delay of a sidecar's readiness probe. None if absent. (a duration such as 500ms)
+#   readyAfter:
+
 # Intervals and limits of the control plane. (a mapping)
 control: {}
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -218,6 +219,13 @@ class GateVerdictsScenarioTest {
         requests
             .with(web + "hpa: {minReplicas: 2, maxReplicas: 8, averageUtilization: 60%}")
             .gives("fit its nodes. If a surge", "cpu: 100m", "cpu: 200m"));
+  }
+
+  @Test
+  void noticesARemovedProbeBesideASidecarsDelay() throws IOException {
+    judges(
+        pod("@}\n        - {name: envoy, readinessProbe: {tcpSocket: {port: 9901}, initialDelaySeconds: 20}")
+            .gives("early-traffic/web", "readinessProbe: {tcpSocket: {port: 8080}}", ""));
   }
 
   @ParameterizedTest

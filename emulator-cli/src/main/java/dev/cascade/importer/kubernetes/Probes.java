@@ -6,6 +6,7 @@ import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.manifest.Node;
 import dev.cascade.importer.manifest.Notes;
 import dev.cascade.importer.stack.Products;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,7 @@ final class Probes {
             ? main
             : workload.running().stream().filter(this::asksProgram).findFirst().orElse(main);
     probe("readiness", ready, "readinessProbe");
+    keepLongestDelay(ready);
     probe("liveness", main, "livenessProbe");
     probe("startupProbe", main, "startupProbe");
     for (Node other : workload.running()) {
@@ -54,11 +56,29 @@ final class Probes {
               other.get(key),
               other.equals(ready) && key.equals("readinessProbe")
                   ? "The probes of sidecars on the way of requests are assumed to reach the program"
-                  : "The probes of sidecars are left out",
+                  : key.equals("readinessProbe")
+                          && other.get(key, "initialDelaySeconds").count(0) > 0
+                      ? "The readiness probes of sidecars keep only their initial delay"
+                      : "The probes of sidecars are left out",
               Shown.of("%s of %s in %s", key, Shown.name(other.name("name")), name));
         }
       }
     }
+  }
+
+  /** The other containers keep the pod unready until their own probes have begun. */
+  private void keepLongestDelay(Node probed) {
+    workload.running().stream()
+        .filter(other -> !other.equals(probed))
+        .map(other -> other.get("readinessProbe", "initialDelaySeconds"))
+        .filter(delay -> delay.count(0) > 0)
+        .max(Comparator.comparingInt(delay -> delay.count(0)))
+        .ifPresent(
+            delay ->
+                workload
+                    .service()
+                    .deployment
+                    .put("readyAfter", delay.count(0) + "s", delay.origin()));
   }
 
   /**

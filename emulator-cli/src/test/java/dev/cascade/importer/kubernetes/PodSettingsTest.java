@@ -306,6 +306,7 @@ class PodSettingsTest {
         "exec: {command: [curl, 'localhost:8080/up']} | readiness={type=exec, path=/up}",
         "tcpSocket: {port: 8000} | readiness={type=tcp}",
         "tcpSocket: {port: 8080} | ''",
+        "tcpSocket: {port: 9901}, initialDelaySeconds: 40 | readyAfter=40s",
         "httpGet: {path: /up, port: 9901} | ''"
       })
   void takesASidecarsReadinessProbeIfItAsksTheProgram(String probe, String expected) {
@@ -319,8 +320,7 @@ class PodSettingsTest {
                     "web",
                     "spec: {selector: {app: web}, ports: [{port: 80, targetPort: 8080}]}"));
 
-    assertThat(
-            ofWeb(draft).stream().filter(one -> one.startsWith("readiness")).findAny().orElse(""))
+    assertThat(ofWeb(draft).stream().filter(one -> one.startsWith("read")).findAny().orElse(""))
         .isEqualTo(expected);
     assertThat(notesOf(draft, Kind.DEFECT)).isEmpty();
   }

@@ -87,6 +87,7 @@ public enum Key {
   RATE("rate"),
   RATIO("ratio"),
   READINESS("readiness"),
+  READY_AFTER("readyAfter"),
   RECONNECT("reconnect"),
   REPEAT("repeat"),
   REPLICAS("replicas"),

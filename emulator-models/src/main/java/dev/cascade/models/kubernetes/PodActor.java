@@ -118,6 +118,7 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
 
   private enum Due implements Command {
     SIGTERM,
+    READY,
     SIGKILL,
     REMOVAL,
     END
@@ -131,6 +132,9 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
   private final PodProbes probes;
 
   private State state = State.PENDING;
+
+  /** Whether its readyAfter has yet to pass. */
+  private boolean isHeldBack;
 
   /** The probe that the program failed, while the pod is {@code STOPPING}. */
   private Prober.@Nullable Purpose failed;
@@ -192,6 +196,7 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
         .onMessage(Created.class, this::onCreated)
         .onMessage(Relisted.class, this::onRelisted)
         .onMessage(Removed.class, this::onRemoved)
+        .onMessageEquals(Due.READY, this::onReadyDue)
         .onMessageEquals(Due.SIGTERM, this::onSigtermDue)
         .onMessageEquals(Due.SIGKILL, this::kill)
         .onMessageEquals(Due.REMOVAL, this::onRemovalDue)
@@ -283,6 +288,11 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
           containers.startUp(startup);
         }
         probes.begin();
+        Duration readyAfter = spec.template().extras().readyAfter();
+        if (readyAfter != null && containers.program().restarts() == 0) {
+          isHeldBack = true;
+          schedule(Due.READY, readyAfter);
+        }
       }
     }
   }
@@ -498,8 +508,13 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
     return state == State.TERMINATING || state == State.REMOVING || state == State.LEAVING;
   }
 
+  private Behavior<Command> onReadyDue() {
+    isHeldBack = false;
+    return updateReadiness();
+  }
+
   private Behavior<Command> updateReadiness() {
-    boolean now = containers.areUp() && probes.pass();
+    boolean now = containers.areUp() && probes.pass() && !isHeldBack;
     if (now != isReady && !isEnding()) {
       isReady = now;
       host.tell(new Kubelet.PodReadiness(spec.name(), spec.service(), now));

@@ -24,10 +24,12 @@ class PodReadinessScenarioTest {
       value = {
         "sidecars: [] | 15 | 17.1 | 72 | 128",
         "sidecars: [{name: agent, waits: true}] | 15 | 17.1 | 72 | 128",
+        "readyAfter: 10s | 25 | 27.1 | 30 | 70", // half of 100, with a deviation of 5
+        "readyAfter: 25s | 40 | 42.1 | 0 | 0",
         "readiness: {type: tcp, period: 1s} | 35 | 38.1 | 0 | 0",
         "startupProbe: {type: tcp, period: 1s, failureThreshold: 60} | 35 | 38.1 | 0 | 0"
       })
-  void onlyAProbeKeepsRequestsFromAStartingProgram(
+  void onlyAProbeOrADelayKeepsRequestsFromAStartingProgram(
       String settings, double earliest, double latest, double fewest, double most) {
     Pods pods =
         Pods.web("nodePorts: [30080], startup: {cpu: 20s}, %s, %s".formatted(settings, SERVER))

@@ -373,22 +373,32 @@ public final class PodChallenges {
     if (causes.isEmpty()) {
       return;
     }
+    // A shorter start would be over before the pod can get requests.
+    double start = START + part.now.part().outer().get(Key.READY_AFTER).seconds(0);
+    if (start > LONGEST) {
+      part.leaveOpen(causes, ChangedPart.TOO_HIGH);
+      return;
+    }
     int replicas = Math.max(1, Math.min(2 * PodBench.PODS, CapacityChallenges.fewest(part.now)));
     part.challenge("early-traffic", causes, "A rollout of %s loses requests while pods start")
         .add(
-            "a release of %s needs %s to start".formatted(part.label(), Timetable.text(START)),
+            "a release of %s needs %s to start".formatted(part.label(), Timetable.text(start)),
             PodBench.with(
                 side -> {
                   PodBench pods =
                       new PodBench(probes(side, Key.STARTUP_PROBE, Key.READINESS))
-                          .startingIn(START);
+                          .startingIn(start);
+                  Setting delay = side.part().outer().get(Key.READY_AFTER);
+                  if (delay.isGiven()) {
+                    pods.deployment.put(Key.READY_AFTER.text, delay.written());
+                  }
                   pods.deployment.put("replicas", String.valueOf(replicas));
                   pods.deployment.put("preStop", "5s");
                   pods.deployment.put(
                       "rollingUpdate", side.part().outer().get(Key.ROLLING_UPDATE).written());
                   return pods;
                 }),
-            4 * (START + PodBench.SETTLE),
+            4 * (start + PodBench.SETTLE),
             rollout());
   }
 }

@@ -110,7 +110,7 @@ public record Part(
   /** The time that a new replica needs at least, by its start and by the delays of its probes. */
   public double secondsUntilReady() {
     return Math.max(
-        config().get(Key.START_TIME).seconds(0),
+        Math.max(config().get(Key.START_TIME).seconds(0), outer().get(Key.READY_AFTER).seconds(0)),
         Math.max(
             outer().get(Key.READINESS).get(Key.INITIAL_DELAY).seconds(0),
             outer().get(Key.STARTUP_PROBE).get(Key.INITIAL_DELAY).seconds(0)));
