@@ -68,6 +68,7 @@ final class Rules {
 
   // These run users' code: they give it the JDK's and Pekko's interfaces.
   private static final String CODE = "dev.cascade.models.code";
+  private static final String PROGRAMS = "dev.cascade.models.jvm";
   private static final String NODES = "dev.cascade.models.pekko";
 
   /** Core is what is no model, and neither the importer nor the command line. */
@@ -78,7 +79,13 @@ final class Rules {
 
   /** Packages that may have exemptions: those that drive a run, not the emulated code. */
   static final List<String> PACKAGES_WITH_EXCEPTIONS =
-      List.of("dev.cascade.engine", "dev.cascade.run", "dev.cascade.cluster", CODE, NODES);
+      List.of(
+          "dev.cascade.engine",
+          "dev.cascade.run",
+          "dev.cascade.cluster",
+          "dev.cascade.jvm",
+          CODE,
+          NODES);
 
   /** Classes that may use clocks, entropy or threads, each with its reason. */
   static final Map<String, String> EXCEPTIONS =
@@ -328,7 +335,7 @@ final class Rules {
             .that()
             .resideInAPackage(MODELS)
             .and()
-            .resideOutsideOfPackages(CODE, NODES + "..")
+            .resideOutsideOfPackages(CODE, PROGRAMS, NODES + "..")
             .should()
             .onlyDependOnClassesThat(
                 describe(

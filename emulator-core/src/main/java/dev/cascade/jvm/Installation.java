@@ -2,6 +2,7 @@ package dev.cascade.jvm;
 
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
+import dev.cascade.jvm.classes.AgentHooks;
 import dev.cascade.jvm.classes.GeneratedClasses;
 import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.classes.LoadingHooks;
@@ -47,6 +48,7 @@ public final class Installation implements ClassFileTransformer {
           LoadingHooks.class,
           SharingHooks.class,
           GeneratedClasses.class,
+          AgentHooks.class,
           // Network
 
           // Threads
@@ -115,6 +117,7 @@ public final class Installation implements ClassFileTransformer {
     List<Class<?>> loaded = unseen();
     rehearse();
     Internals.AGENT.addTransformer(new Installation(), true);
+    Internals.AGENT.retransformClasses(Internals.type(AgentHooks.AGENTS)); // it acts on the others
     for (loaded.addAll(unseen()); !loaded.isEmpty(); loaded = unseen()) {
       Internals.AGENT.retransformClasses(loaded.toArray(Class<?>[]::new));
     }
@@ -132,6 +135,7 @@ public final class Installation implements ClassFileTransformer {
       var unused = JdkRewriter.installed().rewrite(file);
       unused = Loaders.rewrite(ClassLoader.getSystemClassLoader(), file);
     }
+    var unused = AgentHooks.transformed(null, SEEN, SEEN, SEEN, null);
     IdentityHashes.stamp(SEEN);
     IdentityHashes.stampIdentity(SEEN);
   }

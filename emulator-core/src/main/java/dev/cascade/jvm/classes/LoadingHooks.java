@@ -33,6 +33,7 @@ public final class LoadingHooks {
   private static final String CLASS = "java/lang/Class.";
   private static final String LOADER = "java/lang/ClassLoader.";
   private static final String BUILT_IN = "jdk/internal/loader/BuiltinClassLoader.";
+  private static final String LINKER = "java/lang/invoke/MethodHandleNatives.";
   private static final ClassLoader CASCADE = LoadingHooks.class.getClassLoader();
 
   private static final Comparator<Executable> ORDER =
@@ -71,6 +72,20 @@ public final class LoadingHooks {
   @SuppressWarnings("ReferenceEquality")
   public static boolean loadsCascade(Object loader) {
     return loader == CASCADE;
+  }
+
+  /**
+   * Linking calls hooks, which may need linking themselves: for a lambda, or for a coverage agent.
+   */
+  @Hook(
+      at = OUTSIDE,
+      of = {
+        LINKER + "linkCallSite",
+        LINKER + "linkDynamicConstant",
+        LINKER + "linkMethodHandleConstant"
+      })
+  public static boolean linksCascade(Class<?> caller) {
+    return loadsCascade(caller.getClassLoader());
   }
 
   @Hook(at = INSTEAD, of = LOADER + "getSystemClassLoader")

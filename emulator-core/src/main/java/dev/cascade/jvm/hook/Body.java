@@ -147,6 +147,14 @@ final class Body {
     code.insert(node, end);
   }
 
+  /** Runs the code of another version of the method if a test is true. */
+  void branchTo(InsnList test, MethodNode other) {
+    code.insert(when(test, other.instructions));
+    method.tryCatchBlocks.addAll(other.tryCatchBlocks);
+    method.maxStack = Math.max(method.maxStack, other.maxStack);
+    spilled = Math.max(spilled, other.maxLocals - locals);
+  }
+
   private LabelNode junction() {
     hasBranches = true;
     return new LabelNode(new Junction());

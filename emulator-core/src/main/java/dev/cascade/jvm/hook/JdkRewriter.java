@@ -9,6 +9,7 @@ import static org.objectweb.asm.Opcodes.ISTORE;
 import static org.objectweb.asm.Opcodes.MONITORENTER;
 import static org.objectweb.asm.Opcodes.MONITOREXIT;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -147,15 +148,12 @@ public final class JdkRewriter {
   }
 
   public byte[] rewrite(byte[] file) {
-    return rewrite(file, false);
-  }
 
-  private byte[] rewrite(byte[] file, boolean isAgain) {
     ClassReader reader = new ClassReader(file);
     ClassNode type = Body.read(reader);
     List<Body> bodies = new ArrayList<>();
     for (MethodNode method : type.methods) {
-      bodies.add(isAgain ? withRules(new Body(type, method)) : rewrite(type, method));
+      bodies.add(rewrite(type, method));
     }
     return Body.write(reader, type, bodies);
   }
@@ -194,9 +192,27 @@ public final class JdkRewriter {
     }
   }
 
-  /** Puts the hooks of a class's bodies before the code that another agent has added. */
-  public byte[] rewriteAgain(byte[] file) {
-    return rewrite(file, true);
+  /** Lets emulated threads run the original bodies of a class that another agent has changed. */
+  public byte[] bypass(byte[] changed, byte[] original) {
+    boolean hasHooks =
+        new String(changed, StandardCharsets.ISO_8859_1).contains(Bridge.NAME); // else they follow
+    ClassNode pure = Body.read(new ClassReader(hasHooks ? rewrite(original) : original));
+    ClassReader reader = new ClassReader(changed);
+    ClassNode type = Body.read(reader);
+    List<Body> bodies = new ArrayList<>();
+    for (MethodNode method : type.methods) {
+      Body body = new Body(type, method);
+      for (MethodNode own : pure.methods) {
+        if (own.name.equals(method.name)
+            && own.desc.equals(method.desc)
+            && own.instructions.size() > 0
+            && !own.name.equals(Code.INITIALIZER)) {
+          body.branchTo(Code.of(Entry.IS_EMULATED.call()), own);
+        }
+      }
+      bodies.add(body);
+    }
+    return Body.write(reader, type, bodies);
   }
 
   private Body withRules(Body body) {

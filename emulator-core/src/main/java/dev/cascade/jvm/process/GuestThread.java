@@ -102,8 +102,16 @@ public final class GuestThread {
       } finally {
         EXIT.invokeExact(thread);
       }
-    } catch (Throwable ignored) {
-      // The JVM ignores an exception of the handler too.
+    } catch (Throwable ofHandler) {
+      if (!jvm.isDead()) {
+
+        Outside.run(
+            () ->
+                jvm.observer()
+                    .printed(
+                        "Exception: %s thrown from the UncaughtExceptionHandler in thread \"%s\""
+                            .formatted(ofHandler.getClass().getName(), thread.getName())));
+      }
     }
     isDone = true;
   }
