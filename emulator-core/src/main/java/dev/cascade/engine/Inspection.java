@@ -4,11 +4,13 @@ import dev.cascade.engine.check.Activity;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.Invariants;
 import dev.cascade.engine.check.OperationLog;
+import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.engine.check.Swallowed;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.check.VoidStates;
+import dev.cascade.engine.copy.Copied;
 import dev.cascade.engine.copy.DeepCopy;
 import dev.cascade.engine.copy.UncopyableException;
 import dev.cascade.fault.FaultKind;
@@ -23,6 +25,8 @@ import dev.cascade.node.World;
 import dev.cascade.random.Hash64;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +39,7 @@ public final class Inspection {
   private final Scrutiny scrutiny;
   private final Activity activity = new Activity();
   private final VoidStates voidStates = new VoidStates();
+  private final SortedMap<Address, ProgramLife> programs = new TreeMap<>();
   private final boolean isOnlyShard;
   private final boolean isStrict;
   private final Invariants invariants;
@@ -58,7 +63,7 @@ public final class Inspection {
   /** Returns a copy that later changes do not reach; fails the run if there can be none. */
   private Object frozen(Object value) {
     try {
-      return DeepCopy.of(value);
+      return value instanceof Copied copied ? copied.value() : DeepCopy.of(value);
     } catch (UncopyableException refused) {
       shard.guard().unsupported(refused.getMessage());
       return value;
@@ -113,6 +118,11 @@ public final class Inspection {
 
   public Invariants invariants() {
     return invariants;
+  }
+
+  /** The whole programs that have run on this shard. */
+  public SortedMap<Address, ProgramLife> programs() {
+    return programs;
   }
 
   public OperationLog operations() {
@@ -210,15 +220,18 @@ public final class Inspection {
         : UNCOUNTED;
   }
 
-  void publish(Address process, Object value, BooleanSupplier alive) {
+  void publish(Address process, Object given, BooleanSupplier alive) {
+    Object value = Copied.unwrap(given);
     if (value instanceof Swallowed defect) {
       if (isStrict && !isClosed) {
         shard.guard().unplanned(shard.current(), defect.exception());
       }
     } else if (isTesting()) {
       voidStates.published(shard.nowNanos(), process, value);
-      PublishedState state = new PublishedState(shard.nowNanos(), process, frozen(value));
-      if (!state.value().equals(value)) {
+      Object copy = frozen(value);
+      PublishedState state =
+          new PublishedState(shard.nowNanos(), process, given instanceof Copied ? value : copy);
+      if (!copy.equals(value)) {
         shard
             .guard()
             .unsupported(

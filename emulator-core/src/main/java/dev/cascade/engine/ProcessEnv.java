@@ -2,6 +2,8 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.OperationLog;
+import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.copy.Copied;
 import dev.cascade.history.Invocation;
 import dev.cascade.history.SequentialOperation;
 import dev.cascade.node.Address;
@@ -642,7 +644,7 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel {
     if (acts()) {
       shard.inspection().publish(self, state, this::isAlive);
     } else if (queue.isHalted() && !queue.isDead()) {
-      shard.inspection().voidStates().voided(shard.nowNanos(), self, state);
+      shard.inspection().voidStates().voided(shard.nowNanos(), self, Copied.unwrap(state));
     }
   }
 
@@ -656,6 +658,21 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel {
   @Override
   public boolean isHalted() {
     return !isAlive();
+  }
+
+  @Override
+  public void print(String line) {
+    if (isAlive()) {
+      shard.events().add(PrintedLines.event(shard.nowNanos(), host.name(), line));
+    }
+  }
+
+  @Override
+  public ProgramLife life() {
+    ProgramLife life =
+        shard.inspection().programs().computeIfAbsent(self, any -> new ProgramLife());
+    life.runBy(this::isHalted);
+    return life;
   }
 
   @Override

@@ -21,6 +21,10 @@ record Access<S, R>(
     @Nullable UnaryOperator<S> function,
     int hash)
     implements SequentialOperation<S, R> {
+  Access {
+    hash = cell.hash(expected, value); // also of a copy, whose enums may have other hashes
+  }
+
   enum Kind {
     READ,
     WRITE,
@@ -46,11 +50,11 @@ record Access<S, R>(
     <R> Access<S, R> access(Kind kind, String verb, @Nullable S expected, @Nullable S value) {
       Values.requireEquals(expected);
       Values.requireEquals(value);
-      return new Access<>(this, kind, verb, expected, value, null, hash(expected, value));
+      return new Access<>(this, kind, verb, expected, value, null, 0);
     }
 
     <R> Access<S, R> update(Kind kind, String label, UnaryOperator<S> function) {
-      return new Access<>(this, kind, label, null, null, function, hash(null, null));
+      return new Access<>(this, kind, label, null, null, function, 0);
     }
 
     private int hash(@Nullable S expected, @Nullable S value) {

@@ -67,6 +67,57 @@ final class Checking {
             endNanos);
   }
 
+  /** Returns the failure of a search's run in which a program never started. That is no find. */
+  @Nullable RunFailure failedStart() {
+    if (scenario.faults() == null && scenario.timing().schedule() == null) {
+      return null;
+    }
+    return outages(false).entrySet().stream()
+        .findFirst()
+        .map(
+            outage -> {
+              String message = "The program never starts. " + outage.getValue();
+              return new RunFailure(
+                  RunFailure.Kind.MODEL,
+                  liveness.endNanos(),
+                  outage.getKey().toString(),
+                  message,
+                  List.of(),
+                  new CannotEmulateException(new IllegalStateException(message)));
+            })
+        .orElse(null);
+  }
+
+  private Map<Address, String> outages(boolean haveRun) {
+    Map<Address, String> all = new TreeMap<>();
+    inspection
+        .programs()
+        .forEach(
+            (process, life) -> {
+              if (life.hasRun() == haveRun) {
+                life.outage(liveness.quietFromNanos(), liveness.endNanos())
+                    .ifPresent(why -> all.put(process, why));
+              }
+            });
+    return all;
+  }
+
+  /**
+   * Without a demand for progress, or the time for it, a program that stays down is only a doubt.
+   */
+  private void addRecovery(FaultSpace faults, List<Check> all) {
+    outages(true)
+        .forEach(
+            (process, why) -> {
+              String words = process.host() + " does not come back after the last fault.";
+              if (faults.progress() && !liveness.isTooShort()) {
+                all.add(Check.violated(Checks.RECOVERY, liveness.endNanos(), words + "\n" + why));
+              } else {
+                usages.add(Usage.doubt(Checks.RECOVERY, words));
+              }
+            });
+  }
+
   /** The results; a run that was cut short has none but the violation that ended it. */
   Checks checks(
       @Nullable RunFailure failure, boolean isWhole, List<DrawnFault> drawn, SeriesStore series) {
@@ -156,6 +207,9 @@ final class Checking {
     if (!modelled.isEmpty()) {
       all.add(
           overflow == null ? linearizable(modelled) : Check.unknown(Checks.LINEARIZABLE, overflow));
+    }
+    if (scenario.faults() != null) {
+      addRecovery(scenario.faults(), all);
     }
     if (!operations.isEmpty() && scenario.faults() != null && scenario.faults().progress()) {
       all.add(overflow == null ? progress() : Check.unknown(Checks.PROGRESS, overflow));

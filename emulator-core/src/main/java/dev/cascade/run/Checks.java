@@ -36,6 +36,9 @@ public record Checks(
   /** The check that operations succeed again after the last fault. */
   public static final String PROGRESS = "progress";
 
+  /** The check that each whole program runs again after the last fault; listed only if violated. */
+  static final String RECOVERY = "programs recover";
+
   /** Of a run that has checked nothing in Java. */
   public static final Checks NONE =
       new Checks(List.of(), List.of(), new Operations(0, 0, 0), List.of(), new Contents(0, 0));

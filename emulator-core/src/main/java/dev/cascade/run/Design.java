@@ -4,6 +4,7 @@ import dev.cascade.engine.EngineSettings;
 import dev.cascade.engine.Entry;
 import dev.cascade.engine.agent.Origins;
 import dev.cascade.engine.census.CensusPlan;
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.FaultSpace;
@@ -74,7 +75,26 @@ public record Design(EngineSettings settings, List<Entry> entries) {
                 scenario.timing().sampling(),
                 scenario.topology().stream().map(TopologyEntry::name).toList(),
                 MetricVocabulary.phrases(scenario)));
+    prepare(scenario);
     return new Design(settings, entries);
+  }
+
+  private static void prepare(Scenario scenario) {
+    for (TopologyEntry<?> entry : scenario.topology()) {
+      if (entry.model() instanceof ProgramModel<?> programs) {
+        try {
+          programs.prepare();
+        } catch (IllegalStateException unfit) {
+          throw (UnsupportedScenarioException)
+              new UnsupportedScenarioException(String.valueOf(unfit.getMessage())).initCause(unfit);
+        }
+      }
+    }
+  }
+
+  /** Whether an entry runs a user's whole programs. */
+  public static boolean runsPrograms(Scenario scenario) {
+    return scenario.topology().stream().anyMatch(entry -> entry.model() instanceof ProgramModel);
   }
 
   private static Scrutiny scrutiny(Scenario scenario) {
@@ -113,6 +133,9 @@ public record Design(EngineSettings settings, List<Entry> entries) {
   static @Nullable String needsOneShard(Scenario scenario) {
     if (scenario.drawsFaults() || !scenario.invariants().isEmpty()) {
       return "A run that draws faults or has invariants";
+    }
+    if (scenario.faults() != null && runsPrograms(scenario)) {
+      return "A run that checks whether programs recover";
     }
     if (countsEffects(scenario)) {
       return "A step with afterEffects";

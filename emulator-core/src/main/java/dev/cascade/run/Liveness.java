@@ -21,7 +21,7 @@ record Liveness(long quietFromNanos, long boundNanos, long endNanos) {
   private static final String TOO_SHORT =
       "The run does not outlast its faults by progressWithin. Maybe give each step a duration, or run longer?";
 
-  private boolean isTooShort() {
+  boolean isTooShort() {
     return quietFromNanos >= endNanos - boundNanos;
   }
 

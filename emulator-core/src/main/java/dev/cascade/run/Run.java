@@ -66,6 +66,7 @@ public final class Run implements AutoCloseable {
   private final SeriesStore series = new SeriesStore();
   private final Readings readings;
   private final RunJournal journal;
+  private final ProgramLog log = new ProgramLog();
   private final Engine engine;
   private final ShardChoice shardChoice;
   private final Requests requests;
@@ -441,7 +442,7 @@ public final class Run implements AutoCloseable {
   private List<Occurrence> occurrences() {
     List<Occurrence> all = new ArrayList<>(stepsSinceTick);
     stepsSinceTick.clear();
-    for (RecordedEvent event : engine.takeEvents()) {
+    for (RecordedEvent event : log.takeLines(engine.takeEvents())) {
       all.add(new Occurrence(event.timeNanos(), event.name(), event.fields(), event.host()));
       journal.event(event.timeNanos(), event.name(), event.process(), event.fields());
     }
@@ -481,12 +482,17 @@ public final class Run implements AutoCloseable {
     } else if (failure == null && work.isOverdrawn()) {
       failure = overdrawn(now, work);
     }
+    Checking checking = new Checking(scenario, engine.inspection(), method.quietFromNanos(), now);
+    if (failure == null && ending == Ending.COMPLETED) {
+      failure = checking.failedStart();
+    }
     Checks checks =
-        new Checking(scenario, engine.inspection(), method.quietFromNanos(), now)
-            .checks(failure, ending != null && ending.isWhole(), method.drawn(), series);
+        checking.checks(failure, ending != null && ending.isWhole(), method.drawn(), series);
     failure = Checking.failure(checks, failure);
     if (!checks.with(Checks.Outcome.VIOLATED).isEmpty() && ending == null) {
       judges.cutShort(occurrences());
+    } else if (Design.runsPrograms(scenario)) {
+      var unused = occurrences(); // for the lines since the last tick
     }
     Ending how = failure != null || ending == null ? Ending.FAILED : ending;
     if (how == Ending.COMPLETED) {
@@ -524,7 +530,8 @@ public final class Run implements AutoCloseable {
             engine.lag(),
             engine.teamwork(),
             ports,
-            engine.census()));
+            engine.census(),
+            log.merged(scenario, method.drawn(), journal.entries(), failure)));
   }
 
   private static RunFailure unbalanced(long now, MessageCounts messages) {

@@ -184,6 +184,8 @@ public record RunResult(
    * @param teamwork how several JVMs shared the run; null if there was only one
    * @param ports how well real clients were served; null if there were none, and in a replay
    * @param census the kinds of message and event, counted by their causes
+   * @param log the lines that JVM programs printed, merged with the steps; empty without such
+   *     programs
    */
   public record Recording(
       String traceHash,
@@ -199,10 +201,46 @@ public record RunResult(
       @Nullable Lag lag,
       @Nullable Teamwork teamwork,
       @Nullable PortReport ports,
-      Census census) {
+      Census census,
+      List<String> log) {
     public Recording {
       metrics = List.copyOf(metrics);
       journal = List.copyOf(journal);
+      log = List.copyOf(log);
+    }
+
+    /** Creates a recording without a log. */
+    public Recording(
+        String traceHash,
+        long events,
+        MessageCounts messages,
+        WorkCounts work,
+        SeriesStore series,
+        List<MetricInfo> metrics,
+        List<JournalEntry> journal,
+        Requests requests,
+        Checkpoints checkpoints,
+        @Nullable ScheduleCounts schedule,
+        @Nullable Lag lag,
+        @Nullable Teamwork teamwork,
+        @Nullable PortReport ports,
+        Census census) {
+      this(
+          traceHash,
+          events,
+          messages,
+          work,
+          series,
+          metrics,
+          journal,
+          requests,
+          checkpoints,
+          schedule,
+          lag,
+          teamwork,
+          ports,
+          census,
+          List.of());
     }
 
     /** Creates a recording without a census. */
@@ -348,7 +386,10 @@ public record RunResult(
         .orElse(null);
   }
 
-  /** Returns a copy without the memory-heavy parts: series, journal, requests and checkpoints. */
+  /**
+   * Returns a copy without the memory-heavy parts: series, journal, requests and checkpoints; and
+   * the log, unless a defect ended the run.
+   */
   public RunResult brief() {
     Recording counts =
         new Recording(
@@ -364,7 +405,9 @@ public record RunResult(
             recording.schedule(),
             recording.lag(),
             recording.teamwork(),
-            recording.ports());
+            recording.ports(),
+            Census.NONE,
+            end.failure() != null && verdict() != Verdict.FAIL ? recording.log() : List.of());
     return RunResultCopy.of(this).recording(counts).build();
   }
 

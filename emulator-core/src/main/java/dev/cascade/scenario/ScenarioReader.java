@@ -118,7 +118,11 @@ public final class ScenarioReader {
     Problems problems = new Problems();
     Tree tree = parse(source, problems);
     if (tree instanceof Mapping document) {
-      Mapping respelt = respelt(document, problems);
+      Path folder = source.directory();
+      Mapping respelt =
+          respelt(
+              folder == null ? document : new ProgramFolders(folder, catalog).in(document),
+              problems);
       checkEnvelope(respelt, problems);
       ScenarioDocument changed =
           new ScenarioDocument(respelt.without(List.of(VALUES_FILE)))

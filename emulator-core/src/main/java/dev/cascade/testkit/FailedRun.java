@@ -12,6 +12,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.TimelineVerdict;
 import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.run.folder.RunLog;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.LineLayout;
 import dev.cascade.scenario.Scenario;
@@ -122,6 +123,9 @@ record FailedRun(RunResult result, @Nullable String test) {
       String command = Repeating.command(result, begun.path().resolve("scenario.yaml"), test);
       Path folder = begun.finish(result, answer, command).path();
       lines.add("  run: " + folder);
+      if (!result.recording().log().isEmpty()) {
+        lines.add("  log: " + folder.resolve(RunLog.OF_PROGRAMS));
+      }
       if (addsCommand) {
         lines.add("  repeat: " + command);
       }

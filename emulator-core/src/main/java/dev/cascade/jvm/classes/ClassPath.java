@@ -23,7 +23,12 @@ import java.util.function.Function;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /**
  * A program's jars and folders, with the classes that were read and rewritten. All runs share it.
@@ -165,6 +170,22 @@ public final class ClassPath {
 
   public boolean hasClass(String name) {
     return find(name.replace('.', '/')) != null;
+  }
+
+  /** Whether it has a class whose code calls one of some methods of another. */
+  public boolean calls(String name, Class<?> owner, List<String> methods) {
+    ClassFile file = find(name.replace('.', '/'));
+    ClassNode type = new ClassNode();
+    if (file != null) {
+      new ClassReader(file.bytes).accept(type, ClassReader.SKIP_DEBUG);
+    }
+    return type.methods.stream()
+        .flatMap(method -> Stream.of(method.instructions.toArray()))
+        .anyMatch(
+            one ->
+                one instanceof MethodInsnNode call
+                    && call.owner.equals(Type.getInternalName(owner))
+                    && methods.contains(call.name));
   }
 
   /** Takes a name with slashes, and returns null if there is no such class. */

@@ -1,5 +1,6 @@
 package dev.cascade.jvm.jdk;
 
+import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
 import dev.cascade.jvm.hook.Hook;
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** A process's environment, streams, signals and exit. */
 public final class ProcessHooks {
   private static final String RUNTIME = "java/lang/Runtime.";
+  private static final String EXECUTED = "java/util/concurrent/ForkJoinTask$RunnableExecuteAction.";
   private static final String SYSTEM = "java/lang/System";
 
   /** The heap that a program is told of, and sizes its caches by. Nothing enforces it. */
@@ -62,6 +64,14 @@ public final class ProcessHooks {
       throw jvm.halt(128 + signal);
     }
     Internals.call(Internals.method("jdk/internal/misc/Signal", "dispatch", int.class), signal);
+  }
+
+  /** A ForkJoinPool calls the handler of uncaught exceptions itself. */
+  @Hook(
+      at = BEFORE,
+      of = {EXECUTED + "trySetException", EXECUTED + "onAuxExceptionSet"})
+  public static void taskFailed(Object task, Throwable thrown) {
+    GuestThread.current().reportUncaught(thrown);
   }
 
   @Hook(at = INSTEAD, of = RUNTIME + "availableProcessors")

@@ -96,8 +96,7 @@ public final class GuestThread {
       try {
         thread.run();
       } catch (Throwable thrown) {
-        leaveIfDead();
-        Outside.run(() -> jvm.observer().uncaught(this, thrown));
+        reportUncaught(thrown);
         thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
       } finally {
         EXIT.invokeExact(thread);
@@ -114,6 +113,12 @@ public final class GuestThread {
       }
     }
     isDone = true;
+  }
+
+  /** Shows an exception to the process, before it goes to the handler of uncaught ones. */
+  public void reportUncaught(Throwable thrown) {
+    leaveIfDead();
+    Outside.run(() -> jvm.observer().uncaught(this, thrown));
   }
 
   public void leaveIfDead() {

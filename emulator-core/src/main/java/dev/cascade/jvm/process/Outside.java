@@ -5,6 +5,7 @@ import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,16 @@ public final class Outside {
       throw Internals.rethrow(thrown);
     } finally {
       endOutside();
+    }
+  }
+
+  /** Returns into the emulation for one call, from code that has left it once. */
+  public static <T extends @Nullable Object> T callProgram(Supplier<T> code) {
+    endOutside();
+    try {
+      return code.get();
+    } finally {
+      beginOutside(true);
     }
   }
 

@@ -40,13 +40,15 @@ public final class Stacks {
       text.append("\n  Thread \"").append(one.thread().getName()).append("\":");
       stack.stream()
           .skip(inJdk == stack.size() ? 0 : Math.max(0, inJdk - 1))
+          .dropWhile(frame -> frame.getMethodName().equals("getStackTrace"))
           .limit(FRAMES_MAX)
           .forEach(frame -> text.append(line(frame)));
     }
     return text.toString();
   }
 
-  private static String line(StackTraceElement frame) {
+  /** Returns a line break and a frame, without its package. */
+  public static String line(StackTraceElement frame) {
     String type = frame.getClassName();
     return "\n    at %s.%s(%s:%d)"
         .formatted(

@@ -260,6 +260,9 @@ public final class RunFolderWriter {
       files.addText(partial.resolve(ArrivalsFile.NAME), out -> ArrivalsFile.write(arrivals, out));
     }
     files.add(partial.resolve("cascade.log"), RunLog.of(result));
+    if (!recording.log().isEmpty()) {
+      files.add(partial.resolve(RunLog.OF_PROGRAMS), String.join("\n", recording.log()) + "\n");
+    }
     files.add(partial.resolve(JunitXml.FILE), JunitXml.of(result));
     Scenario kept = scenario.drawsFaults() ? result.scenario() : scenario;
     if (scenario.drawsFaults()) { // they are steps now

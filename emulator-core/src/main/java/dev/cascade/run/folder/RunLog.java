@@ -9,6 +9,9 @@ import java.util.Map;
 
 /** Formats a run's journal as readable text: one line per entry, time first. */
 public final class RunLog {
+  /** The file with the merged output of a run's programs. */
+  public static final String OF_PROGRAMS = "programs.log";
+
   private RunLog() {}
 
   static String of(RunResult result) {

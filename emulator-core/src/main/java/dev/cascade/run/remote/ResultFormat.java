@@ -120,7 +120,8 @@ public final class ResultFormat {
       @Nullable ScheduleCounts schedule,
       @Nullable Lag lag,
       @Nullable Teamwork teamwork,
-      Census census) {}
+      Census census,
+      List<String> log) {}
 
   private record Messages(
       long sent,
@@ -260,7 +261,8 @@ public final class ResultFormat {
         recording.schedule(),
         recording.lag(),
         recording.teamwork(),
-        recording.census());
+        recording.census(),
+        recording.log());
   }
 
   // ---- reading
@@ -383,6 +385,7 @@ public final class ResultFormat {
         recording.lag(),
         recording.teamwork(),
         null,
-        recording.census());
+        recording.census(),
+        recording.log());
   }
 }

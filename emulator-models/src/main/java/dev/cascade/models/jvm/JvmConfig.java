@@ -2,18 +2,36 @@ package dev.cascade.models.jvm;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.Guess;
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The settings of a JVM program. */
 @RecordBuilder
 public record JvmConfig(
     @JsonPropertyDescription("Class with the method main.") String main,
-    @JsonPropertyDescription("Jars and folders of classes.") List<String> classPath,
     @JsonPropertyDescription(
-            "Arguments of main. Here and in the three maps, {host} and {number} stand for the host's name and number.")
+            "Arguments of main. Here, in setUp and in the three maps, {host} and {number} stand for the host's name and number.")
         List<String> arguments,
+    @JsonPropertyDescription(
+            "Class path: jars, folders of classes, and lib/* for all jars of a folder. If absent, those of --models.")
+        List<String> jars,
+    @JsonPropertyDescription(
+            "Class path to which a rolling restart moves each host, for good. If absent, it keeps its jars.")
+        List<String> upgradeTo,
+    @JsonPropertyDescription(
+            "Absolute folder from which relative paths of jars start. If absent, that of the scenario's file.")
+        @Nullable String relativeTo,
+    @JsonPropertyDescription(
+            "Main class and arguments of a program that prepares a new host. It runs to its end before the first start, and its files are synced.")
+        List<String> setUp,
     @JsonPropertyDescription("System properties, as after -D.") Map<String, String> properties,
     @JsonPropertyDescription("Environment variables.") Map<String, String> environment,
     @JsonPropertyDescription("Texts of the files that a new host has, by their paths.")
@@ -24,14 +42,76 @@ public record JvmConfig(
     @JsonPropertyDescription("Cores of each host, by which the program sizes its pools.")
         @JsonProperty(defaultValue = "2")
         int cores,
-    @JsonPropertyDescription("How each start gets its own static fields.")
-        @JsonProperty(defaultValue = "fresh")
-        Classes classes) {
+    @JsonPropertyDescription(
+            "Time from an exit with an error, or in a rolling restart, until the next start.")
+        @Guess("the start of a container and a JVM")
+        @JsonProperty(defaultValue = "5s")
+        Duration restartAfter,
+    @JsonPropertyDescription(
+            "Time from a start until the host counts as recovered, for atOnce and for the next step of a rolling restart.")
+        @Guess("an election and a short catch-up")
+        @JsonProperty(defaultValue = "5s")
+        Duration readyAfter,
+    @JsonPropertyDescription("Time from SIGTERM until SIGKILL; the default is that of Kubernetes.")
+        @JsonProperty(defaultValue = "30s")
+        Duration grace,
+    @JsonPropertyDescription(
+            "How each start gets its own static fields. If absent, a run has fresh classes, and a search has shared ones that it checks.")
+        @Nullable Classes classes) {
   /** The ways to give each start its own static fields. */
   public enum Classes {
     /** Each start loads its classes anew. */
     FRESH,
     /** Classes are loaded once, and their static fields move into the process. */
     SHARED
+  }
+
+  public JvmConfig {
+    arguments = List.copyOf(arguments);
+    jars = List.copyOf(jars);
+    upgradeTo = List.copyOf(upgradeTo);
+    setUp = List.copyOf(setUp);
+    properties = Collections.unmodifiableMap(new TreeMap<>(properties));
+    environment = Collections.unmodifiableMap(new TreeMap<>(environment));
+    files = Collections.unmodifiableMap(new TreeMap<>(files));
+    opens = List.copyOf(opens);
+    if (cores < 1) {
+      throw new IllegalArgumentException("The cores (%s) must be at least 1.".formatted(cores));
+    }
+    if (restartAfter.toNanos() <= 0 || readyAfter.toNanos() <= 0 || grace.toNanos() <= 0) {
+      throw new IllegalArgumentException(
+          "The restartAfter, readyAfter and grace must be longer than zero.");
+    }
+    opens.forEach(JvmConfig::checkOpens);
+    checkFiles(files.keySet());
+  }
+
+  private static void checkOpens(String opened) {
+    String[] parts = opened.split("/", 2);
+    if (parts.length < 2
+        || ModuleLayer.boot()
+            .findModule(parts[0])
+            .filter(module -> module.getPackages().contains(parts[1]))
+            .isEmpty()) {
+      throw new IllegalArgumentException(
+          "The opens (%s) names no package of this JDK. Maybe a module and a package, as in java.base/java.nio?"
+              .formatted(opened));
+    }
+  }
+
+  private static void checkFiles(Set<String> paths) {
+    UnaryOperator<String> asFolder = path -> ("/" + path + "/").replaceAll("/(\\.?/)*", "/");
+    for (String path : paths) {
+      if (path.matches("(.*/)?\\.{0,2}")
+          || paths.stream()
+                  .map(asFolder)
+                  .filter(other -> other.startsWith(asFolder.apply(path)))
+                  .count()
+              > 1) {
+        throw new IllegalArgumentException(
+            "The path (%s) in files is a folder, or is there twice. Maybe leave it out? The folders of a file are created with it."
+                .formatted(path));
+      }
+    }
   }
 }

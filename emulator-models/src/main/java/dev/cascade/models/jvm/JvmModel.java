@@ -1,27 +1,67 @@
 package dev.cascade.models.jvm;
 
-import dev.cascade.engine.check.UsersWrites;
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.Installation;
+import dev.cascade.node.Action;
+import dev.cascade.node.Address;
+import dev.cascade.node.EventInfo;
+import dev.cascade.node.HostInfo;
 import dev.cascade.node.HostSpec;
-import dev.cascade.node.Model;
+import dev.cascade.node.MetricInfo;
+import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
+import dev.cascade.node.Surroundings;
+import dev.cascade.node.World;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** An unchanged JVM program on each host of an entry. */
-public final class JvmModel implements Model<JvmConfig>, UsersWrites {
-  private final Consumer<String> lines;
+public final class JvmModel implements ProgramModel<JvmConfig> {
+  static final String TEMPLATE = "host";
 
+  private final String name;
+  private final Supplier<Jars> jars;
+  private final @Nullable Consumer<String> lines;
+  private final ClassLoader test;
+
+  /** The model of scenario files. */
   public JvmModel() {
-    this(line -> {});
+    this("jvm", Jars::ofFile, null);
   }
 
-  JvmModel(Consumer<String> lines) {
+  JvmModel(String name, Function<ClassLoader, Jars> jars, @Nullable Consumer<String> lines) {
+    ClassLoader loader =
+        Objects.requireNonNullElse(
+            Thread.currentThread().getContextClassLoader(), JvmModel.class.getClassLoader());
+    this.name = name;
+    this.jars = () -> jars.apply(loader);
     this.lines = lines;
+    this.test = loader;
+  }
+
+  Jars jars() {
+    return jars.get();
+  }
+
+  /** The user's consumer of printed lines. */
+  @Nullable Consumer<String> lines() {
+    return lines;
+  }
+
+  /** The loader of the classes that invariants know. */
+  ClassLoader test() {
+    return test;
   }
 
   @Override
   public String name() {
-    return "jvm";
+    return name;
   }
 
   @Override
@@ -36,13 +76,58 @@ public final class JvmModel implements Model<JvmConfig>, UsersWrites {
 
   @Override
   public void place(Placement<JvmConfig> placement) {
-    Installation.require();
     JvmConfig config = placement.config();
     placement.template(
-        "host",
+        TEMPLATE,
         HostSpec.cores(config.cores()),
-        boot -> boot.start(placement.entry(), JvmProcess.spec(config, lines)));
-    placement.replicas("host");
+        boot -> boot.start(placement.entry(), JvmProcess.spec(config, this)));
+    placement.replicas(TEMPLATE);
+  }
+
+  @Override
+  public void check(String entry, JvmConfig config, Surroundings others) {
+    jars().check(config, (where, message) -> others.problem(entry, where, message));
+  }
+
+  @Override
+  public void prepare() {
+    Installation.require();
+  }
+
+  @Override
+  public JvmConfig withSharedClasses(JvmConfig config) {
+    return config.classes() == null
+        ? JvmConfigCopy.of(config).classes(JvmConfig.Classes.SHARED).build()
+        : config;
+  }
+
+  @Override
+  public Offer offer(String entry, JvmConfig config, Surroundings others) {
+    return Offer.NOTHING;
+  }
+
+  @Override
+  public List<Action<JvmConfig, ?>> actions() {
+    return List.of(JvmProgram.ROLLING_RESTART, JvmProgram.JOIN);
+  }
+
+  @Override
+  public List<MetricInfo> metrics() {
+    return JvmReports.METRICS;
+  }
+
+  @Override
+  public List<EventInfo> events() {
+    return JvmReports.EVENTS;
+  }
+
+  @Override
+  public Optional<BiPredicate<HostInfo, World>> readiness() {
+    return Optional.of(
+        (host, world) ->
+            world
+                .byProcess(JvmProcess.Ready.class)
+                .containsKey(Address.of(host.name(), host.entry())));
   }
 
   @Override

@@ -1,62 +1,99 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.engine.LowLevel;
+import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.jvm.Launcher;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.driver.DriverCalls;
+import dev.cascade.jvm.driver.ProgramException;
+import dev.cascade.jvm.os.RestartOrder;
 import dev.cascade.jvm.os.Step;
+import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Launch;
+import dev.cascade.jvm.process.Threads;
+import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
 import dev.cascade.node.ProcessSpec;
-import java.nio.file.Path;
-import java.util.Locale;
+import dev.cascade.node.WireRequest;
+import dev.cascade.random.DurationText;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 
-/** The actor around a host's JVM. */
+/** The actor around a host's JVMs: it starts one after the other, and passes signals to them. */
 final class JvmProcess implements GuestJvm.Observer {
-  private final Env<Object> env;
-  private final JvmConfig config;
-  private final Consumer<String> lines;
-  private final Launcher launcher;
+  /** JVMs start at a random time within this, so that their timers have different phases. */
+  static final long SPREAD_NANOS = 1_000_000_000;
 
-  private JvmProcess(Env<Object> env, JvmConfig config, Consumer<String> lines) {
-    this.env = env;
-    this.config = config;
-    this.lines = lines;
-    Launch launch =
-        new Launch(
-            config.main(),
-            config.arguments().stream().map(this::filled).toList(),
-            filled(config.properties()),
-            filled(config.environment()),
-            config.opens(),
-            config.cores());
-    ClassPath path = ClassPath.of(config.classPath().stream().map(Path::of).toList());
-    this.launcher =
-        new Launcher(
-            env,
-            launch,
-            new Loaders(
-                path, config.classes() == JvmConfig.Classes.SHARED, Driver.class, config.opens()),
-            this);
+  /** The status after SIGKILL, as a shell reports it. */
+  private static final int KILLED = 137;
+
+  /** Marks that outlast a reboot, and that the program does not see. */
+  private static final String IS_SET_UP = "jvm-is-set-up";
+
+  private static final String IS_UPGRADED = "jvm-is-upgraded";
+
+  /** The state of a host that counts as recovered. */
+  record Ready() {}
+
+  /**
+   * Follows a host's first JVMs from SETTING_UP, if it has a set-up, and then each one from
+   * STARTING.
+   */
+  private enum Phase {
+    /** A start is planned. */
+    WAITING,
+    /** The set-up runs. */
+    SETTING_UP,
+    /** The program runs, but not yet for readyAfter. */
+    STARTING,
+    /** It has run for readyAfter. */
+    READY,
+    /** It has had SIGTERM. */
+    TERMINATING,
+    /** It has ended by itself without an error, and stays down. */
+    DONE
   }
 
-  static ProcessSpec<Object> spec(JvmConfig config, Consumer<String> lines) {
+  private final Env<Object> env;
+  private final JvmConfig config;
+  private final JvmModel model;
+  private final JvmReports reports;
+  private final ProgramLife life;
+  private final Timers timers;
+  private Phase phase = Phase.WAITING;
+  private @Nullable Launcher launcher;
+  private @Nullable RestartOrder order;
+
+  private JvmProcess(Env<Object> env, JvmConfig config, JvmModel model) {
+    this.env = env;
+    this.config = config;
+    this.model = model;
+    this.reports = new JvmReports(env, model.lines());
+    this.life = ((LowLevel) env).life();
+    this.timers = new Timers(env);
+  }
+
+  static ProcessSpec<Object> spec(JvmConfig config, JvmModel model) {
     return ProcessSpec.of(
         env -> {
-          JvmProcess process = new JvmProcess(env, config, lines);
+          JvmProcess process = new JvmProcess(env, config, model);
+          process.startAfter(Duration.ZERO);
           return Behaviors.receive(
               (context, message) -> {
                 process.handle(message);
                 return Behaviors.same();
               },
               (context, signal) -> {
-                if (signal instanceof PostStop) {
+                if (signal instanceof PostStop && process.launcher != null) {
                   process.launcher.jvm().kill();
                 }
                 return Behaviors.same();
@@ -67,33 +104,196 @@ final class JvmProcess implements GuestJvm.Observer {
   private void handle(Object message) {
     if (message instanceof Step step) {
       step.work().run();
+    } else if (message instanceof RestartOrder restart) {
+      restart(restart);
+    } else if (message instanceof WireRequest request) {
+      env.refuse(request, "closed");
     } else {
       env.dropped(message, "closed");
     }
   }
 
+  private void startAfter(Duration delay) {
+    phase = Phase.WAITING;
+    timers.after(delay.toNanos() + env.random("start").nextLong(SPREAD_NANOS), this::start);
+  }
+
+  private void start() {
+    List<String> setUp = config.setUp();
+    if (setUp.isEmpty() || has(IS_SET_UP)) {
+      phase = Phase.STARTING;
+      life.started(env.monotonicNanos());
+      reports.started(config.main(), has(IS_UPGRADED));
+      launch(config.main(), config.arguments(), has(IS_UPGRADED));
+      timers.after(config.readyAfter().toNanos(), () -> recovered(Phase.READY));
+    } else {
+      phase = Phase.SETTING_UP;
+      reports.note("starts its set-up");
+      down("Its set-up has not ended.");
+      launch(setUp.get(0), setUp.subList(1, setUp.size()), false);
+    }
+  }
+
+  private void launch(String main, List<String> arguments, boolean isUpgraded) {
+    Launch launch =
+        new Launch(
+            main,
+            arguments.stream().map(this::filled).toList(),
+            filled(config.properties()),
+            filled(config.environment()),
+            config.opens(),
+            config.cores());
+    ClassPath path = model.jars().open(config, isUpgraded);
+    launcher =
+        new Launcher(
+            env,
+            launch,
+            new Loaders(
+                path, config.classes() == JvmConfig.Classes.SHARED, Driver.class, config.opens()),
+            this);
+    GuestJvm jvm = launcher.jvm();
+    jvm.add(new DriverCalls(env, model.test(), this::withdraw));
+  }
+
+  private boolean has(String mark) {
+    return env.disk(Disk.Lifetime.MACHINE).read(mark, Boolean.class).isPresent();
+  }
+
+  static int numberOf(String host) {
+    return Integer.parseInt(host.substring(host.lastIndexOf('-') + 1));
+  }
+
   private String filled(String text) {
     String host = env.host().name();
-    return text.replace("{host}", host)
-        .replace("{number}", host.substring(host.lastIndexOf('-') + 1));
+    return text.replace("{host}", host).replace("{number}", String.valueOf(numberOf(host)));
   }
 
   private Map<String, String> filled(Map<String, String> texts) {
     Map<String, String> all = new TreeMap<>();
-    texts.forEach((key, text) -> all.put(key, filled(text)));
+    texts.forEach((key, text) -> all.put(filled(key), filled(text)));
     return all;
+  }
+
+  private void recovered(Phase next) {
+    phase = next;
+    env.publish(new Ready());
+    if (order != null) {
+      order.passOn(env, RestartAction.Restart::new);
+      order = null;
+    }
+  }
+
+  private void withdraw() {
+    env.withdraw();
+    if (phase == Phase.READY) {
+      env.publish(new Ready());
+    }
+  }
+
+  private void restart(RestartOrder given) {
+    if (env.monotonicNanos() > given.untilNanos()) {
+      return;
+    }
+    order = given;
+    if (!config.upgradeTo().isEmpty()) {
+      env.disk(Disk.Lifetime.MACHINE).write(IS_UPGRADED, true);
+    }
+    if (phase == Phase.DONE) {
+      env.withdraw();
+      startAfter(config.restartAfter());
+    } else if (phase == Phase.STARTING || phase == Phase.READY) {
+      terminate(Objects.requireNonNull(launcher));
+    }
+  }
+
+  private void terminate(Launcher running) {
+    phase = Phase.TERMINATING;
+    reports.note("gets SIGTERM");
+    timers.cancelAll();
+    timers.after(
+        config.grace().toNanos(),
+        () -> {
+          running.jvm().kill();
+          exited(KILLED);
+        });
+    running.terminate();
+  }
+
+  private void down(String reason) {
+    life.down(env.monotonicNanos(), reports.withLastLines(reason));
   }
 
   @Override
   public void printed(String line) {
-    lines.accept(
-        String.format(
-            Locale.ROOT, "%10.6fs %s %s", env.monotonicNanos() / 1e9, env.host().name(), line));
+    reports.printed(line);
   }
 
   @Override
-  public void uncaught(GuestThread thread, Throwable thrown) {}
+  public void uncaught(GuestThread thread, Throwable thrown) {
+    ProgramException copy = ProgramException.copyOf(thrown);
+    String name = thread.thread().getName();
+    GuestJvm jvm = thread.jvm();
+    reports.threadFailed(name, thrown.getClass());
+    ProgramException assertion = copy.find(AssertionError.class).orElse(null);
+    if (assertion != null) {
+      jvm.fail(
+          new AssertionError(
+              "The thread \"%s\" threw %s".formatted(name, assertion.withPlace()), copy));
+    } else if (copy.find(NoClassDefFoundError.class).isPresent()
+        && copy.find(ClassNotFoundException.class).isPresent()) {
+      jvm.fail(
+          refusal(
+              "The program lacks a class. Maybe a jar is missing?\n"
+                  + copy.find(NoClassDefFoundError.class).get().withPlace()));
+    } else if (phase == Phase.TERMINATING) {
+      return; // its hooks may close what other threads still use
+    } else if (jvm.part(DriverCalls.class).isDriver(thread, copy, Driver.class)) {
+      jvm.fail(
+          copy.explained(
+              reports
+                  .withLastLines(
+                      "The driver's thread \"%s\" threw %s".formatted(name, copy.withPlace()))
+                  .get()));
+    } else if (Threads.idOf(thread.thread()) == Threads.FIRST_ID) {
+      down("Its main thread threw " + copy.withPlace());
+    }
+  }
+
+  private RuntimeException refusal(String reason) {
+    return GuestJvm.refusal(reports.withLastLines(reason).get(), List.of());
+  }
 
   @Override
-  public void exited(int status) {}
+  public void exited(int status) {
+    launcher = null;
+    timers.cancelAll();
+    if (phase == Phase.SETTING_UP) {
+      finishSetUp(status);
+      return;
+    }
+    boolean hasFailed = status != 0 && phase != Phase.TERMINATING;
+    reports.exited(status, hasFailed);
+    env.withdraw();
+    if (hasFailed) {
+      down(
+          "It exited with status %d at %s."
+              .formatted(status, DurationText.instant(Duration.ofNanos(env.monotonicNanos()))));
+    }
+    if (hasFailed || phase == Phase.TERMINATING) {
+      startAfter(config.restartAfter());
+    } else {
+      recovered(Phase.DONE);
+    }
+  }
+
+  private void finishSetUp(int status) {
+    if (status != 0) {
+      throw refusal(
+          "The set-up (%s) exited with status %d. Maybe check its arguments and files?"
+              .formatted(config.setUp().get(0), status));
+    }
+    env.disk(Disk.Lifetime.MACHINE).write(IS_SET_UP, true);
+    phase = Phase.WAITING;
+    timers.after(0, this::start);
+  }
 }

@@ -1,92 +1,204 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.node.Action;
+import dev.cascade.node.JoinHost;
+import dev.cascade.node.RollingRestart;
+import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
-import java.io.File;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** An unchanged JVM program on emulated hosts {@code <name>-1} and on. Immutable. */
+/**
+ * An unchanged JVM program on emulated hosts {@code <name>-1} and on. Immutable. In arguments,
+ * properties, variables and files, {@code {host}} and {@code {number}} stand for the host's name
+ * and number.
+ *
+ * <pre>{@code
+ * Scenario.named("shop").entry(JvmProgram.of("shop", 3).main(Shop.class, "--id={number}").entry())
+ * }</pre>
+ */
 public final class JvmProgram {
+  /** Restarts one host after the other by SIGTERM; see {@link #upgradeTo}. */
+  public static final Action<JvmConfig, RollingRestart.Keys> ROLLING_RESTART = new RestartAction();
+
+  /** Starts the program on one more host. */
+  public static final Action<JvmConfig, JoinHost.Keys> JOIN = new JoinHost<>(JvmModel.TEMPLATE);
+
   private final String name;
   private final int hosts;
   private final JvmConfig config;
-  private final Consumer<String> lines;
+  private final List<Class<?>> mains;
+  private final @Nullable Consumer<String> lines;
 
-  private JvmProgram(String name, int hosts, JvmConfig config, Consumer<String> lines) {
+  private JvmProgram(
+      String name,
+      int hosts,
+      JvmConfig config,
+      List<Class<?>> mains,
+      @Nullable Consumer<String> lines) {
     this.name = name;
     this.hosts = hosts;
     this.config = config;
+    this.mains = mains;
     this.lines = lines;
   }
 
   /** A program on this many hosts, with the test's class path. */
   public static JvmProgram of(String name, int hosts) {
-    List<String> own =
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(one -> new File(one).exists())
-            .toList();
-    return new JvmProgram(
-        name,
-        hosts,
-        new JvmConfig(
-            "",
-            own,
-            List.of(),
-            Map.of(),
-            Map.of(),
-            Map.of(),
-            List.of(),
-            2,
-            JvmConfig.Classes.FRESH),
-        line -> {});
+    return new JvmProgram(name, hosts, Settings.of(JvmConfig.class, "{main: ''}"), List.of(), null);
   }
 
-  /** Replaces the class path. */
+  /**
+   * Replaces the class path by jars, folders of classes, and {@code lib/*} for all jars of a
+   * folder.
+   */
+  public JvmProgram jars(String... paths) {
+    return with(copy().jars(atLeastOne(paths)));
+  }
+
+  /** The same for paths. */
   public JvmProgram jars(List<Path> paths) {
-    return with(JvmConfigCopy.of(config).classPath(paths.stream().map(Path::toString).toList()));
+    return jars(paths.stream().map(Path::toString).toArray(String[]::new));
   }
 
+  /** Makes a rolling restart an upgrade: it moves each host to this class path, for good. */
+  public JvmProgram upgradeTo(String... paths) {
+    return with(copy().upgradeTo(atLeastOne(paths)));
+  }
+
+  /** Sets the main class. If the jars lack it, its own jar or folder is put before them. */
   public JvmProgram main(Class<?> type, String... arguments) {
-    return main(type.getName(), arguments);
+    return locating(type).main(type.getName(), arguments);
   }
 
+  /** Sets a main class that the test need not have. */
   public JvmProgram main(String type, String... arguments) {
-    return with(JvmConfigCopy.of(config).main(type).arguments(List.of(arguments)));
+    return with(copy().main(type).arguments(List.of(arguments)));
   }
 
+  /**
+   * Sets a program that runs to its end on each new host, before the first start. Its files are
+   * synced.
+   */
+  public JvmProgram setUp(Class<?> type, String... arguments) {
+    return locating(type).setUp(type.getName(), arguments);
+  }
+
+  /** The same for a class that the test need not have. */
+  public JvmProgram setUp(String type, String... arguments) {
+    return with(copy().setUp(plus(List.of(type), List.of(arguments))));
+  }
+
+  /** Adds a system property. */
   public JvmProgram property(String key, String value) {
-    return with(JvmConfigCopy.of(config).properties(plus(config.properties(), key, value)));
+    return with(copy().properties(plus(config.properties(), key, value)));
   }
 
+  /** Adds an environment variable. */
+  public JvmProgram environment(String key, String value) {
+    return with(copy().environment(plus(config.environment(), key, value)));
+  }
+
+  /** Adds a file that each new host has. */
   public JvmProgram file(String path, String text) {
-    return with(JvmConfigCopy.of(config).files(plus(config.files(), path, text)));
+    return with(copy().files(plus(config.files(), path, text)));
   }
 
+  /** Opens packages of the JDK, such as {@code java.base/java.nio}, as --add-opens does. */
+  public JvmProgram opens(String... packages) {
+    return with(copy().opens(plus(config.opens(), List.of(packages))));
+  }
+
+  /** Sets the cores of each host, 2 by default. */
+  public JvmProgram cores(int cores) {
+    return with(copy().cores(cores));
+  }
+
+  /**
+   * Sets the time from an exit with an error, or after SIGTERM, to the next start; 5 s by default.
+   */
+  public JvmProgram restartAfter(Duration delay) {
+    return with(copy().restartAfter(delay));
+  }
+
+  /** Sets the time from a start until the host counts as recovered, 5 s by default. */
+  public JvmProgram readyAfter(Duration delay) {
+    return with(copy().readyAfter(delay));
+  }
+
+  /** Sets the time from SIGTERM to SIGKILL, 30 s by default. */
+  public JvmProgram grace(Duration time) {
+    return with(copy().grace(time));
+  }
+
+  /** Fixes how classes are loaded. A search then does not compare the two ways. */
   public JvmProgram classes(JvmConfig.Classes way) {
-    return with(JvmConfigCopy.of(config).classes(way));
+    return with(copy().classes(way));
   }
 
-  /** Gives each printed line to a consumer, after its emulated time and host. */
+  /**
+   * Gives each printed line to a consumer, after its emulated time and host. Several threads may
+   * call it.
+   */
   public JvmProgram logging(Consumer<String> consumer) {
-    return new JvmProgram(name, hosts, config, consumer);
+    return new JvmProgram(name, hosts, config, mains, consumer);
   }
 
-  public TopologyEntry<JvmConfig> entry() {
+  /**
+   * Returns an entry for {@code ScenarioBuilder.entry} or {@code Emulation.with}, spread over these
+   * zones.
+   *
+   * @throws IllegalStateException if it has no main class
+   */
+  public TopologyEntry<JvmConfig> entry(String... zones) {
+    if (config.main().isEmpty()) {
+      throw new IllegalStateException(
+          "The program (%s) has no main class. Maybe call main(Server.class)?".formatted(name));
+    }
     return new TopologyEntry<>(
-        name, new JvmModel(lines), config, hosts, List.of(), new TreeMap<>());
+        name,
+        new JvmModel("jvm-" + name, test -> Jars.ofTest(test, mains), lines),
+        config,
+        hosts,
+        List.of(zones),
+        new TreeMap<>());
+  }
+
+  private List<String> atLeastOne(String... paths) {
+    if (paths.length == 0) {
+      throw new IllegalArgumentException(
+          "The list of jars for the program (%s) is empty. Maybe build them first?"
+              .formatted(name));
+    }
+    return List.of(paths);
+  }
+
+  private JvmProgram locating(Class<?> type) {
+    return new JvmProgram(name, hosts, config, plus(mains, List.of(type)), lines);
+  }
+
+  private JvmConfigCopy copy() {
+    return JvmConfigCopy.of(config);
   }
 
   private JvmProgram with(JvmConfigCopy changed) {
-    return new JvmProgram(name, hosts, changed.build(), lines);
+    return new JvmProgram(name, hosts, changed.build(), mains, lines);
+  }
+
+  private static <T> List<T> plus(List<T> old, List<T> added) {
+    return Stream.concat(old.stream(), added.stream()).toList();
   }
 
   private static Map<String, String> plus(Map<String, String> old, String key, String value) {
     Map<String, String> all = new TreeMap<>(old);
-    all.put(key, value);
+    all.put(key, Objects.requireNonNull(value, key));
     return all;
   }
 }

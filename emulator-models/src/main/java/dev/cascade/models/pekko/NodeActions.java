@@ -1,14 +1,13 @@
 package dev.cascade.models.pekko;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.jvm.os.RestartOrder;
 import dev.cascade.node.Action;
-import dev.cascade.node.Address;
 import dev.cascade.node.JoinHost;
 import dev.cascade.node.Operation;
 import dev.cascade.node.RollingRestart;
 import dev.cascade.node.WireMessage;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -87,18 +86,7 @@ public final class NodeActions {
 
     @Override
     public void perform(Operation<PekkoConfig> operation, Keys keys) {
-      List<Address> nodes =
-          keys.hosts(operation).stream().map(host -> Address.of(host, operation.entry())).toList();
-      if (!nodes.isEmpty()) {
-        operation.command(
-            nodes.get(0),
-            new NodeProcess.Restart(
-                List.copyOf(nodes.subList(1, nodes.size())),
-                keys.within() == null
-                    ? Long.MAX_VALUE
-                    : operation.monotonicNanos() + keys.within().toNanos()),
-            Duration.ZERO);
-      }
+      RestartOrder.begin(operation, keys, NodeProcess.Restart::new);
     }
   }
 }

@@ -1,6 +1,7 @@
 package dev.cascade.models.pekko;
 
 import com.typesafe.config.Config;
+import dev.cascade.jvm.os.RestartOrder;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.models.heartbeat.Heartbeats;
@@ -47,12 +48,7 @@ final class NodeProcess implements NodeObserver.Lifecycle {
   /** SIGTERM, for good. */
   record Leave() implements Sigterm {}
 
-  /**
-   * SIGTERM and a new start; when the node is ready, the next one follows.
-   *
-   * @param untilNanos the time after which no further node begins
-   */
-  record Restart(List<Address> next, long untilNanos) implements Sigterm {}
+  record Restart(List<Address> next, long untilNanos) implements Sigterm, RestartOrder {}
 
   /** Runs code of the {@link Questions}. */
   record Question(int number) implements WireMessage {
@@ -237,15 +233,7 @@ final class NodeProcess implements NodeObserver.Lifecycle {
       return;
     }
     isRestartOrdered = true;
-    List<Address> next = order.next();
-    whenReady =
-        () -> {
-          if (!next.isEmpty() && env.monotonicNanos() < order.untilNanos()) {
-            env.sendInOrder(
-                next.get(0),
-                new Restart(List.copyOf(next.subList(1, next.size())), order.untilNanos()));
-          }
-        };
+    whenReady = () -> order.passOn(env, Restart::new);
     if (hasLeft()) {
       whenReady.run();
     } else if (jvm == null) {

@@ -2,6 +2,7 @@ package dev.cascade.models.pekko;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.cascade.jvm.os.JarContents;
 import dev.cascade.node.Suggestion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +11,6 @@ import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -20,8 +20,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.apache.pekko.Version;
 
 /**
@@ -111,7 +109,8 @@ final class UserJars {
       return Class.forName(type, false, loader).getMethods();
     } catch (ClassNotFoundException missing) {
       throw new IllegalArgumentException(
-          "The class (%s) is not in the jars of --models. %s".formatted(type, adviceFor(type)),
+          "The class (%s) is not in the jars of --models. %s"
+              .formatted(type, JarContents.adviceFor(type, paths())),
           missing);
     } catch (UnsupportedClassVersionError newer) {
       throw new IllegalArgumentException(
@@ -124,23 +123,6 @@ final class UserJars {
               .formatted(type, incomplete),
           incomplete);
     }
-  }
-
-  private String adviceFor(String type) {
-    if (has("BOOT-INF/classes/" + fileOf(type))) {
-      return "Maybe unzip the jar, and pass its BOOT-INF/classes and BOOT-INF/lib?";
-    }
-    List<String> classes =
-        files(".class").stream()
-            .map(file -> file.substring(0, file.lastIndexOf('.')).replace('/', '.'))
-            .toList();
-    String simpleName = "." + type.substring(type.lastIndexOf('.') + 1);
-    return classes.stream()
-        .filter(name -> name.endsWith(simpleName))
-        .findFirst()
-        .or(() -> Suggestion.nearest(type, classes))
-        .map(name -> "Maybe \"" + name + "\"?")
-        .orElse("Maybe add its jar?");
   }
 
   /**
@@ -167,7 +149,7 @@ final class UserJars {
     if (!has(name)) {
       throw new IllegalArgumentException(
           "The resource (%s) is not in the jars of --models.%s"
-              .formatted(name, Suggestion.maybe(name, files(".conf"))));
+              .formatted(name, Suggestion.maybe(name, JarContents.files(paths(), ".conf"))));
     }
   }
 
@@ -187,32 +169,7 @@ final class UserJars {
     }
   }
 
-  private List<String> files(String ending) {
-    return Stream.of(loader.getURLs())
-        .flatMap(url -> filesIn(Path.of(URI.create(url.toString()))).stream())
-        .filter(file -> file.endsWith(ending))
-        .distinct()
-        .toList();
-  }
-
-  private static List<String> filesIn(Path place) {
-    try {
-      if (Files.isDirectory(place)) {
-        try (Stream<Path> files = Files.walk(place)) {
-          return files
-              .map(file -> place.relativize(file).toString().replace('\\', '/'))
-              .sorted()
-              .toList();
-        }
-      }
-      try (ZipFile jar = new ZipFile(place.toFile())) {
-        return jar.stream().map(ZipEntry::getName).toList();
-      }
-    } catch (IOException unreadable) {
-      throw new IllegalArgumentException(
-          "The jar (%s) cannot be read: %s. Maybe build it again?"
-              .formatted(place, unreadable.getMessage()),
-          unreadable);
-    }
+  private List<Path> paths() {
+    return Stream.of(loader.getURLs()).map(url -> Path.of(URI.create(url.toString()))).toList();
   }
 }

@@ -1,0 +1,23 @@
+package dev.cascade.engine.check;
+
+import dev.cascade.node.Model;
+
+/**
+ * A bundled model that runs a user's whole programs; no API.
+ *
+ * @param <C> the model's configuration
+ */
+public interface ProgramModel<C> extends Model<C>, UsersWrites {
+  /** The setting in which a reader puts the folder of the scenario's file. */
+  String FOLDER = "relativeTo";
+
+  /**
+   * Readies this JVM, before each run.
+   *
+   * @throws IllegalStateException if it does not fit
+   */
+  void prepare();
+
+  /** Returns settings for cheaper runs, which may be wrong; the same if the user has chosen. */
+  C withSharedClasses(C config);
+}

@@ -1,0 +1,108 @@
+package dev.cascade.jvm.driver;
+
+import dev.cascade.engine.copy.Copied;
+import dev.cascade.history.Invocation;
+import dev.cascade.history.SequentialOperation;
+import dev.cascade.jvm.classes.ClassPath;
+import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.process.Threads;
+import dev.cascade.node.Env;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Passes the calls of one JVM's drivers to the engine, and knows which threads are drivers. */
+public final class DriverCalls {
+  /** The methods of the API whose callers a test depends on. */
+  private static final List<String> DRIVING = List.of("invoke", "publish", "isEnding");
+
+  private final Env<Object> env;
+  private final ClassLoader test;
+  private final Runnable withdrawal;
+
+  /** The threads that have called, by their ids above the first. */
+  private final BitSet callers = new BitSet();
+
+  public DriverCalls(Env<Object> env, ClassLoader test, Runnable withdrawal) {
+    this.env = env;
+    this.test = test;
+    this.withdrawal = withdrawal;
+  }
+
+  public static DriverCalls ofCaller() {
+    GuestThread thread = GuestThread.current();
+    DriverCalls calls = thread.jvm().part(DriverCalls.class);
+    calls.callers.set(indexOf(thread));
+    return calls;
+  }
+
+  private static int indexOf(GuestThread thread) {
+    return (int) Math.max(0, Threads.idOf(thread.thread()) - Threads.FIRST_ID);
+  }
+
+  public <R> Invocation<R> invoke(SequentialOperation<?, R> operation) {
+    SequentialOperation<?, R> copy = ValueCopy.of(operation, test);
+    return new Open<>(GuestThread.current().systemCall(() -> env.invoke(copy)), test);
+  }
+
+  public Invocation<Object> invoke(String operation) {
+    return new Open<>(GuestThread.current().systemCall(() -> env.invoke(operation)), test);
+  }
+
+  public void publish(Object state) {
+    Object copy = ValueCopy.of(state, test);
+    GuestThread.current().systemRun(() -> env.publish(new Copied(copy)));
+  }
+
+  public void withdraw() {
+    GuestThread.current().systemRun(withdrawal);
+  }
+
+  public boolean isEnding() {
+    GuestThread.current().spin();
+    return GuestThread.current().systemCall(env::isEnding);
+  }
+
+  /**
+   * Whether a thread has called, or has failed in a class that would. Call it outside the
+   * emulation.
+   */
+  public boolean isDriver(GuestThread thread, Throwable copy, Class<?> api) {
+    ClassPath path = thread.jvm().part(Loaders.class).path();
+    return callers.get(indexOf(thread))
+        || Stream.of(copy.getStackTrace())
+            .map(StackTraceElement::getClassName)
+            .distinct()
+            .anyMatch(type -> path.calls(type, api, DRIVING));
+  }
+
+  /** No record, as a program may hash it. */
+  private static final class Open<R> implements Invocation<R> {
+    private final Invocation<R> recorded;
+    private final ClassLoader test;
+
+    Open(Invocation<R> recorded, ClassLoader test) {
+      this.recorded = recorded;
+      this.test = test;
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // the engine unwraps it
+    public void ok(@Nullable R result) {
+      R copy = result == null ? null : (R) new Copied(ValueCopy.of(result, test));
+      GuestThread.current().systemRun(() -> recorded.ok(copy));
+    }
+
+    @Override
+    public void failed() {
+      GuestThread.current().systemRun(recorded::failed);
+    }
+
+    @Override
+    public void unknown() {
+      GuestThread.current().systemRun(recorded::unknown);
+    }
+  }
+}

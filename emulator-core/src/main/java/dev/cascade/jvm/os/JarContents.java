@@ -1,0 +1,63 @@
+package dev.cascade.jvm.os;
+
+import dev.cascade.node.Suggestion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/** Lists jars and folders of classes, for advice in errors. */
+public final class JarContents {
+  private JarContents() {}
+
+  /** Returns a question for a user who has named a class that they lack. */
+  public static String adviceFor(String type, List<Path> jars) {
+    List<String> classes =
+        files(jars, ".class").stream()
+            .map(file -> file.substring(0, file.lastIndexOf('.')).replace('/', '.'))
+            .toList();
+    if (classes.contains("BOOT-INF.classes." + type)) {
+      return "Maybe unzip the jar, and pass its BOOT-INF/classes and BOOT-INF/lib?";
+    }
+    String simpleName = "." + type.substring(type.lastIndexOf('.') + 1);
+    return classes.stream()
+        .filter(name -> name.endsWith(simpleName))
+        .findFirst()
+        .or(() -> Suggestion.nearest(type, classes))
+        .map(name -> "Maybe \"" + name + "\"?")
+        .orElse("Maybe add its jar?");
+  }
+
+  /** Returns the paths in them that have an ending. */
+  public static List<String> files(List<Path> jars, String ending) {
+    return jars.stream()
+        .flatMap(jar -> filesIn(jar).stream())
+        .filter(file -> file.endsWith(ending))
+        .distinct()
+        .toList();
+  }
+
+  private static List<String> filesIn(Path place) {
+    try {
+      if (Files.isDirectory(place)) {
+        try (Stream<Path> files = Files.walk(place)) {
+          return files
+              .map(file -> place.relativize(file).toString().replace('\\', '/'))
+              .sorted()
+              .toList();
+        }
+      }
+      try (ZipFile jar = new ZipFile(place.toFile())) {
+        return jar.stream().map(ZipEntry::getName).toList();
+      }
+    } catch (IOException unreadable) {
+      throw new IllegalArgumentException(
+          "The jar (%s) cannot be read: %s. Maybe build it again?"
+              .formatted(place, unreadable.getMessage()),
+          unreadable);
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package dev.cascade.models.jvm;
+
+import dev.cascade.jvm.classes.ClassPath;
+import dev.cascade.jvm.os.JarContents;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the class paths that settings name. It runs none of their code, and needs no agent. */
+final class Jars {
+  private final List<Path> standard;
+  private final List<Class<?>> mains;
+
+  private Jars(List<Path> standard, List<Class<?>> mains) {
+    this.standard = standard;
+    this.mains = mains;
+  }
+
+  /** For a scenario file, whose default is the jars of {@code --models}. */
+  static Jars ofFile(ClassLoader loader) {
+    return new Jars(
+        loader.equals(Jars.class.getClassLoader()) ? List.of() : pathsOf(loader).toList(),
+        List.of());
+  }
+
+  /**
+   * For a test, whose default is its own class path.
+   *
+   * @param mains classes whose location is added to jars that lack them
+   */
+  static Jars ofTest(ClassLoader loader, List<Class<?>> mains) {
+    Stream<Path> own =
+        Stream.iterate(loader, Objects::nonNull, ClassLoader::getParent).flatMap(Jars::pathsOf);
+    Stream<Path> system =
+        Stream.of("java.class.path", "jdk.module.path")
+            .flatMap(key -> Stream.of(System.getProperty(key, "").split(File.pathSeparator)))
+            .filter(one -> !one.isEmpty())
+            .map(File::new)
+            .filter(File::exists)
+            .map(File::toPath);
+    return new Jars(
+        Stream.concat(own, system).filter(path -> Files.isDirectory(path) || isJar(path)).toList(),
+        mains);
+  }
+
+  private static Stream<Path> pathsOf(ClassLoader loader) {
+    return loader instanceof URLClassLoader jars
+        ? Stream.of(jars.getURLs()).flatMap(Jars::pathOf)
+        : Stream.empty();
+  }
+
+  private static Stream<Path> pathOf(URL url) {
+    return url.getProtocol().equals("file")
+        ? Stream.of(Path.of(URI.create(url.toString().replace(" ", "%20"))))
+        : Stream.empty();
+  }
+
+  private static boolean isJar(Path path) {
+    return path.toString().toLowerCase(Locale.ROOT).endsWith(".jar") && Files.isRegularFile(path);
+  }
+
+  /** Opens the jars of an entry, before or after its upgrade. */
+  ClassPath open(JvmConfig config, boolean isUpgraded) {
+    List<String> named = isUpgraded ? config.upgradeTo() : config.jars();
+    List<Path> paths = new ArrayList<>(named.isEmpty() ? standard : List.of());
+    named.forEach(one -> paths.addAll(expand(one, config.relativeTo())));
+    for (Class<?> main : mains) {
+      CodeSource source = main.getProtectionDomain().getCodeSource();
+      if (source != null && source.getLocation() != null && !hasClass(paths, main.getName())) {
+        paths.addAll(0, pathOf(source.getLocation()).toList());
+      }
+    }
+    return ClassPath.of(paths);
+  }
+
+  /** Makes no {@link ClassPath}, of which only a few are kept. */
+  private static boolean hasClass(List<Path> paths, String type) {
+    try {
+      URL[] urls = new URL[paths.size()];
+      for (int i = 0; i < urls.length; i++) {
+        urls[i] = paths.get(i).toUri().toURL();
+      }
+      try (URLClassLoader finder = new URLClassLoader(urls, null)) {
+        return finder.findResource(type.replace('.', '/') + ".class") != null;
+      }
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private static List<Path> expand(String named, @Nullable String folder) {
+    boolean isAll = named.matches("(.*[/\\\\])?\\*");
+    Path path =
+        Path.of(Objects.requireNonNullElse(folder, ""))
+            .resolve(named.substring(0, named.length() - (isAll ? 1 : 0)))
+            .toAbsolutePath()
+            .normalize();
+    if (!Files.exists(path)) {
+      throw new IllegalArgumentException(
+          "The jar or folder (%s) does not exist. Maybe %s?"
+              .formatted(
+                  path,
+                  !isAll && named.contains("*") ? "a * alone, as in lib/*" : "build it first"));
+    } else if (!isAll && !Files.isDirectory(path)) {
+      return List.of(path);
+    }
+    try (Stream<Path> listing = Files.list(path)) {
+      List<Path> all = listing.sorted().toList();
+      List<Path> jars = all.stream().filter(Jars::isJar).toList();
+      if (isAll && jars.isEmpty()) {
+        throw new IllegalArgumentException(
+            "The folder (%s) has no jars. Maybe leave out the *, for a folder of classes?"
+                .formatted(path));
+      } else if (!isAll && !jars.isEmpty() && jars.equals(all)) {
+        throw new IllegalArgumentException(
+            "The folder (%s) has jars, and no classes. Maybe add /* to it?".formatted(path));
+      }
+      return isAll ? jars : List.of(path);
+    } catch (IOException unreadable) {
+      throw new IllegalArgumentException(
+          "The folder (%s) cannot be listed. Maybe it is a file, or lacks a permission?"
+              .formatted(path),
+          unreadable);
+    }
+  }
+
+  /** Reports mistakes, each after the key or value that has it. */
+  void check(JvmConfig config, BiConsumer<String, String> problems) {
+    if (config.jars().isEmpty() && standard.isEmpty()) {
+      problems.accept(
+          "main",
+          "The program has no jars. Maybe jars: [app.jar, lib/*], or --models? In a JUnit test, use JvmProgram.");
+      return;
+    }
+    check(config, false, problems);
+    if (!config.upgradeTo().isEmpty()) {
+      check(config, true, problems);
+    }
+  }
+
+  private void check(JvmConfig config, boolean isUpgraded, BiConsumer<String, String> problems) {
+    String key = isUpgraded ? "upgradeTo" : "jars";
+    try {
+      ClassPath path = open(config, isUpgraded);
+      Stream.concat(Stream.of(config.main()), config.setUp().stream().limit(isUpgraded ? 0 : 1))
+          .filter(main -> !path.hasClass(main))
+          .forEach(
+              main ->
+                  problems.accept(
+                      main,
+                      "The class (%s) is not in the %s. %s"
+                          .formatted(
+                              main,
+                              isUpgraded ? "jars of upgradeTo" : key,
+                              JarContents.adviceFor(main, path.paths()))));
+    } catch (IllegalArgumentException wrong) {
+      problems.accept(key, String.valueOf(wrong.getMessage()));
+    }
+  }
+}
