@@ -16,9 +16,15 @@ import dev.cascade.jvm.jdk.ChanceHooks;
 import dev.cascade.jvm.jdk.ClockHooks;
 import dev.cascade.jvm.jdk.CollectorHooks;
 import dev.cascade.jvm.jdk.DescriptorHooks;
+import dev.cascade.jvm.jdk.IndirectCallHooks;
+import dev.cascade.jvm.jdk.ManagementHooks;
+import dev.cascade.jvm.jdk.MemoryBeanHooks;
 import dev.cascade.jvm.jdk.MonitorHooks;
+import dev.cascade.jvm.jdk.ProcessHandleHooks;
 import dev.cascade.jvm.jdk.ProcessHooks;
 import dev.cascade.jvm.jdk.RefusalHooks;
+import dev.cascade.jvm.jdk.StaticStateHooks;
+import dev.cascade.jvm.jdk.ThreadBeanHooks;
 import dev.cascade.jvm.jdk.ThreadHooks;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
@@ -61,6 +67,12 @@ public final class Installation implements ClassFileTransformer {
           ChanceHooks.class,
           CollectorHooks.class,
           ProcessHooks.class,
+          ProcessHandleHooks.class,
+          ManagementHooks.class,
+          MemoryBeanHooks.class,
+          ThreadBeanHooks.class,
+          StaticStateHooks.class,
+          IndirectCallHooks.class,
           RefusalHooks.class);
 
   /** The classes of the JDK that are rewritten, or need not be. */

@@ -5,7 +5,11 @@ import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkStatics;
 import dev.cascade.jvm.jdk.ClockHooks;
 import dev.cascade.jvm.jdk.CollectorHooks;
+import dev.cascade.jvm.jdk.ManagementHooks;
 import dev.cascade.jvm.jdk.ProcessHooks;
+import dev.cascade.jvm.jdk.RefusalHooks;
+import dev.cascade.jvm.jdk.StaticStateHooks;
+import dev.cascade.jvm.jdk.ThreadBeanHooks;
 import dev.cascade.jvm.jdk.ThreadHooks;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.Launch;
@@ -16,11 +20,11 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
@@ -34,7 +38,7 @@ public final class Launcher {
   /** The properties that describe the real JDK; a program gets no others from it. */
   private static final Pattern OF_JDK =
       Pattern.compile(
-          "java\\.(home|class\\.version|(version|vendor|runtime|specification|vm\\.(name|vendor|version|specification)).*)|os\\.(name|arch)|\\w+\\.separator|sun\\.(arch|cpu|io\\.unicode|jnu|boot)\\..*");
+          "java\\.(home|class\\.version|(version|vendor|runtime|specification|vm\\.(name|vendor|version|specification)).*)|os\\.(name|arch)|\\w+\\.separator|sun\\.(arch|cpu|io\\.unicode|boot)\\..*");
 
   private final GuestJvm jvm;
   private final Loaders loaders;
@@ -55,6 +59,9 @@ public final class Launcher {
     jvm.add(loaders);
     jvm.add(new ThreadHooks());
     jvm.add(new ProcessHooks());
+    jvm.add(new ThreadBeanHooks());
+    jvm.add(new StaticStateHooks());
+    jvm.add(new ManagementHooks(env.nowNanos()));
     jvm.threads().whenOnlyDaemons(() -> start("DestroyJavaVM", () -> ProcessHooks.exit(status)));
     Properties properties = properties(launch);
     start("main", () -> runMain(properties));
@@ -90,7 +97,11 @@ public final class Launcher {
         loaders.path().paths().stream()
             .map(Path::toString)
             .collect(Collectors.joining(File.pathSeparator)));
-    all.setProperty("sun.java.command", launch.mainClass());
+    all.setProperty(
+        "sun.java.command",
+        (launch.mainClass() + " " + String.join(" ", launch.arguments())).strip());
+    all.setProperty("sun.management.compiler", "HotSpot 64-Bit Tiered Compilers");
+    all.setProperty("java.vm.info", "mixed mode");
     all.setProperty("java.io.tmpdir", "/tmp");
     all.setProperty("java.library.path", "/usr/lib");
     all.setProperty("os.version", "6.12.0");
@@ -100,7 +111,7 @@ public final class Launcher {
     all.setProperty("user.language", "en");
     all.setProperty("user.country", "US");
     all.setProperty("user.timezone", launch.environment().getOrDefault("TZ", "UTC"));
-    Stream.of("file", "native", "stdout", "stderr")
+    Stream.of("file", "native", "sun.jnu", "stdin", "stdout", "stderr")
         .forEach(stream -> all.setProperty(stream + ".encoding", "UTF-8"));
     all.putAll(launch.properties());
     return all;
@@ -119,11 +130,14 @@ public final class Launcher {
     Statics.set("java/lang/System", "props", properties);
     Statics.set("java/lang/ApplicationShutdownHooks", "hooks", new IdentityHashMap<>());
     Statics.set("java/io/DeleteOnExitHook", "files", new LinkedHashSet<>());
-    Locale.setDefault(
-        Locale.forLanguageTag(
-            properties.getProperty("user.language")
-                + "-"
-                + properties.getProperty("user.country")));
+    jvm.launch().properties().forEach(RefusalHooks::startWithProperty);
+    // The JDK reads these before main, so that a later change has no effect.
+    Object unused = Statics.get("jdk/internal/util/StaticProperty", "JAVA_HOME");
+    unused = Charset.defaultCharset();
+    Statics.set(
+        "java/util/Locale",
+        "defaultLocale",
+        Internals.call(Internals.method("java/util/Locale", "initDefault")));
     Stream.of("in", "initialIn")
         .forEach(name -> Statics.set("java/lang/System", name, InputStream.nullInputStream()));
     Stream.of("out", "err", "initialErr")

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** Reads the class files of the running JDK, without loading their classes. */
@@ -62,6 +63,20 @@ public final class JdkClasses {
       OUTLINES.put(name, outline);
     }
     return outline;
+  }
+
+  /** Returns the class from which another one has a field; Object if it is not found. */
+  static String declaringField(String owner, String name) {
+    ClassNode type = outline(owner);
+    if (type == null || type.superName == null) {
+      return Code.OBJECT;
+    }
+    for (FieldNode field : type.fields) {
+      if (field.name.equals(name)) {
+        return owner;
+      }
+    }
+    return declaringField(type.superName, name);
   }
 
   /** Returns the class from which another one has a method; Object if it is not found. */

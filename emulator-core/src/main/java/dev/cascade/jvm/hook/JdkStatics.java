@@ -9,21 +9,20 @@ import static org.objectweb.asm.Opcodes.NOP;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.PUTSTATIC;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
@@ -41,23 +40,15 @@ import org.objectweb.asm.tree.MethodNode;
 public final class JdkStatics {
   private static final List<StaticLayout> LAYOUTS = new ArrayList<>();
   private static final Map<String, StaticLayout> BY_NAME = new LinkedHashMap<>();
+  private static final Set<String> INHERITABLE = new LinkedHashSet<>();
 
   static {
-    try (InputStream in =
-        Objects.requireNonNull(JdkStatics.class.getResourceAsStream("process-statics.txt"))) {
-      new String(in.readAllBytes(), StandardCharsets.UTF_8)
-          .lines()
-          .filter(line -> !line.isBlank() && !line.startsWith("#"))
-          .forEach(line -> add(List.of(line.split(" +"))));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
+    FieldList.read("process-statics.txt").forEach(JdkStatics::add);
   }
 
   private JdkStatics() {}
 
-  private static void add(List<String> words) {
-    String name = words.get(0);
+  private static void add(String name, List<String> words) {
     ClassNode type = JdkClasses.outline(name);
     if (type != null) {
       List<FieldNode> fields =
@@ -75,6 +66,10 @@ public final class JdkStatics {
               fields,
               List.of(),
               () -> words.contains("=") ? null : copyInitializer(name));
+      fields.stream()
+          .filter(
+              field -> (field.access & Opcodes.ACC_PRIVATE) == 0 && (type.access & ACC_FINAL) == 0)
+          .forEach(field -> INHERITABLE.add(field.name));
       LAYOUTS.add(layout);
       BY_NAME.put(name, layout);
     }
@@ -87,7 +82,8 @@ public final class JdkStatics {
 
   /** Returns null for a field that all processes share. */
   public static @Nullable Integer slot(String owner, String field) {
-    StaticLayout layout = BY_NAME.get(owner);
+    StaticLayout layout =
+        BY_NAME.get(INHERITABLE.contains(field) ? JdkClasses.declaringField(owner, field) : owner);
     return layout == null ? null : layout.slot(field);
   }
 
@@ -150,6 +146,8 @@ public final class JdkStatics {
                 "privateLookupIn",
                 "(Ljava/lang/Class;" + lookup + ")" + lookup,
                 false));
+      } else if (node instanceof MethodInsnNode call && call.name.equals("doPrivileged")) {
+        isNeeded = true;
       } else if (node instanceof MethodInsnNode call
           && call.getOpcode() == INVOKESTATIC
           && call.owner.equals(name)

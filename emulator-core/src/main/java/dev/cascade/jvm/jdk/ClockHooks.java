@@ -14,8 +14,7 @@ public final class ClockHooks {
   /** The time of one reading; about that of clock_gettime in Linux's vDSO. */
   private static final long READING_NANOS = 25;
 
-  private static final long START_NANOS =
-      TimeUnit.SECONDS.toNanos(Sentry.Emulator.START.getEpochSecond());
+  static final long START_NANOS = TimeUnit.SECONDS.toNanos(Sentry.Emulator.START.getEpochSecond());
 
   /** The time up to which the program's readings have moved nanoTime, ahead of the engine. */
   private long readNanos;

@@ -74,14 +74,16 @@ public final class ProcessHooks {
     GuestThread.current().reportUncaught(thrown);
   }
 
-  @Hook(at = INSTEAD, of = RUNTIME + "availableProcessors")
+  @Hook(
+      at = INSTEAD,
+      of = {RUNTIME + "availableProcessors", "sun/management/VMManagement.getAvailableProcessors"})
   public static int cores() {
     return GuestJvm.current().launch().cores();
   }
 
   @Hook(
       at = INSTEAD,
-      of = {RUNTIME + "maxMemory", RUNTIME + "totalMemory"})
+      of = {RUNTIME + "maxMemory", RUNTIME + "totalMemory", "jdk/internal/misc/VM.maxDirectMemory"})
   public static long heapBytes() {
     return HEAP_BYTES;
   }
@@ -99,6 +101,14 @@ public final class ProcessHooks {
   @Hook(at = INSTEAD, of = "java/lang/ProcessEnvironment.getenv(L")
   public static @Nullable String variable(String name) {
     return environment().get(name);
+  }
+
+  /** Its standard streams are neither a terminal nor a socket. */
+  @Hook(
+      at = INSTEAD,
+      of = {SYSTEM + ".console", "sun/nio/ch/InheritedChannel.getChannel"})
+  public static @Nullable Object console() {
+    return null;
   }
 
   @Hook(at = INSTEAD, of = SYSTEM + ".setIn0")

@@ -4,15 +4,39 @@ import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
+import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.process.GuestJvm;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the calls that would leave the emulation. That guards against accidents, and is no
  * sandbox.
  */
+@Confines(
+    value = {
+      "com/sun/management/internal/Flag",
+      "jdk/internal/perf/Perf",
+      "sun/nio/ch/sctp/SctpNet",
+      "sun/security/jgss/wrapper/GSSLibStub",
+      "sun/security/pkcs11/Secmod",
+      "sun/security/pkcs11/wrapper/PKCS11",
+      "sun/security/smartcardio/PCSC"
+    },
+    harmless = "createLong")
 public final class RefusalHooks {
+  /** Properties that the JDK reads at first use, into state that all processes share. */
+  private static final Pattern READ_ONCE =
+      Pattern.compile(
+          "java\\.(locale\\.(providers|useOldISOCodes)|time\\.zone\\.DefaultZoneRulesProvider|util\\.currency\\.data)|jdk\\.(virtualThreadScheduler\\..*|security\\.defaultKeySize|tls\\.(keyLimits|alpnCharset|server\\.defaultDHEParameters))");
+
+  /** Properties that only the start of a real JVM reads. */
+  private static final Pattern READ_AT_START =
+      Pattern.compile(
+          "java\\.(system\\.class\\.loader|nio\\.file\\.spi\\.DefaultFileSystemProvider|lang\\.Integer\\.IntegerCache\\.high)|jdk\\.util\\.jar\\..*|line\\.separator|com\\.sun\\.management\\.jmxremote\\.port");
+
   private RefusalHooks() {}
 
   @Hook(at = ENTRY)
@@ -31,13 +55,150 @@ public final class RefusalHooks {
                 .formatted(command[0]));
   }
 
+  private static Error refuseUse(String feature) {
+    throw GuestJvm.current()
+        .refuse(
+            "The program uses %s, which is not emulated. Maybe a setting turns that off?"
+                .formatted(feature));
+  }
+
+  /** Refuses a property of the command line that would have no effect. */
+  public static void startWithProperty(String key, String value) {
+    if (READ_AT_START.matcher(key).matches()) {
+      throw refuseProperty(key);
+    } else if (key.equals("java.security.manager") && !value.matches("(dis)?allow")) {
+      throw refuseUse("a security manager");
+    }
+    setProperty(key);
+  }
+
+  @Hook(
+      at = BEFORE,
+      of = {"java/lang/System.setProperty", "java/security/Security.setProperty"})
+  public static void setProperty(@Nullable String key) {
+    if (key != null && READ_ONCE.matcher(key).matches()) {
+      throw refuseProperty(key);
+    }
+  }
+
+  private static Error refuseProperty(String key) {
+    throw GuestJvm.current()
+        .refuse(
+            "The property (%s) cannot be set for one emulated process. Maybe leave it out, or set it for the real JVM?"
+                .formatted(key));
+  }
+
+  @Hook(at = BEFORE, of = "com/sun/management/internal/HotSpotDiagnostic.dumpHeap")
+  public static void dumpHeap() {
+    throw refuseUse("a heap dump");
+  }
+
+  @Hook(
+      at = BEFORE,
+      of = {
+        "com/sun/management/internal/DiagnosticCommandImpl.invoke",
+        "com/sun/management/internal/HotSpotDiagnostic.setVMOption",
+        "com/sun/management/internal/HotSpotDiagnostic.dumpThreads"
+      })
+  public static void diagnose() {
+    throw refuseUse("a diagnostic command");
+  }
+
+  @Hook(
+      at = BEFORE,
+      of = {"java/util/prefs/Preferences.userRoot", "java/util/prefs/Preferences.systemRoot"})
+  public static void preferences() {
+    throw refuseUse("java.util.prefs");
+  }
+
+  @Hook(
+      at = BEFORE,
+      of = {
+        "jdk/jfr/FlightRecorder.getFlightRecorder",
+        "jdk/jfr/consumer/EventStream.openRepository"
+      })
+  public static void recordFlight() {
+    throw refuseUse("the Flight Recorder");
+  }
+
+  @Hook(at = BEFORE, of = "com/sun/tools/attach/spi/AttachProvider.providers")
+  public static void attach() {
+    throw refuseUse("the Attach API");
+  }
+
+  @Hook(
+      at = BEFORE,
+      of = {
+        "java/awt/Toolkit.getDefaultToolkit",
+        "java/awt/GraphicsEnvironment.getLocalGraphicsEnvironment",
+        "sun/awt/AppContext.getAppContext",
+        "sun/java2d/Disposer.addRecord"
+      })
+  public static void graphics() {
+    throw refuseUse("AWT");
+  }
+
+  @Hook(
+      at = BEFORE,
+      of = {"java/rmi/server/ObjID.<init>", "sun/rmi/transport/LiveRef.<init>"})
+  public static void remoteObject() {
+    throw refuseUse("RMI");
+  }
+
+  @Hook(
+      at = BEFORE,
+      of = {
+        "sun/security/krb5/KdcComm.<init>",
+        "sun/security/krb5/KrbApReq.<init>",
+        "sun/security/krb5/internal/ktab/KeyTab.getInstance"
+      })
+  public static void kerberos() {
+    throw refuseUse("Kerberos");
+  }
+
+  @Hook(at = BEFORE, of = "java/time/zone/ZoneRulesProvider.registerProvider")
+  public static void addTimeZones() {
+    throw refuseUse("a provider of time zones");
+  }
+
+  /** Libraries that ask first do without it. */
+  @Hook(at = INSTEAD, of = "jdk/jfr/internal/JVMSupport.isNotAvailable")
+  public static boolean lacksFlightRecorder() {
+    return true;
+  }
+
+  /** Later releases throw by themselves. */
+  public static boolean allowsSecurityManager() {
+    return Runtime.version().feature() < 24;
+  }
+
+  @Hook(at = INSTEAD, of = "java/lang/System.setSecurityManager", when = "allowsSecurityManager")
+  public static void setSecurityManager(@Nullable Object manager) {
+    if (manager != null) {
+      throw refuseUse("a security manager");
+    }
+  }
+
+  /** The JDK throws this on a platform without a linker, so libraries fall back on it. */
+  @Hook(
+      at = BEFORE,
+      of = {"java/lang/foreign/Linker.nativeLinker", "jdk/incubator/foreign/CLinker.getInstance"})
+  public static void linkNativeCode() {
+    throw new UnsupportedOperationException("Native code (the foreign linker) is not emulated.");
+  }
+
+  @Hook(at = BEFORE, of = "java/lang/foreign/SymbolLookup.libraryLookup")
+  public static void openLibrary(Object name) {
+    throw new UnsatisfiedLinkError("Native code (%s) is not emulated.".formatted(name));
+  }
+
   /** Libraries with a fallback in Java take it. */
   @Hook(
       at = BEFORE,
       of = {"java/lang/Runtime.load0", "java/lang/Runtime.loadLibrary0"})
   public static void loadLibrary(Runtime runtime, Class<?> caller, String name) {
     if (!JdkClasses.contains(caller.getModule())) {
-      throw new UnsatisfiedLinkError("Native code (%s) is not emulated.".formatted(name));
+      openLibrary(name);
     }
   }
 

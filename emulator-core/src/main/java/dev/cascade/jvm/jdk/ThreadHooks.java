@@ -24,6 +24,7 @@ public final class ThreadHooks {
   private static final String THREAD = "java/lang/Thread.";
 
   private int unnamedThreads;
+  private int forkJoinPools;
 
   @Hook(
       at = INSTEAD,
@@ -44,6 +45,11 @@ public final class ThreadHooks {
     return GuestJvm.current().part(ThreadHooks.class).unnamedThreads++;
   }
 
+  @Hook(at = INSTEAD, of = "java/util/concurrent/ForkJoinPool.getAndAddPoolIds")
+  public static int nextPoolNumber() {
+    return GuestJvm.current().part(ThreadHooks.class).forkJoinPools++;
+  }
+
   /**
    * The JDK then binds each virtual thread to a thread of its own, which is emulated like any
    * other.
@@ -60,6 +66,9 @@ public final class ThreadHooks {
       throw GuestJvm.current().refuseForeign("thread");
     }
     GuestJvm.current().threads().start(thread);
+    if (!isVirtual(thread)) {
+      GuestJvm.current().part(ThreadBeanHooks.class).countStart();
+    }
   }
 
   /** Whether a thread lives in the calling process. */
@@ -88,13 +97,18 @@ public final class ThreadHooks {
     return found;
   }
 
-  @Hook(at = INSTEAD, of = THREAD + "getThreads")
+  @Hook(
+      at = INSTEAD,
+      of = {THREAD + "getThreads", "sun/management/ThreadImpl.getThreads"})
   public static Thread[] allThreads() {
     return GuestJvm.current().threads().all().stream()
         .map(GuestThread::thread)
-        .filter(
-            one -> !one.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread"))
+        .filter(one -> !isVirtual(one))
         .toArray(Thread[]::new);
+  }
+
+  static boolean isVirtual(Thread thread) {
+    return thread.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread");
   }
 
   @Hook(at = INSTEAD, of = THREAD + "dumpThreads")

@@ -6,6 +6,7 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ public final class Descriptors {
   private static final int FIRST = 1 << 30;
 
   /** A usual hard limit of {@code ulimit -n}. */
-  private static final int OPEN_MAX = 1 << 16;
+  public static final int OPEN_MAX = 1 << 16;
 
   private static final long NUMBER = UNSAFE.objectFieldOffset(FileDescriptor.class, "fd");
   private static final AtomicInteger PROCESSES = new AtomicInteger();
@@ -41,6 +42,11 @@ public final class Descriptors {
   /** Whether it is a standard stream, or belongs to some process. */
   public static boolean isEmulated(int number) {
     return number >= FIRST || (number >= 0 && number <= 2);
+  }
+
+  /** The number of open ones, with the three standard streams. */
+  public long count() {
+    return 3 + open.stream().filter(Objects::nonNull).count();
   }
 
   /** Returns the lowest free number. */

@@ -1,6 +1,7 @@
 package dev.cascade.jvm.process;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The monitors that one thread has entered, outermost first. */
@@ -23,6 +24,13 @@ final class HeldMonitors {
     Object last = objects[--count];
     objects[count] = null;
     return last;
+  }
+
+  Object[] distinct() {
+    return IntStream.range(0, count)
+        .filter(i -> IntStream.range(0, i).noneMatch(k -> objects[k] == objects[i]))
+        .mapToObj(i -> objects[i])
+        .toArray();
   }
 
   boolean contains(@Nullable Object monitor) {

@@ -10,6 +10,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,11 @@ public final class Statics {
     if (slot != null) {
       putReference(value, slot);
     }
+  }
+
+  /** Reads a field of process-statics.txt. */
+  public static @Nullable Object get(String owner, String field) {
+    return getReference(Objects.requireNonNull(JdkStatics.slot(owner, field)));
   }
 
   /** Whether a thread is in an initializer that the real JVM runs. */
