@@ -129,6 +129,10 @@ final class ActorTree {
     HostActor(ActorContext<HostCommand> context, HostRuntime host) {
       super(context);
       this.host = host;
+      var kernel = shard.machines().kernels.get(host.info().entry());
+      if (kernel != null) {
+        context.spawn(HostKernel.behavior(host, kernel), HostKernel.ACTOR);
+      }
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.cascade.engine;
 import dev.cascade.engine.host.Template;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Env;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.Placement;
@@ -10,6 +11,7 @@ import dev.cascade.node.Reference;
 import dev.cascade.node.SessionLimit;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Collects what an entry declares, in one shard. */
@@ -64,11 +66,17 @@ public final class EntryPlacement {
         });
   }
 
-  private final class View<C> implements Placement<C> {
+  final class View<C> implements Placement<C> {
     private final java.util.function.Supplier<C> config;
 
     View(java.util.function.Supplier<C> config) {
       this.config = config;
+    }
+
+    void kernel(Function<Env<Object>, HostKernel> factory) {
+      if (shard != null) {
+        shard.machines().kernels.put(entry(), factory);
+      }
     }
 
     @Override

@@ -122,7 +122,7 @@ final class HostConnections {
   /** Keeps or closes the connection that a process's plain requests to a server share. */
   static void share(ProcessQueue client, Address server, boolean open) {
     ProcessQueue top = client.top();
-    if (open) {
+    if (open && !top.isKernel) {
       top.sharedWith = top.sharedWith == null ? new LongHashSet() : top.sharedWith;
       top.sharedWith.add(server.key());
     } else if (top.sharedWith != null) {

@@ -61,6 +61,7 @@ final class HostRuntime implements Cpu.Clock {
   private boolean syncsInline;
   private boolean up = true;
 
+  @Nullable HostKernel kernel;
   final Tallies.OfHost tallies = new Tallies.OfHost();
   private final Shard shard;
   private final HostInfo info;

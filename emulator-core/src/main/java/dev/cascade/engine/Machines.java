@@ -6,6 +6,7 @@ import dev.cascade.engine.host.Templates;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkEnd;
 import dev.cascade.node.Address;
+import dev.cascade.node.Env;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.ProcessSpec;
@@ -15,12 +16,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Manages the lifecycle of a shard's hosts and processes: start, stop and restart. */
 final class Machines {
   private static final int NO_PLACE = -1;
+
+  /** Makes the kernel of a host, by its entry. */
+  final Map<String, Function<Env<Object>, HostKernel>> kernels = new TreeMap<>();
 
   private final Shard shard;
   private final Templates templates = new Templates();
@@ -102,6 +107,10 @@ final class Machines {
 
   /** Shuts a host down cleanly; its kernel resets the accepted connections. */
   void shutDown(HostRuntime host) {
+    if (host.kernel != null) { // it closes the sockets of its process
+      host.kill(host.info().entry());
+      shard.drain();
+    }
     for (ProcessQueue queue : host.queues()) {
       if (!queue.isDead()) {
         queue.die();
@@ -224,6 +233,14 @@ final class Machines {
   /** The process whose address has this key. */
   @Nullable ProcessQueue process(long addressKey) {
     return processes.get(addressKey);
+  }
+
+  /** The process that a message is addressed to, unless its host's kernel takes it. */
+  @Nullable ProcessQueue receiver(Message message) {
+    HostRuntime host = kernels.isEmpty() ? null : hosts.get(message.to().host());
+    return host != null && host.isUp() && host.kernel != null && host.kernel.takes(message.payload)
+        ? host.kernel.queue()
+        : process(message.toKey);
   }
 
   /** The running processes of a set, by the names of their hosts and then by age. */

@@ -30,9 +30,15 @@ final class MessageType {
     int lambda = full.indexOf(LAMBDA);
     String stable = lambda < 0 ? full : full.substring(0, lambda);
     this.name = stable.substring(Math.max(stable.lastIndexOf('.'), stable.lastIndexOf('$')) + 1);
-    this.hash = Hash64.of(stable);
+    this.hash = Hash64.of(releasedName(stable));
     this.isSignal =
         AutoReceivedMessage.class.isAssignableFrom(type) || Signal.class.isAssignableFrom(type);
+  }
+
+  /** Types that have moved keep their hashes, so that stored runs repeat. */
+  private static String releasedName(String name) {
+    return name.replace("dev.cascade.jvm.tcp.", "dev.cascade.models.pekko.tcp.")
+        .replace("dev.cascade.jvm.os.", "dev.cascade.models.pekko.jvm.");
   }
 
   /** The type of a payload as a mailbox got it. */

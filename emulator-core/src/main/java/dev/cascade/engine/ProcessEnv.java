@@ -80,6 +80,10 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel {
     this.livesBefore = livesBefore;
   }
 
+  HostRuntime runtime() {
+    return host;
+  }
+
   @Override
   public Address self() {
     return self;
@@ -388,8 +392,8 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel {
   }
 
   /** Announces a message, which may halt the process; returns whether it is sent. */
-  private boolean sends(Address to, WireMessage message) {
-    if (isAlive()) {
+  boolean sends(Address to, WireMessage message) {
+    if (isAlive() && !queue.isKernel) {
       shard.inspection().beforeSend(host, self, to, message);
     }
     return isAlive();

@@ -120,6 +120,9 @@ final class ProcessQueue
   /** Whether its kernel refuses requests for it. */
   boolean isPortClosed;
 
+  /** Whether it is the mailbox of a {@link HostKernel}. */
+  final boolean isKernel;
+
   /** Wraps the metrics of a top-level process and its children; null for none. */
   @Nullable UnaryOperator<Metrics> metricsWrapper;
 
@@ -147,8 +150,10 @@ final class ProcessQueue
     this.stalled = process != null && process.stalled;
     this.dead = process != null && process.dead;
     this.halted = parent != null && parent.halted;
+    this.isKernel = isTop && name.equals(HostKernel.ACTOR);
+    String shown = isKernel && host != null ? host.info().entry() : name;
     this.identity =
-        new ActorNames(host, process == null ? null : process.identity, name, isAddressed);
+        new ActorNames(host, process == null ? null : process.identity, shown, isAddressed);
     this.isProcess = spec != null;
     if (spec == null) {
       this.capacity = boundedTo > 0 ? boundedTo : ProcessSpec.DEFAULT_CAPACITY;
@@ -269,7 +274,7 @@ final class ProcessQueue
       lose(left);
     }
     if (host != null) {
-      if (top == this) {
+      if (top == this && !isKernel) {
         shard.census.exited(host, this);
       }
       host.gone(this);
@@ -629,7 +634,7 @@ final class ProcessQueue
 
   /** Whether it or its host is stopped. */
   boolean isPaused() {
-    return paused || stalled || (host != null && host.isPaused());
+    return paused || stalled || (host != null && host.isPaused() && !isKernel);
   }
 
   private boolean isHeld() {

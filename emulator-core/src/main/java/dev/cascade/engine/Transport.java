@@ -389,7 +389,7 @@ final class Transport {
   }
 
   private void receive(Message message) {
-    ProcessQueue process = shard.machines().process(message.toKey);
+    ProcessQueue process = shard.machines().receiver(message);
     HostRuntime host = process == null ? null : process.host();
     if (process == null || host == null || process.isDead()) {
       arriveAtNobody(message, shard.machines().hostOrGhost(message.to().host()));

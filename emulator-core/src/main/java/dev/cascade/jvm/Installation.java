@@ -26,6 +26,12 @@ import dev.cascade.jvm.jdk.RefusalHooks;
 import dev.cascade.jvm.jdk.StaticStateHooks;
 import dev.cascade.jvm.jdk.ThreadBeanHooks;
 import dev.cascade.jvm.jdk.ThreadHooks;
+import dev.cascade.jvm.net.DatagramHooks;
+import dev.cascade.jvm.net.EpollHooks;
+import dev.cascade.jvm.net.InterfaceHooks;
+import dev.cascade.jvm.net.NameHooks;
+import dev.cascade.jvm.net.PollHooks;
+import dev.cascade.jvm.net.SocketHooks;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.IdentityHashes;
@@ -56,6 +62,12 @@ public final class Installation implements ClassFileTransformer {
           GeneratedClasses.class,
           AgentHooks.class,
           // Network
+          SocketHooks.class,
+          DatagramHooks.class,
+          PollHooks.class,
+          EpollHooks.class,
+          NameHooks.class,
+          InterfaceHooks.class,
 
           // Threads
           ThreadHooks.class,

@@ -11,6 +11,7 @@ import dev.cascade.jvm.jdk.RefusalHooks;
 import dev.cascade.jvm.jdk.StaticStateHooks;
 import dev.cascade.jvm.jdk.ThreadBeanHooks;
 import dev.cascade.jvm.jdk.ThreadHooks;
+import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.Launch;
 import dev.cascade.jvm.process.Statics;
@@ -57,6 +58,7 @@ public final class Launcher {
     jvm.add(new ClockHooks());
     jvm.add(new CollectorHooks(jvm));
     jvm.add(loaders);
+    jvm.add(new ProcessSockets(jvm));
     jvm.add(new ThreadHooks());
     jvm.add(new ProcessHooks());
     jvm.add(new ThreadBeanHooks());

@@ -2,6 +2,7 @@ package dev.cascade.models.jvm;
 
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.Installation;
+import dev.cascade.jvm.net.HostNetwork;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.EventInfo;
@@ -77,6 +78,7 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
   @Override
   public void place(Placement<JvmConfig> placement) {
     JvmConfig config = placement.config();
+    HostNetwork.place(placement);
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.cores()),

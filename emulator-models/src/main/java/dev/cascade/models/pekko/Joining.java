@@ -2,7 +2,7 @@ package dev.cascade.models.pekko;
 
 import dev.cascade.engine.agent.Redirect;
 import dev.cascade.models.pekko.jvm.Jvm;
-import dev.cascade.models.pekko.tcp.Kernel;
+import dev.cascade.models.pekko.tcp.TcpManager;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
 import dev.cascade.node.WireMessage;
@@ -134,6 +134,6 @@ final class Joining {
 
   private org.apache.pekko.actor.Address addressOf(String host) {
     return new org.apache.pekko.actor.Address(
-        cluster.selfAddress().protocol(), jvm.system().name(), host, Kernel.ARTERY_PORT);
+        cluster.selfAddress().protocol(), jvm.system().name(), host, TcpManager.ARTERY_PORT);
   }
 }

@@ -4,12 +4,13 @@ import com.typesafe.config.Config;
 import dev.cascade.jvm.os.RestartOrder;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.tcp.Kernel;
+import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.models.heartbeat.Heartbeats;
 import dev.cascade.models.pekko.jvm.Cores;
 import dev.cascade.models.pekko.jvm.Jvm;
 import dev.cascade.models.pekko.store.StoreSettings;
-import dev.cascade.models.pekko.tcp.Kernel;
-import dev.cascade.models.pekko.tcp.Packet;
+import dev.cascade.models.pekko.tcp.TcpManager;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
 import dev.cascade.node.Disk;
@@ -80,9 +81,7 @@ final class NodeProcess implements NodeObserver.Lifecycle {
     this.config = deployment.config();
     this.kernel =
         new Kernel(
-            env,
-            deployment::node,
-            env.metrics().counter(NodeObserver.UNCONFIRMED, "node", env.host().name()));
+            env, env.metrics().counter(NodeObserver.UNCONFIRMED, "node", env.host().name())::add);
     this.cores = new Cores(env);
     this.timers = new Timers(env);
   }
@@ -170,6 +169,7 @@ final class NodeProcess implements NodeObserver.Lifecycle {
             new NodeObserver(env, deployment, this));
     PekkoNode node = new RunningNode(started, deployment.cluster());
     started.add(Kernel.class, kernel);
+    started.add(TcpManager.Nodes.class, deployment::node);
     started.add(PekkoConfig.class, config);
     started.add(PekkoNode.class, node);
     jvm = started;

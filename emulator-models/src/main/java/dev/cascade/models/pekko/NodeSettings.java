@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import dev.cascade.models.pekko.jvm.NodeScheduler;
-import dev.cascade.models.pekko.tcp.Kernel;
+import dev.cascade.models.pekko.tcp.TcpManager;
 
 /** The keys of the user's configuration that Cascade replaces. */
 final class NodeSettings {
@@ -27,7 +27,7 @@ final class NodeSettings {
         }
         cluster { jmx.enabled = off, seed-nodes = [] }
       }"""
-              .formatted(NodeScheduler.class.getName(), Kernel.ARTERY_PORT));
+              .formatted(NodeScheduler.class.getName(), TcpManager.ARTERY_PORT));
 
   private NodeSettings() {}
 

@@ -1,5 +1,6 @@
 package dev.cascade.models.pekko.tcp;
 
+import dev.cascade.jvm.tcp.Label;
 import dev.cascade.node.Caption;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.ActorSelectionMessage;
@@ -7,16 +8,8 @@ import org.apache.pekko.actor.WrappedMessage;
 import org.apache.pekko.remote.artery.OutboundEnvelope;
 import org.apache.pekko.remote.artery.SystemMessageDelivery;
 
-/**
- * Describes the message in an Artery frame for diagrams and the fault search; the receiver does not
- * read it.
- *
- * @param type the simple name of the message's class; empty for other bytes
- * @param recipient the path of the actor; empty for a message to Artery itself
- * @param entity the id of the sharded entity that it is for; else empty
- */
-public record FrameLabel(String type, String recipient, String entity, Caption.Role role) {
-  static final FrameLabel NONE = new FrameLabel("", "", "", Caption.Role.DRAWN);
+/** Describes the message in an Artery frame. */
+final class FrameLabel {
 
   /** Pekko's acknowledgements and handshakes, by their simple names. */
   private static final Pattern HIDDEN =
@@ -27,7 +20,9 @@ public record FrameLabel(String type, String recipient, String entity, Caption.R
   private static final Pattern FOLDED =
       Pattern.compile(".*Heartbeat(Rsp)?|.*Gossip(Envelope|Status)?|Status|DeltaPropagation");
 
-  static FrameLabel of(OutboundEnvelope envelope) {
+  private FrameLabel() {}
+
+  static Label of(OutboundEnvelope envelope) {
     Object message = envelope.message();
     String path =
         envelope.recipient() == null ? "" : envelope.recipient().path().toStringWithoutAddress();
@@ -43,7 +38,10 @@ public record FrameLabel(String type, String recipient, String entity, Caption.R
     }
     String type =
         message instanceof Enum<?> constant ? constant.name() : nameOf(message.getClass());
-    return new FrameLabel(type, path, entity, roleOf(message.getClass().getName(), type));
+    return new Label(
+        type,
+        type + (entity.isEmpty() ? "" : " for " + entity) + (path.isEmpty() ? "" : " to " + path),
+        roleOf(message.getClass().getName(), type));
   }
 
   /** Names the envelope's class, because sharding may not be on the class path. */
@@ -72,16 +70,5 @@ public record FrameLabel(String type, String recipient, String entity, Caption.R
       return Caption.Role.DRAWN;
     }
     return FOLDED.matcher(type).matches() ? Caption.Role.FOLDED : Caption.Role.ROUTINE;
-  }
-
-  Caption caption(Object identity) {
-    String name = type.isEmpty() ? "data" : type;
-    return new Caption(
-        role,
-        name,
-        name
-            + (entity.isEmpty() ? "" : " for " + entity)
-            + (recipient.isEmpty() ? "" : " to " + recipient),
-        identity);
   }
 }

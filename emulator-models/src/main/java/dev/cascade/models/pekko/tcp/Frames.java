@@ -2,6 +2,7 @@ package dev.cascade.models.pekko.tcp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.cascade.jvm.tcp.Label;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.LinkedHashMap;
@@ -19,10 +20,10 @@ final class Frames {
   /** The magic word and the stream's id (TcpFraming.encodeConnectionHeader). */
   private static final int GREETING_BYTES = 5;
 
-  private final Map<Integer, FrameLabel> byHash =
+  private final Map<Integer, Label> byHash =
       new LinkedHashMap<>(16, 0.75f, true) {
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Integer, FrameLabel> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Integer, Label> eldest) {
           return size() > KEPT_MAX;
         }
       };
@@ -32,7 +33,7 @@ final class Frames {
   }
 
   /** Hands on all bytes, in order. Artery writes whole frames, each after its length. */
-  void split(byte[] bytes, boolean isFirst, BiConsumer<String, FrameLabel> parts) {
+  void split(byte[] bytes, boolean isFirst, BiConsumer<String, Label> parts) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
     int from = 0;
     int at = isFirst ? GREETING_BYTES : 0;
@@ -42,13 +43,13 @@ final class Frames {
       if (length < 0 || length > bytes.length - at) {
         break;
       }
-      FrameLabel label = byHash.getOrDefault(buffer.slice(at, length).hashCode(), FrameLabel.NONE);
+      Label label = byHash.getOrDefault(buffer.slice(at, length).hashCode(), Label.NONE);
       at += length;
       parts.accept(new String(bytes, from, at - from, ISO_8859_1), label);
       from = at;
     }
     if (from < bytes.length) {
-      parts.accept(new String(bytes, from, bytes.length - from, ISO_8859_1), FrameLabel.NONE);
+      parts.accept(new String(bytes, from, bytes.length - from, ISO_8859_1), Label.NONE);
     }
   }
 }

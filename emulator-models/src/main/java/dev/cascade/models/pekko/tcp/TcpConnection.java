@@ -1,5 +1,9 @@
 package dev.cascade.models.pekko.tcp;
 
+import dev.cascade.jvm.tcp.Kernel;
+import dev.cascade.jvm.tcp.Label;
+import dev.cascade.jvm.tcp.Packet;
+import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.models.pekko.jvm.Jvm;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -14,6 +18,7 @@ import org.apache.pekko.actor.NoSerializationVerificationNeeded;
 import org.apache.pekko.actor.Terminated;
 import org.apache.pekko.actor.UntypedAbstractActor;
 import org.apache.pekko.io.Tcp;
+import org.apache.pekko.util.ByteString;
 import org.jspecify.annotations.Nullable;
 
 /** The application's end of a connection, which speaks the protocol of {@link Tcp}. */
@@ -114,7 +119,7 @@ final class TcpConnection extends UntypedAbstractActor {
       write(several.head());
       write(several.tailCommand());
     } else if (command instanceof Tcp.Write write) {
-      if (remotePort == Kernel.ARTERY_PORT) {
+      if (remotePort == TcpManager.ARTERY_PORT) {
         jvm.local(Frames.class, Frames::new)
             .split(
                 write.data().toArray(),
@@ -122,9 +127,7 @@ final class TcpConnection extends UntypedAbstractActor {
                 (bytes, label) -> socket.write(Packet.Part.DATA, bytes, label));
       } else if (write.data().nonEmpty()) {
         socket.write(
-            Packet.Part.DATA,
-            write.data().decodeString(StandardCharsets.ISO_8859_1),
-            FrameLabel.NONE);
+            Packet.Part.DATA, write.data().decodeString(StandardCharsets.ISO_8859_1), Label.NONE);
       }
       if (write.wantsAck()) {
         whenWritten.add(new Reply(getSender(), write.ack()));
@@ -135,7 +138,8 @@ final class TcpConnection extends UntypedAbstractActor {
   }
 
   private void report() {
-    String error = socket.error();
+    Socket.Failure failure = socket.error();
+    String error = failure == null ? null : failure.message();
     if (!socket.isConnected()) {
       if (error != null) {
         failToConnect(error);
@@ -160,9 +164,13 @@ final class TcpConnection extends UntypedAbstractActor {
   }
 
   private void read(Tcp.Register reader, @Nullable String error) {
-    if (isReading && socket.hasUnread()) {
+    if (isReading && socket.unreadBytes() > 0) {
       isReading = !isPulled;
-      reader.handler().tell(new Tcp.Received(socket.read()), getSelf());
+      reader
+          .handler()
+          .tell(
+              new Tcp.Received(ByteString.fromArrayUnsafe(socket.read(Integer.MAX_VALUE))),
+              getSelf());
     }
     boolean isAtEnd = isReading && socket.hasGotFin();
     if (isAtEnd && awaitsClose != null) {

@@ -1,5 +1,7 @@
 package dev.cascade.models.pekko.tcp;
 
+import dev.cascade.jvm.tcp.Kernel;
+import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.models.pekko.jvm.Jvm;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -42,7 +44,7 @@ final class TcpListener extends UntypedAbstractActor {
   }
 
   private void arrived(Socket socket) {
-    if (Kernel.isLoopback(bind.localAddress().getHostString())
+    if (TcpManager.isLoopback(bind.localAddress().getHostString())
         && !socket.peer().equals(kernel.self())) {
       jvm.observer()
           .logged(

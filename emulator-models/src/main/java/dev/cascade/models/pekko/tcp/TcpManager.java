@@ -4,12 +4,15 @@ import static dev.cascade.engine.agent.Redirect.everywhere;
 import static dev.cascade.engine.agent.Redirect.within;
 
 import dev.cascade.engine.agent.Redirect;
+import dev.cascade.jvm.tcp.IpPort;
+import dev.cascade.jvm.tcp.Kernel;
 import dev.cascade.models.pekko.jvm.Jvm;
 import dev.cascade.node.Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.Actor;
 import org.apache.pekko.actor.ActorRef;
@@ -24,6 +27,9 @@ import scala.reflect.ClassTag;
 
 /** Stands where Pekko's TcpManager would open a selector; it takes the same commands. */
 public final class TcpManager extends UntypedAbstractActor {
+  /** Artery's default port, which every node uses. */
+  public static final int ARTERY_PORT = 17355;
+
   public static final List<Redirect> REDIRECTS =
       List.of(
           within(
@@ -65,10 +71,26 @@ public final class TcpManager extends UntypedAbstractActor {
   private final Jvm jvm = Jvm.current();
   private final Kernel kernel = jvm.part(Kernel.class);
 
+  /** Finds the process of a node by its host's name. */
+  public interface Nodes {
+    Optional<Address> find(String host);
+  }
+
   private TcpManager() {}
 
+  /** Empty if the address lies outside the emulation. */
+  private Optional<Address> resolve(String host, int port) {
+    return isLoopback(host) && kernel.isListening(port)
+        ? Optional.of(kernel.self())
+        : jvm.part(Nodes.class).find(host);
+  }
+
+  static boolean isLoopback(String host) {
+    return host.equals("localhost") || host.equals("127.0.0.1");
+  }
+
   private static boolean isNode(Object host) {
-    return Jvm.current().part(Kernel.class).resolve(String.valueOf(host), 0).isPresent();
+    return Jvm.current().part(Nodes.class).find(String.valueOf(host)).isPresent();
   }
 
   /** Nodes are told apart by their names alone. */
@@ -98,8 +120,7 @@ public final class TcpManager extends UntypedAbstractActor {
     } else if (message instanceof Tcp.Connect connect) {
       InetSocketAddress to = connect.remoteAddress();
       Address peer =
-          kernel
-              .resolve(to.getHostString(), to.getPort())
+          resolve(to.getHostString(), to.getPort())
               .orElseThrow(
                   () ->
                       jvm.sentry()
@@ -111,12 +132,12 @@ public final class TcpManager extends UntypedAbstractActor {
                                       to.getHostString(),
                                       to.getPort(),
                                       kernel.self().host(),
-                                      Kernel.ARTERY_PORT)));
+                                      ARTERY_PORT)));
       start(
           TcpConnection.class,
           () ->
               new TcpConnection(
-                  kernel.connect(peer, to.getPort()),
+                  kernel.connect(peer, IpPort.UNBOUND, new IpPort(IpPort.ANY, to.getPort())),
                   commander,
                   connect,
                   Kernel.EPHEMERAL_PORT,

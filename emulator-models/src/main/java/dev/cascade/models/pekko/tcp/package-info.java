@@ -1,7 +1,4 @@
-/**
- * TCP over the emulated network, behind Pekko's {@code IO(Tcp)}; the real Artery runs on it. Slow
- * start, fast retransmit and TLS are not modeled. No API.
- */
+/** Pekko's {@code IO(Tcp)} on the emulated TCP; the real Artery runs on it, without TLS. No API. */
 @NullMarked
 package dev.cascade.models.pekko.tcp;
 

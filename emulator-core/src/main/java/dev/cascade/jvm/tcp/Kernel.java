@@ -1,18 +1,17 @@
-package dev.cascade.models.pekko.tcp;
+package dev.cascade.jvm.tcp;
 
 import dev.cascade.engine.TcpTimers;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
-import dev.cascade.models.pekko.tcp.Packet.Ack;
-import dev.cascade.models.pekko.tcp.Packet.End;
-import dev.cascade.models.pekko.tcp.Packet.Forgotten;
-import dev.cascade.models.pekko.tcp.Packet.Part;
-import dev.cascade.models.pekko.tcp.Packet.Rst;
-import dev.cascade.models.pekko.tcp.Packet.Segment;
-import dev.cascade.models.pekko.tcp.Packet.Syn;
+import dev.cascade.jvm.tcp.Packet.Ack;
+import dev.cascade.jvm.tcp.Packet.End;
+import dev.cascade.jvm.tcp.Packet.Forgotten;
+import dev.cascade.jvm.tcp.Packet.Part;
+import dev.cascade.jvm.tcp.Packet.Rst;
+import dev.cascade.jvm.tcp.Packet.Segment;
+import dev.cascade.jvm.tcp.Packet.Syn;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
-import dev.cascade.node.Metrics;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
 import java.time.Duration;
@@ -24,21 +23,19 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.LongConsumer;
 
-/** The sockets of a node. They outlive an exit of its JVM, but not a crash. */
+/** The TCP connections of a host. They live as long as the actor that holds them. */
 public final class Kernel {
-  /** Artery's default port, which every node uses. */
-  public static final int ARTERY_PORT = 17355;
 
   /** The start of Linux's ip_local_port_range. */
-  static final int EPHEMERAL_PORT = 32768;
+  public static final int EPHEMERAL_PORT = 32768;
 
   private static final Duration UNTIL_CLOSED = Duration.ofDays(365);
 
   private final Env<Object> env;
-  private final Function<String, Optional<Address>> nodes;
-  private final Metrics.Counter unconfirmed;
+
+  private final LongConsumer unconfirmed;
   private final Timers timers;
   private final Map<End, Socket> sockets = new LinkedHashMap<>();
   private final Map<Integer, Consumer<Socket>> listeners = new TreeMap<>();
@@ -46,29 +43,27 @@ public final class Kernel {
   /**
    * Creates a kernel without sockets.
    *
-   * @param nodes finds the process of a node by its host's name
    * @param unconfirmed counts the messages that broken connections had not confirmed
    */
-  public Kernel(
-      Env<Object> env, Function<String, Optional<Address>> nodes, Metrics.Counter unconfirmed) {
+  public Kernel(Env<Object> env, LongConsumer unconfirmed) {
     this.env = env;
-    this.nodes = nodes;
+
     this.unconfirmed = unconfirmed;
     this.timers = new Timers(env);
   }
 
   public void arrived(Packet packet) {
     if (packet instanceof Syn syn) {
-      accept(syn);
+      offer(syn);
     } else if (packet instanceof Segment segment) {
       find(segment.to())
           .ifPresentOrElse(
               socket -> socket.arrived(segment),
-              () -> send(segment.from(), new Rst(segment.to().other())));
+              () -> send(segment.from(), new Rst(segment.to().other(), 0)));
     } else if (packet instanceof Ack ack) {
-      find(ack.to()).ifPresent(socket -> socket.confirmed(ack.next(), ack.isFull()));
+      find(ack.to()).ifPresent(socket -> socket.confirmed(ack));
     } else if (packet instanceof Rst rst) {
-      find(rst.to()).ifPresent(socket -> socket.fail("Connection reset"));
+      find(rst.to()).ifPresent(socket -> socket.reset(rst.next()));
     }
   }
 
@@ -82,15 +77,20 @@ public final class Kernel {
     return Optional.ofNullable(sockets.get(end));
   }
 
-  private void accept(Syn syn) {
-    Consumer<Socket> listener = listeners.get(syn.port());
+  private void offer(Syn syn) {
+    Consumer<Socket> listener = listeners.get(syn.to().port());
     if (listener == null) {
       env.refuse(syn, "closed");
       return;
     }
+    listener.accept(accept(syn));
+  }
+
+  /** Answers a SYN. */
+  public Socket accept(Syn syn) {
     Socket socket = open(new End(syn.replyTo(), true), syn.replyTo().client());
-    socket.write(Part.ACCEPT, "", FrameLabel.NONE);
-    listener.accept(socket);
+    socket.write(Part.ACCEPT, "", Label.NONE);
+    return socket;
   }
 
   private Socket open(End end, Address peer) {
@@ -99,24 +99,18 @@ public final class Kernel {
     return socket;
   }
 
-  /** Empty if the address lies outside the emulation. */
-  Optional<Address> resolve(String host, int port) {
-    boolean isOwn = isLoopback(host) && listeners.containsKey(port);
-    return isOwn ? Optional.of(self()) : nodes.apply(host);
+  public boolean isListening(int port) {
+    return listeners.containsKey(port);
   }
 
-  static boolean isLoopback(String host) {
-    return host.equals("localhost") || host.equals("127.0.0.1");
-  }
-
-  Socket connect(Address to, int port) {
+  public Socket connect(Address to, IpPort local, IpPort remote) {
     List<End> opened = new ArrayList<>(1);
     env.request(
         Purpose.CONNECTION,
         to,
         connection -> {
           opened.add(new End(connection, false));
-          return new Syn(connection, port);
+          return new Syn(connection, local, remote);
         },
         UNTIL_CLOSED,
         outcome ->
@@ -128,15 +122,15 @@ public final class Kernel {
                             socket ->
                                 socket.fail(
                                     outcome instanceof Outcome.Refused
-                                        ? "Connection refused"
-                                        : "Connection reset"));
+                                        ? Socket.Failure.REFUSED
+                                        : Socket.Failure.RESET));
                   }
                 }));
     return open(opened.get(0), to);
   }
 
   /** Returns the port, which is chosen for 0; empty if it is in use. */
-  OptionalInt listen(int port, Consumer<Socket> listener) {
+  public OptionalInt listen(int port, Consumer<Socket> listener) {
     int chosen = port == 0 ? EPHEMERAL_PORT : port;
     while (port == 0 && listeners.containsKey(chosen)) {
       chosen++;
@@ -146,7 +140,7 @@ public final class Kernel {
         : OptionalInt.empty();
   }
 
-  void unlisten(int port) {
+  public void unlisten(int port) {
     listeners.remove(port);
   }
 
@@ -154,7 +148,7 @@ public final class Kernel {
     if (sockets.remove(end) == null) {
       return;
     }
-    unconfirmed.add(unconfirmedMessages);
+    unconfirmed.accept(unconfirmedMessages);
     if (end.isServer()) {
       env.reply(end.connection(), new Forgotten());
     } else {
@@ -162,16 +156,25 @@ public final class Kernel {
     }
   }
 
-  Timers.Timer afterJiffies(long nanos, Runnable task) {
+  Timers.Timer after(long nanos, Runnable task) {
+    return timers.after(nanos, task);
+  }
+
+  /** Starts a timer that fires in the coarse steps of Linux. */
+  public Timers.Timer afterJiffies(long nanos, Runnable task) {
     return timers.after(
         TcpTimers.expiryNanos(nowNanos(), nanos, self().hostKey()) - nowNanos(), task);
+  }
+
+  void dropped(Packet packet, String reason) {
+    env.dropped(packet, reason);
   }
 
   void send(Address to, Packet packet) {
     env.send(to, packet);
   }
 
-  Address self() {
+  public Address self() {
     return env.self();
   }
 

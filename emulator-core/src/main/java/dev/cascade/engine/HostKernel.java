@@ -1,0 +1,81 @@
+package dev.cascade.engine;
+
+import dev.cascade.node.Address;
+import dev.cascade.node.Env;
+import dev.cascade.node.HostInfo;
+import dev.cascade.node.Placement;
+import dev.cascade.node.WireMessage;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * An actor that lives as long as its host has power; no fault kills or pauses it. It shares the
+ * address of the process that is named after the host's entry, and takes some of its messages. No
+ * API.
+ */
+public abstract class HostKernel {
+  static final String ACTOR = "*kernel";
+
+  private final ProcessEnv<Object> env;
+
+  protected HostKernel(Env<Object> env) {
+    this.env = (ProcessEnv<Object>) env;
+  }
+
+  /** Gives each host of an entry a kernel. */
+  public static void place(Placement<?> placement, Function<Env<Object>, HostKernel> factory) {
+    if (placement instanceof EntryPlacement.View<?> ofShard) {
+      ofShard.kernel(factory);
+    }
+  }
+
+  /** Returns the kernel of a process's host. */
+  public static HostKernel of(Env<?> process) {
+    return Objects.requireNonNull(
+        ((ProcessEnv<?>) process).runtime().kernel, "The host has no kernel.");
+  }
+
+  /** A process hands a message to its kernel. Returns false if a crash falls before that. */
+  public static boolean handOver(Env<?> process, Address to, WireMessage message) {
+    return ((ProcessEnv<?>) process).sends(to, message);
+  }
+
+  static Behavior<Object> behavior(HostRuntime host, Function<Env<Object>, HostKernel> factory) {
+    return Behaviors.setup(
+        context -> {
+          HostKernel kernel = factory.apply(new ProcessEnv<>(host, context));
+          host.kernel = kernel;
+          return Behaviors.receiveMessage(
+              message -> {
+                kernel.handle(message);
+                return Behaviors.same();
+              });
+        });
+  }
+
+  /** Whether a message that arrives at the host is for its kernel. */
+  protected abstract boolean takes(Object message);
+
+  protected abstract void handle(Object message);
+
+  public final Env<Object> env() {
+    return env;
+  }
+
+  /** The hosts that exist now, with or without power. */
+  public final List<HostInfo> hosts() {
+    return env.runtime().shard().directory().hosts();
+  }
+
+  /** Whether a host has a kernel too. */
+  public final boolean runsOn(HostInfo host) {
+    return env.runtime().shard().machines().kernels.containsKey(host.entry());
+  }
+
+  final ProcessQueue queue() {
+    return ActorTree.queueOf(env.context());
+  }
+}

@@ -1,0 +1,85 @@
+package dev.cascade.jvm.net;
+
+import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.tcp.Packet;
+import dev.cascade.jvm.tcp.Socket;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The connections that a listening socket has yet to accept. */
+final class Backlog {
+  /** Linux's somaxconn. */
+  private static final int LENGTH_MAX = 4096;
+
+  /** The time until a server forgets a handshake: tcp_synack_retries = 5 doublings of 1 s. */
+  private static final long HALF_OPEN_NANOS = 63_000_000_000L;
+
+  private final TcpSocket listener;
+  private final int length;
+  private final Set<Connection> halfOpen = new LinkedHashSet<>();
+  private final Deque<Connection> ready = new ArrayDeque<>();
+
+  record Connection(Socket socket, Packet.Syn syn) {}
+
+  Backlog(TcpSocket listener, int length) {
+    this.listener = listener;
+    this.length = Math.min(length, LENGTH_MAX);
+  }
+
+  /** Linux holds one more than the length. It drops further SYNs, which their clients repeat. */
+  void arrived(Packet.Syn syn) {
+    HostNetwork network = listener.network;
+    if (ready.size() > length || halfOpen.size() == LENGTH_MAX) {
+      network.env().discard(syn, "backlog-full");
+      return;
+    }
+    Socket socket = network.tcp.accept(syn);
+    Connection connection = new Connection(socket, syn);
+    listener.sizeBuffers(socket);
+    if (network.isOwn(syn.from().ip())) { // it is complete when its client's connect returns
+      complete(connection);
+      return;
+    }
+    halfOpen.add(connection);
+    Timers.Timer expiry =
+        network.tcp.afterJiffies(
+            HALF_OPEN_NANOS,
+            () -> {
+              halfOpen.remove(connection);
+              socket.fail(Socket.Failure.TIMED_OUT);
+            });
+    socket.establishIf(
+        () -> {
+          if (ready.size() > length) {
+            return false;
+          }
+          expiry.cancel();
+          halfOpen.remove(connection);
+          complete(connection);
+          return true;
+        });
+  }
+
+  private void complete(Connection connection) {
+    ready.add(connection);
+    listener.changed();
+  }
+
+  boolean isEmpty() {
+    return ready.isEmpty();
+  }
+
+  @Nullable Connection poll() {
+    return ready.poll();
+  }
+
+  void close() {
+    Stream.concat(ready.stream(), halfOpen.stream()).forEach(one -> one.socket().abort());
+    ready.clear();
+    halfOpen.clear();
+  }
+}

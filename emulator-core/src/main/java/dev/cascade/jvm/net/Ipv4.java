@@ -1,0 +1,67 @@
+package dev.cascade.jvm.net;
+
+import dev.cascade.random.Hash64;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** IPv4 addresses as numbers. All hosts share the network 10.0.0.0/8. */
+final class Ipv4 {
+  static final int LOOPBACK = 0x7f000001;
+  static final int BROADCAST = 0x0affffff;
+  static final int PREFIX_BITS = 8;
+
+  private static final int NETWORK = 10;
+
+  /** The hosts whose addresses differ only in the last byte, which is never 0 or 255. */
+  private static final int BLOCK = 250;
+
+  private static final Pattern NUMBERED = Pattern.compile("(.*-)([1-9]\\d{0,8})");
+
+  private Ipv4() {}
+
+  /** Derives an address from the name alone; that of zk-3 ends in 3. */
+  static int ofHost(String name) {
+    Matcher parts = NUMBERED.matcher(name);
+    boolean isNumbered = parts.matches();
+    int index = isNumbered ? Integer.parseInt(parts.group(2)) - 1 : 0;
+    int block = (int) (Hash64.of(isNumbered ? parts.group(1) : name) + index / BLOCK) & 0xffff;
+    return (NETWORK << 24) | (block << 8) | (index % BLOCK + 1);
+  }
+
+  static int of(InetAddress address) throws SocketException {
+    if (address instanceof Inet6Address) {
+      throw new SocketException("Protocol family unavailable");
+    }
+    return ByteBuffer.wrap(address.getAddress()).getInt();
+  }
+
+  static InetAddress toInet(@Nullable String name, int ip) throws UnknownHostException {
+    return InetAddress.getByAddress(name, ByteBuffer.allocate(Integer.BYTES).putInt(ip).array());
+  }
+
+  static boolean isLoopback(int ip) {
+    return ip >>> 24 == LOOPBACK >>> 24;
+  }
+
+  static boolean isOnLink(int ip) {
+    return ip >>> 24 == NETWORK;
+  }
+
+  static boolean isMulticast(int ip) {
+    return ip >>> 28 == 0xe;
+  }
+
+  static boolean isBroadcast(int ip) {
+    return ip == BROADCAST || ip == -1;
+  }
+
+  static boolean isGroup(int ip) {
+    return isMulticast(ip) || isBroadcast(ip);
+  }
+}

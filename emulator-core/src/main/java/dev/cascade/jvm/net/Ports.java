@@ -1,0 +1,81 @@
+package dev.cascade.jvm.net;
+
+import dev.cascade.jvm.tcp.IpPort;
+import dev.cascade.jvm.tcp.Kernel;
+import dev.cascade.random.RandomStream;
+import java.net.BindException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The bound sockets of one protocol on a host. */
+final class Ports<S extends IpSocket> {
+  /** The size of Linux's ip_local_port_range. */
+  private static final int EPHEMERAL_PORTS = 61_000 - Kernel.EPHEMERAL_PORT;
+
+  private final Map<Integer, List<S>> byPort = new TreeMap<>();
+  private int next = -1;
+
+  /** Binds a socket; the port 0 stands for any free one. */
+  void bind(S socket, IpPort wanted) throws BindException {
+    IpPort chosen =
+        wanted.port() == 0 ? new IpPort(wanted.ip(), freePort(socket.process.random)) : wanted;
+    requireFree(socket, chosen);
+    add(socket, chosen);
+  }
+
+  void requireFree(S socket, IpPort wanted) throws BindException {
+    for (S other : byPort.getOrDefault(wanted.port(), List.of())) {
+      if (!other.equals(socket)
+          && (other.local.covers(wanted) || wanted.covers(other.local))
+          && !other.sharesPortWith(socket)) {
+        throw new BindException("Address already in use");
+      }
+    }
+  }
+
+  void add(S socket, IpPort local) {
+    socket.local = local;
+    byPort.computeIfAbsent(local.port(), any -> new ArrayList<>()).add(socket);
+  }
+
+  void remove(S socket) {
+    List<S> bound = byPort.get(socket.local.port());
+    if (bound != null && bound.remove(socket) && bound.isEmpty()) {
+      byPort.remove(socket.local.port());
+    }
+  }
+
+  private int freePort(RandomStream random) throws BindException {
+    for (int tried = 0; tried < EPHEMERAL_PORTS; tried++) {
+      next = next < 0 ? random.nextInt(EPHEMERAL_PORTS) : (next + 1) % EPHEMERAL_PORTS;
+      if (!byPort.containsKey(Kernel.EPHEMERAL_PORT + next)) {
+        return Kernel.EPHEMERAL_PORT + next;
+      }
+    }
+    throw new BindException("Cannot assign requested address");
+  }
+
+  /** The sockets that may get a packet, oldest first. */
+  List<S> at(IpPort target, Predicate<S> isWanted) {
+    return byPort.getOrDefault(target.port(), List.of()).stream()
+        .filter(one -> one.local.covers(target) && isWanted.test(one))
+        .toList();
+  }
+
+  /** Takes the newest of the most specific sockets; SO_REUSEPORT spreads sources over them. */
+  static <S extends IpSocket> Optional<S> choose(List<S> sockets, IpPort source) {
+    int most = sockets.stream().mapToInt(IpSocket::specificity).max().orElse(0);
+    List<S> best = sockets.stream().filter(one -> one.specificity() == most).toList();
+    return best.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            best.get(
+                best.get(0).isOn(Option.SO_REUSEPORT)
+                    ? source.port() % best.size()
+                    : best.size() - 1));
+  }
+}

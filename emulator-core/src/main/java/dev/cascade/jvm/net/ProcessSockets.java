@@ -1,0 +1,30 @@
+package dev.cascade.jvm.net;
+
+import dev.cascade.engine.LowLevel;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.node.Env;
+import dev.cascade.random.RandomStream;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/** The open sockets of a process, which its end closes. */
+public final class ProcessSockets {
+  final Env<Object> env;
+  final RandomStream random;
+  final Set<IpSocket> open = new LinkedHashSet<>();
+
+  public ProcessSockets(GuestJvm jvm) {
+    this.env = jvm.env();
+    this.random = env.random("sockets");
+    jvm.onEnd(this::closeAll);
+  }
+
+  private void closeAll() {
+    for (IpSocket socket : open) {
+      if (!((LowLevel) socket.network.env()).isHalted()) {
+        socket.release();
+      }
+    }
+    open.clear();
+  }
+}

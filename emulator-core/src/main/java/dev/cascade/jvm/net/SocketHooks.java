@@ -1,0 +1,189 @@
+package dev.cascade.jvm.net;
+
+import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
+
+import dev.cascade.jvm.hook.Confines;
+import dev.cascade.jvm.hook.Hook;
+import dev.cascade.jvm.process.Descriptors;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.tcp.IpPort;
+import java.io.FileDescriptor;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ProtocolFamily;
+import java.net.SocketOption;
+import java.nio.channels.Channel;
+import org.jspecify.annotations.Nullable;
+
+/** The system calls on sockets, as on a Linux without IPv6. */
+@Confines(
+    value = {
+      "java/net/AbstractPlainDatagramSocketImpl",
+      "java/net/AbstractPlainSocketImpl",
+      "java/net/PlainDatagramSocketImpl",
+      "java/net/PlainSocketImpl",
+      "java/net/SocketInputStream",
+      "java/net/SocketOutputStream",
+      "jdk/net/LinuxSocketOptions",
+      "jdk/net/MacOSXSocketOptions",
+      "sun/net/sdp/SdpSupport",
+      "sun/nio/ch/InheritedChannel",
+      "sun/nio/ch/Net",
+      "sun/nio/ch/SocketDispatcher",
+      "sun/nio/ch/UnixDomainSockets",
+      "sun/nio/ch/sctp/SctpChannelImpl",
+      "sun/nio/ch/sctp/SctpNet",
+      "sun/nio/ch/sctp/SctpServerChannelImpl"
+    },
+    harmless = {
+      "isReusePortAvailable0",
+      "shouldSetBothIPv4AndIPv6Options0",
+      "canIPv6SocketJoinIPv4Group0",
+      "canJoin6WithIPv4Group0",
+      "canUseIPv6OptionsWithIPv4LocalAddress0"
+    })
+public final class SocketHooks {
+  private static final String NET = "sun/nio/ch/Net.";
+  private static final String WITH_FAMILY = "(Ljava/io/FileDescriptor;Ljava/net/ProtocolFamily;";
+  private static final int SHUT_RD = 0;
+  private static final int SHUT_WR = 1;
+
+  private SocketHooks() {}
+
+  private static IpSocket socketOf(FileDescriptor descriptor) throws IOException {
+    return (IpSocket) Pollable.of(descriptor);
+  }
+
+  private static TcpSocket tcp(FileDescriptor descriptor) throws IOException {
+    return (TcpSocket) Pollable.of(descriptor);
+  }
+
+  @Hook(at = INSTEAD, of = NET + "isIPv6Available")
+  public static boolean hasIpv6() {
+    return false;
+  }
+
+  @Hook(at = INSTEAD, of = "sun/nio/ch/InheritedChannel.getChannel")
+  public static @Nullable Channel inheritedChannel() {
+    return null;
+  }
+
+  @Hook(at = INSTEAD, of = NET + "socket0")
+  public static int open(boolean prefersIpv6, boolean isStream, boolean reusesAddress)
+      throws IOException {
+    ProcessSockets process = GuestJvm.current().part(ProcessSockets.class);
+    IpSocket socket =
+        isStream
+            ? new TcpSocket(HostNetwork.current(), process)
+            : new UdpSocket(HostNetwork.current(), process);
+    socket.options.put(Option.SO_REUSEADDR, reusesAddress ? 1 : 0);
+    return socket.register();
+  }
+
+  @Hook(at = INSTEAD, of = NET + "bind0")
+  public static void bind(
+      FileDescriptor descriptor,
+      boolean prefersIpv6,
+      boolean isExclusive,
+      InetAddress address,
+      int port)
+      throws IOException {
+    IpSocket socket = socketOf(descriptor);
+    int ip = Ipv4.of(address);
+    if (!socket.network.isOwn(ip) && !Ipv4.isGroup(ip)) {
+      throw new BindException("Cannot assign requested address");
+    }
+    socket.bind(new IpPort(ip, port));
+  }
+
+  @Hook(at = INSTEAD, of = NET + "listen")
+  public static void listen(FileDescriptor descriptor, int backlog) throws IOException {
+    tcp(descriptor).listen(backlog);
+  }
+
+  @Hook(at = INSTEAD, of = NET + "accept")
+  public static int accept(
+      FileDescriptor listener, FileDescriptor descriptor, InetSocketAddress[] peer)
+      throws IOException {
+    TcpSocket accepted = tcp(listener).accept();
+    if (accepted == null) {
+      return Pollable.idle(Pollable.UNAVAILABLE);
+    }
+    Descriptors.setNumber(descriptor, accepted.register());
+    peer[0] =
+        new InetSocketAddress(Ipv4.toInet(null, accepted.remote.ip()), accepted.remote.port());
+    return 1;
+  }
+
+  @Hook(at = INSTEAD, of = NET + "connect0")
+  public static int connect(
+      boolean prefersIpv6, FileDescriptor descriptor, InetAddress address, int port)
+      throws IOException {
+    GuestThread.current().spin(); // it may fail at once
+    return socketOf(descriptor)
+        .connect(new IpPort(address.isAnyLocalAddress() ? Ipv4.LOOPBACK : Ipv4.of(address), port));
+  }
+
+  @Hook(at = INSTEAD, of = NET + "pollConnect")
+  public static boolean pollConnect(FileDescriptor descriptor, long millis) throws IOException {
+    TcpSocket socket = tcp(descriptor);
+    return socket.await(Pollable.OUT, Pollable.deadline(millis)) != 0 && socket.finishConnect();
+  }
+
+  @Hook(at = INSTEAD, of = "sun/nio/ch/UnixAsynchronousSocketChannelImpl.checkConnect")
+  public static void checkConnect(int number) throws IOException {
+    ((TcpSocket) Pollable.of(number)).finishConnect();
+  }
+
+  @Hook(at = INSTEAD, of = NET + "shutdown")
+  public static void shutdown(FileDescriptor descriptor, int how) throws IOException {
+    tcp(descriptor).shutdown(how != SHUT_WR, how != SHUT_RD);
+  }
+
+  @Hook(at = INSTEAD, of = NET + "available")
+  public static int available(FileDescriptor descriptor) throws IOException {
+    return Pollable.idle(tcp(descriptor).available());
+  }
+
+  @Hook(at = INSTEAD, of = NET + "localPort")
+  public static int localPort(FileDescriptor descriptor) throws IOException {
+    return socketOf(descriptor).local.port();
+  }
+
+  @Hook(at = INSTEAD, of = NET + "localInetAddress")
+  public static InetAddress localAddress(FileDescriptor descriptor) throws IOException {
+    return Ipv4.toInet(null, socketOf(descriptor).local.ip());
+  }
+
+  /** The native method below it takes numbers that differ between operating systems. */
+  @Hook(at = INSTEAD, of = NET + "setSocketOption" + WITH_FAMILY)
+  public static void setOption(
+      FileDescriptor descriptor,
+      ProtocolFamily family,
+      SocketOption<?> name,
+      @Nullable Object value)
+      throws IOException {
+    if (value == null) {
+      throw new IllegalArgumentException("Invalid option value");
+    }
+    IpSocket socket = socketOf(descriptor);
+    Option option = Option.of(name);
+    socket.options.put(
+        option,
+        option.admitted(value instanceof Integer number ? number : value.equals(true) ? 1 : 0));
+    GuestThread.current().systemRun(socket::configure);
+  }
+
+  @Hook(at = INSTEAD, of = NET + "getSocketOption" + WITH_FAMILY)
+  public static Object getOption(
+      FileDescriptor descriptor, ProtocolFamily family, SocketOption<?> name) throws IOException {
+    int value = socketOf(descriptor).get(Option.of(name));
+    if (name.type() == Boolean.class) {
+      return value != 0;
+    }
+    return value;
+  }
+}

@@ -1,0 +1,320 @@
+package dev.cascade.jvm.net;
+
+import dev.cascade.engine.HostKernel;
+import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.tcp.IpPort;
+import dev.cascade.jvm.tcp.Label;
+import dev.cascade.jvm.tcp.Packet;
+import dev.cascade.jvm.tcp.Socket;
+import dev.cascade.node.Address;
+import java.io.IOException;
+import java.lang.invoke.MethodHandle;
+import java.net.BindException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketException;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A program's TCP socket, with the results and errors of Linux. */
+final class TcpSocket extends IpSocket {
+  /** The time after which Linux 6.12 gives up a SYN (tcp_syn_retries in ip-sysctl.rst). */
+  private static final long CONNECT_NANOS = 131_000_000_000L;
+
+  /** The largest segment that Linux hands to a network card (GSO_LEGACY_MAX_SIZE). */
+  private static final int SEGMENT_BYTES_MAX = 65_536;
+
+  /**
+   * The share of small writes that are cut in two. More find careless readers sooner, at two
+   * packets each.
+   */
+  private static final double CUT_RATIO = 0.125;
+
+  private static final MethodHandle RESET =
+      Internals.method("sun/net/ConnectionResetException", "<init>", String.class);
+
+  private @Nullable Socket connection;
+  private @Nullable Backlog backlog;
+
+  /** Ends a connect, and afterwards sends keepalive probes. */
+  private Timers.@Nullable Timer timer;
+
+  private boolean isServer;
+  private boolean isConnecting;
+  private boolean isInputShut;
+  private boolean isErrorReported;
+
+  TcpSocket(HostNetwork network, ProcessSockets process) {
+    super(network, process);
+  }
+
+  @Override
+  void bind(IpPort wanted) throws BindException {
+    network.tcpPorts.bind(this, wanted);
+  }
+
+  void listen(int length) throws BindException {
+    network.tcpPorts.requireFree(this, local);
+    backlog = new Backlog(this, length);
+  }
+
+  @Override
+  boolean isListening() {
+    return backlog != null;
+  }
+
+  void arrived(Packet.Syn syn) {
+    Objects.requireNonNull(backlog).arrived(syn);
+  }
+
+  /** Returns null if no connection waits. */
+  @Nullable TcpSocket accept() {
+    Backlog.Connection next = backlog == null || isClosing ? null : backlog.poll();
+    if (next == null) {
+      return null;
+    }
+    TcpSocket accepted = new TcpSocket(network, process);
+    accepted.options.putAll(options);
+    accepted.isServer = true;
+    accepted.remote = next.syn().from();
+    network.tcpPorts.add(accepted, next.syn().to());
+    GuestThread.current().systemRun(() -> accepted.attach(next.socket()));
+    return accepted;
+  }
+
+  @Override
+  int connect(IpPort target) throws IOException {
+    Address peer = network.route(target.ip());
+    if (peer == null) {
+      throw new NoRouteToHostException("No route to host");
+    }
+    local = sourceFor(target);
+    remote = target;
+    isConnecting = true;
+    GuestThread.current()
+        .systemRun(
+            () -> {
+              Socket socket = network.tcp.connect(peer, local, remote);
+              attach(socket);
+              timer =
+                  network.tcp.afterJiffies(
+                      CONNECT_NANOS, () -> socket.fail(Socket.Failure.TIMED_OUT));
+            });
+    return UNAVAILABLE;
+  }
+
+  private void attach(Socket socket) {
+    connection = socket;
+    configure();
+    socket.onChange(
+        () -> {
+          if (isConnecting) {
+            isConnecting = false;
+            configure();
+          }
+          changed();
+        });
+  }
+
+  /** Whether its connect has succeeded; throws if it has failed. */
+  boolean finishConnect() throws SocketException {
+    Socket socket = connection();
+    Socket.Failure failure = socket.error();
+    if (failure != null && !socket.isConnected()) {
+      throw new ConnectException(
+          (failure == Socket.Failure.RESET ? Socket.Failure.REFUSED : failure).message());
+    }
+    return socket.isConnected();
+  }
+
+  boolean hasTimedOut() throws SocketException {
+    return connection().error() == Socket.Failure.TIMED_OUT;
+  }
+
+  private Socket connection() throws SocketException {
+    if (connection == null) {
+      throw new SocketException("Transport endpoint is not connected");
+    }
+    return connection;
+  }
+
+  @Override
+  void configure() {
+    Socket socket = connection;
+    if (socket != null) {
+      sizeBuffers(socket);
+      if (!isConnecting) {
+        keepAlive(socket, 0);
+      }
+      changed();
+    }
+  }
+
+  void sizeBuffers(Socket socket) {
+    socket.setBuffers(bufferBytes(Option.SO_SNDBUF), bufferBytes(Option.SO_RCVBUF));
+  }
+
+  /** Linux doubles a size that is set, and otherwise lets the buffer grow. */
+  private int bufferBytes(Option option) {
+    return options.containsKey(option) ? 2 * get(option) : Socket.BUFFER_BYTES;
+  }
+
+  private void keepAlive(Socket socket, int unanswered) {
+    cancelTimer();
+    if (!isOn(Option.SO_KEEPALIVE) || socket.error() != null) {
+      return;
+    }
+    long idle = TimeUnit.SECONDS.toNanos(get(Option.TCP_KEEPIDLE));
+    long quiet = socket.isFlushed() ? socket.idleNanos() : 0;
+    if (quiet < idle) {
+      timer = network.tcp.afterJiffies(idle - quiet, () -> keepAlive(socket, 0));
+    } else if (unanswered >= get(Option.TCP_KEEPCOUNT)) {
+      socket.fail(Socket.Failure.TIMED_OUT);
+    } else {
+      socket.probe();
+      long heard = network.env().monotonicNanos() - quiet;
+      timer =
+          network.tcp.afterJiffies(
+              TimeUnit.SECONDS.toNanos(get(Option.TCP_KEEPINTERVAL)),
+              () ->
+                  keepAlive(
+                      socket,
+                      network.env().monotonicNanos() - socket.idleNanos() == heard
+                          ? unanswered + 1
+                          : 0));
+    }
+  }
+
+  private void cancelTimer() {
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+
+  @Override
+  int events() {
+    if (backlog != null) {
+      return backlog.isEmpty() ? 0 : IN;
+    } else if (connection == null || connection.error() != null) {
+      return IN | OUT | HANG_UP;
+    }
+    boolean isAtEnd = isInputShut || connection.hasGotFin();
+    return (isAtEnd || connection.unreadBytes() > 0 ? IN : 0)
+        | (connection.isConnected() && (connection.hasSentFin() || !connection.isFull()) ? OUT : 0)
+        | (isAtEnd && connection.hasSentFin() ? HANG_UP : 0);
+  }
+
+  int available() {
+    return connection == null ? 0 : connection.unreadBytes();
+  }
+
+  /** Linux reports an error once, and a reset after a FIN only as a broken pipe. */
+  private Socket.@Nullable Failure takeError(Socket socket) {
+    Socket.Failure failure = isErrorReported ? null : socket.error();
+    isErrorReported |= failure != null;
+    return failure == Socket.Failure.RESET && socket.hasGotFin() ? null : failure;
+  }
+
+  @Override
+  public int read(@Nullable Object base, long offset, int length) throws IOException {
+    Socket socket = connection();
+    if (socket.unreadBytes() > 0 && !isClosing) {
+      return store(GuestThread.current().systemCall(() -> socket.read(length)), base, offset);
+    } else if (isClosing || isInputShut || socket.hasGotFin()) {
+      return idle(END);
+    }
+    Socket.Failure failure = takeError(socket);
+    if (failure == Socket.Failure.RESET) {
+      throw (IOException) Internals.call(RESET, failure.message());
+    } else if (failure != null) {
+      throw new IOException(failure.message());
+    }
+    return idle(socket.error() == null ? UNAVAILABLE : END);
+  }
+
+  @Override
+  int writeSome(@Nullable Object base, long offset, int length) throws IOException {
+    Socket socket = connection();
+    Socket.Failure failure = takeError(socket);
+    if (failure != null) {
+      throw new IOException(
+          failure == Socket.Failure.RESET ? "Connection reset by peer" : failure.message());
+    } else if (isClosing || socket.error() != null || socket.hasSentFin()) {
+      throw new IOException("Broken pipe");
+    }
+    int count = Math.min(length, socket.roomBytes());
+    if (count == 0) {
+      return idle(UNAVAILABLE);
+    }
+    GuestThread.current().systemRun(() -> send(socket, load(base, offset, count)));
+    return count;
+  }
+
+  private void send(Socket socket, String bytes) {
+    int length = bytes.length();
+    Label whole = label(length);
+    if (!HostKernel.handOver(
+            process.env, socket.peer(), socket.segment(Packet.Part.DATA, bytes, whole))
+        || socket.append(bytes)) {
+      return;
+    }
+    boolean isCut = length > Socket.MSS_BYTES || (length > 1 && process.random.chance(CUT_RATIO));
+    int from = isCut ? process.random.nextInt(1, Math.min(length, SEGMENT_BYTES_MAX)) : 0;
+    if (isCut) {
+      socket.write(Packet.Part.PIECE, bytes.substring(0, from), label(from));
+    }
+    for (; from < length; from += SEGMENT_BYTES_MAX) {
+      String piece = bytes.substring(from, Math.min(length, from + SEGMENT_BYTES_MAX));
+      socket.write(Packet.Part.DATA, piece, isCut ? label(piece.length()) : whole);
+    }
+  }
+
+  private Label label(int length) {
+    return label(length, isServer, (isServer ? local : remote).port());
+  }
+
+  void shutdown(boolean input, boolean output) {
+    if (connection != null && connection.isConnected()) {
+      isInputShut |= input;
+      if (output) {
+        GuestThread.current().systemRun(connection::shutdownOutput);
+      }
+      changed();
+    }
+  }
+
+  @Override
+  public void close() {
+    super.close();
+    Socket socket = connection;
+    if (socket != null && get(Option.SO_LINGER) > 0) {
+      GuestThread thread = GuestThread.current();
+      long end = thread.deadlineAfter(TimeUnit.SECONDS.toNanos(get(Option.SO_LINGER)));
+      socket.onChange(thread::wake);
+      boolean hasTime = true;
+      while (hasTime && !socket.isFlushed() && socket.error() == null) {
+        hasTime = thread.await(end, Thread.State.RUNNABLE);
+      }
+      socket.onChange(() -> {});
+    }
+  }
+
+  @Override
+  void release() {
+    network.tcpPorts.remove(this);
+    cancelTimer();
+    if (backlog != null) {
+      backlog.close();
+    } else if (connection != null && connection.error() == null) {
+      if (connection.unreadBytes() > 0 || get(Option.SO_LINGER) == 0) {
+        connection.abort();
+      } else {
+        connection.close();
+        connection.limitFinWait();
+      }
+    }
+  }
+}

@@ -1,0 +1,113 @@
+package dev.cascade.jvm.tcp;
+
+import dev.cascade.node.Address;
+import dev.cascade.node.Caption;
+import dev.cascade.node.ReplyTo;
+import dev.cascade.node.WireMessage;
+import dev.cascade.node.WireRequest;
+import dev.cascade.random.Hash64;
+import java.util.List;
+
+/** A packet between two kernels. A connection is named by the request that opened it. */
+public sealed interface Packet extends WireMessage {
+  /** Bytes of the headers of Ethernet, IPv4 and TCP with time stamps. */
+  int HEADER_BYTES = 66;
+
+  @Override
+  default Caption caption() {
+    return Caption.HIDDEN;
+  }
+
+  /** Opens a connection. It stays unanswered, so that the server's death resets it. */
+  record Syn(ReplyTo replyTo, IpPort from, IpPort to) implements Packet, WireRequest {}
+
+  /** Answers the {@link Syn} when the server forgets the connection. */
+  record Forgotten() implements Packet {}
+
+  /** One of the two ends of a connection. */
+  record End(ReplyTo connection, boolean isServer) {
+    End other() {
+      return new End(connection, !isServer);
+    }
+  }
+
+  /** The parts of a stream. */
+  enum Part {
+    ACCEPT,
+    DATA,
+    /** Data whose rest leaves a little later. */
+    PIECE,
+    FIN,
+    /** A keepalive probe, which only asks for an {@link Ack}. */
+    PROBE
+  }
+
+  /**
+   * A numbered part of one direction.
+   *
+   * @param bytes one character for each byte
+   */
+  record Segment(End to, Address from, long number, Part part, String bytes, Label frame)
+      implements Packet {
+    @Override
+    public int sizeBytes() {
+      return HEADER_BYTES + bytes.length();
+    }
+
+    @Override
+    public long bytesHash() {
+      // Pekko's own bytes may vary: its gossip lists five or more members by identity hashes.
+      return frame.role() == Caption.Role.DRAWN ? Hash64.of(bytes) : 0;
+    }
+
+    @Override
+    public String subject() {
+      return frame.type();
+    }
+
+    @Override
+    public Caption caption() {
+      return bytes.isEmpty() ? Caption.HIDDEN : frame.caption(List.of(to, number));
+    }
+  }
+
+  /**
+   * Confirms all segments before a number, and says whether the receiver has room for more.
+   *
+   * @param limit the receive window's end, in bytes from the stream's start
+   */
+  record Ack(End to, long next, boolean isFull, long limit) implements Packet {}
+
+  /** Says that the other end is gone, after it has sent the segments before a number. */
+  record Rst(End to, long next) implements Packet {}
+
+  /** A datagram of UDP, with one character for each byte. */
+  record Datagram(Address sender, IpPort from, IpPort to, String bytes, Label label)
+      implements Packet {
+    /** Bytes of the headers of Ethernet, IPv4 and UDP. */
+    private static final int UDP_HEADER_BYTES = 42;
+
+    @Override
+    public int sizeBytes() {
+      return UDP_HEADER_BYTES + bytes.length();
+    }
+
+    @Override
+    public long bytesHash() {
+      return Hash64.of(bytes);
+    }
+
+    @Override
+    public String subject() {
+      return label.type();
+    }
+
+    @Override
+    public Caption caption() {
+      return label.caption(null);
+    }
+  }
+
+  /** ICMP's answer to a datagram for a closed port. */
+  record Unreachable(IpPort closed, IpPort to) implements Packet {}
+}

@@ -1,0 +1,423 @@
+package dev.cascade.jvm.tcp;
+
+import dev.cascade.engine.TcpTimers;
+import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.tcp.Packet.Ack;
+import dev.cascade.jvm.tcp.Packet.End;
+import dev.cascade.jvm.tcp.Packet.Part;
+import dev.cascade.jvm.tcp.Packet.Rst;
+import dev.cascade.jvm.tcp.Packet.Segment;
+import dev.cascade.node.Address;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The kernel's state of one end of a connection. */
+public final class Socket {
+  /** Bytes in each buffer: the maximum of tcp_wmem in Linux 6.12. */
+  public static final int BUFFER_BYTES = 4 << 20;
+
+  /** Segments without an acknowledgement; a guess at the congestion window on a LAN. */
+  private static final int WINDOW = 256;
+
+  /** The payload of an Ethernet frame with TCP's time stamps. */
+  public static final int MSS_BYTES = 1448;
+
+  /** The bytes that leave before the first acknowledgement (RFC 6928). */
+  private static final int FIRST_WINDOW_BYTES = 10 * MSS_BYTES;
+
+  /** The wait after a piece; a guess, longer than a reader needs to wake up. */
+  private static final long PIECE_NANOS = 100_000;
+
+  /** The time for which a closed socket waits for its peer's FIN (tcp_fin_timeout). */
+  private static final long FIN_WAIT_NANOS = 60_000_000_000L;
+
+  /** The reasons for which a connection breaks. */
+  public enum Failure {
+    REFUSED("Connection refused"),
+    RESET("Connection reset"),
+    TIMED_OUT("Connection timed out"),
+    CLOSED("Socket closed");
+
+    private final String message;
+
+    Failure(String message) {
+      this.message = message;
+    }
+
+    public String message() {
+      return message;
+    }
+  }
+
+  private final Kernel kernel;
+  private final End end;
+  private final Address peer;
+  private final Deque<Segment> unsent = new ArrayDeque<>();
+  private final Deque<Segment> inFlight = new ArrayDeque<>();
+  private final Map<Long, Segment> early = new TreeMap<>();
+  private Runnable onChange = () -> {};
+  private Timers.@Nullable Timer retransmission;
+  private Timers.@Nullable Timer nextPiece;
+  private Timers.@Nullable Timer finWait;
+  private @Nullable BooleanSupplier admission;
+  private final ByteQueue unread = new ByteQueue();
+  private int sendBufferBytes = BUFFER_BYTES;
+  private int receiveBufferBytes = BUFFER_BYTES;
+  private boolean hasWindow;
+  private long peerLimit = Long.MAX_VALUE;
+  private long sentBytes;
+  private long readBytes;
+  private long heardNanos;
+  private long resetAt = Long.MAX_VALUE;
+  private long written;
+  private long expected;
+  private long unconfirmedBytes;
+  private long armedNanos;
+  private long roundTripNanos;
+  private int resent;
+  private boolean isConnected;
+  private boolean hasSentFin;
+  private boolean hasGotFin;
+  private boolean isClosed;
+  private boolean isPeerFull;
+  private @Nullable Failure error;
+
+  Socket(Kernel kernel, End end, Address peer) {
+    this.kernel = kernel;
+    this.end = end;
+    this.peer = peer;
+    this.isConnected = end.isServer();
+    this.heardNanos = kernel.nowNanos();
+  }
+
+  /** Sets what to call, outside the JVM's turns, when the application has something to learn. */
+  public void onChange(Runnable listener) {
+    onChange = listener;
+  }
+
+  /** Lets a server drop its client's packets, the handshake's last one too, until it has room. */
+  public void establishIf(BooleanSupplier admits) {
+    admission = admits;
+  }
+
+  /** Sizes the buffers, and keeps to the peer's receive window; the peer must do the same. */
+  public void setBuffers(int sendBytes, int receiveBytes) {
+    peerLimit = hasWindow ? peerLimit : 0;
+    hasWindow = true;
+    sendBufferBytes = sendBytes;
+    receiveBufferBytes = receiveBytes;
+  }
+
+  /** Adds bytes to a small segment that has yet to leave; false if there is none. */
+  public boolean append(String bytes) {
+    Segment last = unsent.peekLast();
+    if (last == null
+        || last.part() != Part.DATA
+        || last.bytes().length() + bytes.length() > MSS_BYTES) {
+      return false;
+    }
+    unconfirmedBytes += bytes.length();
+    unsent.removeLast();
+    unsent.add(
+        new Segment(
+            last.to(), last.from(), last.number(), Part.DATA, last.bytes() + bytes, last.frame()));
+    return true;
+  }
+
+  /** Returns the segment that a write would send. */
+  public Segment segment(Part part, String bytes, Label label) {
+    return new Segment(end.other(), kernel.self(), written, part, bytes, label);
+  }
+
+  public void write(Part part, String bytes, Label label) {
+    if (error == null && !hasSentFin) {
+      hasSentFin = part == Part.FIN;
+      unconfirmedBytes += bytes.length();
+      unsent.add(segment(part, bytes, label));
+      written++;
+      transmit();
+    }
+  }
+
+  /** After a timeout the window is one segment, so new data waits for the next retransmission. */
+  private void transmit() {
+    while (nextPiece == null && maySend()) {
+      if (sendNext().part() == Part.PIECE) {
+        nextPiece =
+            kernel.after(
+                PIECE_NANOS,
+                () -> {
+                  nextPiece = null;
+                  transmit();
+                });
+      }
+    }
+    if (retransmission == null && !inFlight.isEmpty()) {
+      armedNanos = kernel.nowNanos();
+      retransmission =
+          kernel.afterJiffies(TcpTimers.dataWaitNanos(resent, roundTripNanos), this::retransmit);
+    }
+  }
+
+  /** One segment beyond a closed window probes it. */
+  private boolean maySend() {
+    return !unsent.isEmpty()
+        && inFlight.size() < WINDOW
+        && resent < 2
+        && (sentBytes < Math.max(peerLimit, FIRST_WINDOW_BYTES) || inFlight.isEmpty());
+  }
+
+  private Segment sendNext() {
+    Segment next = unsent.remove();
+    inFlight.add(next);
+    sentBytes += next.bytes().length();
+    kernel.send(peer, next);
+    return next;
+  }
+
+  private void retransmit() {
+    retransmission = null;
+    if (++resent > (isClosed ? TcpTimers.ORPHAN_RESENDS : TcpTimers.RESENDS)) {
+      fail(Failure.TIMED_OUT);
+    } else {
+      kernel.send(peer, inFlight.element());
+      transmit();
+    }
+  }
+
+  private boolean hears(Packet packet) {
+    if (admission != null && !admission.getAsBoolean()) {
+      kernel.dropped(packet, "backlog-full");
+      return false;
+    }
+    admission = null;
+    heardNanos = kernel.nowNanos();
+    return true;
+  }
+
+  void confirmed(Ack ack) {
+    if (!hears(ack)) {
+      return;
+    }
+    long next = ack.next();
+    boolean isFull = ack.isFull();
+    peerLimit = Math.max(peerLimit, ack.limit());
+    boolean hasRoomAgain = isPeerFull && !isFull;
+    isPeerFull = isFull;
+    if (isFull) {
+      resent = Math.min(resent, TcpTimers.RESENDS - 1); // answered probes never time out
+    }
+    if (inFlight.isEmpty() || (inFlight.element().number() >= next && !hasRoomAgain)) {
+      return;
+    }
+    boolean wasFull = isFull();
+    while (!inFlight.isEmpty() && inFlight.element().number() < next) {
+      unconfirmedBytes -= inFlight.remove().bytes().length();
+    }
+    if (resent == 0 && !hasRoomAgain) {
+      // A longer sample has waited through a pause.
+      roundTripNanos =
+          Math.min(kernel.nowNanos() - armedNanos, TcpTimers.dataWaitNanos(0, roundTripNanos));
+    } else {
+      inFlight.forEach(lost -> kernel.send(peer, lost));
+    }
+    resent = 0;
+    disarm();
+    transmit();
+    forgetIfDone();
+    if ((wasFull && !isFull()) || (isClosed && isFlushed())) {
+      onChange.run();
+    }
+  }
+
+  void arrived(Segment segment) {
+    if (!hears(segment)) {
+      return;
+    }
+    if (isClosed && segment.part() != Part.FIN && segment.number() >= expected) {
+      abort();
+      return;
+    }
+    long before = expected;
+    if (segment.number() >= expected && unread.size() < receiveBufferBytes) {
+      early.put(segment.number(), segment);
+    }
+    for (Segment next = early.remove(expected); next != null; next = early.remove(expected)) {
+      expected++;
+      isConnected = true;
+      hasGotFin = next.part() == Part.FIN;
+      unread.add(next.bytes());
+    }
+    acknowledge();
+    forgetIfDone();
+    if (expected >= resetAt) {
+      fail(Failure.RESET);
+    } else if (expected > before) {
+      onChange.run();
+    }
+  }
+
+  private void acknowledge() {
+    kernel.send(
+        peer,
+        new Ack(
+            end.other(),
+            expected,
+            unread.size() >= receiveBufferBytes,
+            readBytes + receiveBufferBytes));
+  }
+
+  /** A reset that has overtaken data waits for that, unless it is lost. */
+  void reset(long next) {
+    if (expected >= next || unread.size() >= receiveBufferBytes) {
+      fail(Failure.RESET);
+    } else {
+      resetAt = next;
+      kernel.afterJiffies(TcpTimers.dataWaitNanos(0, roundTripNanos), () -> fail(Failure.RESET));
+    }
+  }
+
+  /** Takes at most this many bytes. */
+  public byte[] read(int length) {
+    boolean wasFull = unread.size() >= receiveBufferBytes;
+    byte[] bytes = unread.take(length);
+    readBytes += bytes.length;
+    if (wasFull && unread.size() < receiveBufferBytes) {
+      acknowledge();
+    }
+    return bytes;
+  }
+
+  /** Asks the peer whether it still knows the connection. */
+  public void probe() {
+    kernel.send(peer, new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE));
+  }
+
+  public void shutdownOutput() {
+    write(Part.FIN, "", Label.NONE);
+  }
+
+  /** The application lets go; the kernel still delivers what it has written. */
+  public void close() {
+    isClosed = true;
+    onChange = () -> {};
+    if (isConnected) {
+      shutdownOutput();
+      forgetIfDone();
+    } else {
+      fail(Failure.CLOSED);
+    }
+  }
+
+  /** Gives a closed socket up if its peer has all data, but never closes. */
+  public void limitFinWait() {
+    if (error == null && !hasGotFin) {
+      finWait =
+          kernel.afterJiffies(
+              FIN_WAIT_NANOS,
+              () -> {
+                if (isFlushed()) {
+                  fail(Failure.CLOSED);
+                } else {
+                  limitFinWait();
+                }
+              });
+    }
+  }
+
+  public void abort() {
+    onChange = () -> {};
+    while (nextPiece != null && maySend()) {
+      sendNext();
+    }
+    kernel.send(peer, new Rst(end.other(), hasWindow ? written - unsent.size() : 0));
+    fail(Failure.CLOSED);
+  }
+
+  public void fail(Failure reason) {
+    if (error == null) {
+      error = reason;
+      disarm();
+      cancel(nextPiece);
+      nextPiece = null;
+      cancel(finWait);
+      kernel.forget(
+          end,
+          (int)
+              Stream.concat(inFlight.stream(), unsent.stream())
+                  .filter(one -> one.part() == Part.DATA)
+                  .count());
+      onChange.run();
+    }
+  }
+
+  private void forgetIfDone() {
+    if (hasSentFin && hasGotFin && isFlushed()) {
+      cancel(finWait);
+      kernel.forget(end, 0);
+    }
+  }
+
+  private void disarm() {
+    cancel(retransmission);
+    retransmission = null;
+  }
+
+  private static void cancel(Timers.@Nullable Timer timer) {
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+
+  /** The free part of the send buffer. */
+  public int roomBytes() {
+    return (int) Math.max(0, sendBufferBytes - unconfirmedBytes);
+  }
+
+  public boolean isFull() {
+    return roomBytes() == 0;
+  }
+
+  /** Whether the peer has confirmed everything. */
+  public boolean isFlushed() {
+    return inFlight.isEmpty() && unsent.isEmpty();
+  }
+
+  public boolean isConnected() {
+    return isConnected;
+  }
+
+  public boolean hasWritten() {
+    return written > 0;
+  }
+
+  public int unreadBytes() {
+    return unread.size();
+  }
+
+  public boolean hasGotFin() {
+    return hasGotFin;
+  }
+
+  public boolean hasSentFin() {
+    return hasSentFin;
+  }
+
+  /** The time since the peer's last packet. */
+  public long idleNanos() {
+    return kernel.nowNanos() - heardNanos;
+  }
+
+  public @Nullable Failure error() {
+    return error;
+  }
+
+  public Address peer() {
+    return peer;
+  }
+}
