@@ -518,7 +518,8 @@ final class HostRuntime implements Cpu.Clock {
   /** Loses unsynced writes. The draw depends on no other fault, so shrinking does not change it. */
   void losePageCache() {
     disks.endInlineSyncBy(nowNanos());
-    for (FileTable.LostWrites loss : disks.crash(shard.stream(name()).fork("disk@" + nowNanos()))) {
+    for (FileTable.LostWrites loss :
+        disks.crash(shard.stream(name()).fork("disk@" + nowNanos()), nowNanos())) {
       metrics().counter(ResourceMetrics.DISK_WRITES_LOST, "entry", info.entry()).add(loss.lost());
       String lost = Integer.toString(loss.lost());
       String kept = Integer.toString(loss.kept());

@@ -1,6 +1,8 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.host.HostFiles;
+import java.util.function.Supplier;
 
 /** The engine's {@code Env} as an emulated operating system needs it; no API. */
 public interface LowLevel {
@@ -12,4 +14,21 @@ public interface LowLevel {
 
   /** Returns the record of this address's program, which this process runs from now on. */
   ProgramLife life();
+
+  Storage storage();
+
+  /** The host's disk, for a process that brings its own file system. */
+  interface Storage {
+    /** Returns the machine's files, which its first caller creates. */
+    HostFiles files(Supplier<HostFiles> first);
+
+    /** Makes a change as one effect; false if the process ends before it. */
+    boolean write(String file, Runnable change);
+
+    /**
+     * Begins a sync as one effect. After its time the action runs, unless the host has crashed, and
+     * the process gets the message.
+     */
+    void sync(String file, Runnable makeSafe, Object whenSafe);
+  }
 }

@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.host.FileTable;
+import dev.cascade.engine.host.HostFiles;
 import dev.cascade.node.Address;
 import dev.cascade.node.BufferedDisk;
 import dev.cascade.node.Cost;
@@ -9,6 +10,7 @@ import dev.cascade.node.Disk;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One process's view of the files of a lifetime, which ignores writes after it was killed. */
@@ -85,6 +87,48 @@ abstract class ProcessDisk {
 
   final void cue(Cues.Kind kind, String file) {
     host.shard().inspection().cue(kind, file, self, null);
+  }
+
+  /** The process keeps the content, and the engine only orders the effects. */
+  static final class Raw implements LowLevel.Storage {
+    private final ProcessDisk disk;
+
+    Raw(HostRuntime host, ProcessQueue process) {
+      disk = new Durable(host, process, Disk.Lifetime.MACHINE);
+    }
+
+    @Override
+    public HostFiles files(Supplier<HostFiles> first) {
+      return disk.host.disks().files(first);
+    }
+
+    @Override
+    public boolean write(String file, Runnable change) {
+      disk.change(
+          file,
+          () -> {
+            if (disk.isAlive()) {
+              change.run();
+            }
+          });
+      return disk.isAlive();
+    }
+
+    @Override
+    public void sync(String file, Runnable makeSafe, Object whenSafe) {
+      if (disk.begins(Cues.Kind.SYNC, file) && disk.isAlive()) {
+        disk.host
+            .disk()
+            .sync(
+                () -> {
+                  makeSafe.run();
+                  if (disk.isAlive()) {
+                    disk.cue(Cues.Kind.SYNC, file);
+                  }
+                  new ProcessAlarm(disk.host, disk.process, whenSafe).ringAt(disk.host.nowNanos());
+                });
+      }
+    }
   }
 
   /** Changes are safe at once. */

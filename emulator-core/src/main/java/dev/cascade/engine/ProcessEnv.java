@@ -660,6 +660,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel {
   }
 
   @Override
+  public Storage storage() {
+    return new ProcessDisk.Raw(host, queue);
+  }
+
+  @Override
   public boolean isHalted() {
     return !isAlive();
   }

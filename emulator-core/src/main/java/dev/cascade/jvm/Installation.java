@@ -7,6 +7,13 @@ import dev.cascade.jvm.classes.GeneratedClasses;
 import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.classes.LoadingHooks;
 import dev.cascade.jvm.classes.SharingHooks;
+import dev.cascade.jvm.disk.AttributeHooks;
+import dev.cascade.jvm.disk.FileChannelHooks;
+import dev.cascade.jvm.disk.FileGuards;
+import dev.cascade.jvm.disk.FileHooks;
+import dev.cascade.jvm.disk.FileStreamHooks;
+import dev.cascade.jvm.disk.MappingHooks;
+import dev.cascade.jvm.disk.PathHooks;
 import dev.cascade.jvm.hook.Bridge;
 import dev.cascade.jvm.hook.HookTable;
 import dev.cascade.jvm.hook.Internals;
@@ -74,6 +81,13 @@ public final class Installation implements ClassFileTransformer {
           MonitorHooks.class,
           // Files
           DescriptorHooks.class,
+          FileGuards.class,
+          FileHooks.class,
+          FileStreamHooks.class,
+          FileChannelHooks.class,
+          MappingHooks.class,
+          PathHooks.class,
+          AttributeHooks.class,
           // The rest of the JDK
           ClockHooks.class,
           ChanceHooks.class,

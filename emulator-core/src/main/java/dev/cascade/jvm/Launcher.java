@@ -1,6 +1,7 @@
 package dev.cascade.jvm;
 
 import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.disk.ProcessFiles;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkStatics;
 import dev.cascade.jvm.jdk.ClockHooks;
@@ -59,6 +60,7 @@ public final class Launcher {
     jvm.add(new CollectorHooks(jvm));
     jvm.add(loaders);
     jvm.add(new ProcessSockets(jvm));
+    jvm.add(new ProcessFiles(jvm, loaders.path().paths()));
     jvm.add(new ThreadHooks());
     jvm.add(new ProcessHooks());
     jvm.add(new ThreadBeanHooks());

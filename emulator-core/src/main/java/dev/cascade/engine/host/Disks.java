@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A host's files, grouped by lifetime: container, machine or volume. */
@@ -15,6 +16,7 @@ public final class Disks {
   private final FileTable volume;
   private FileTable machine = new FileTable();
   private Space space = new Space();
+  private @Nullable HostFiles files;
   private @Nullable InlineSync inline;
   private @Nullable Map<FileTable, FileTable> scratch;
 
@@ -31,6 +33,14 @@ public final class Disks {
       case MACHINE -> machine;
       case VOLUME -> volume;
     };
+  }
+
+  /** The machine's file system of bytes, which its first caller creates. */
+  public HostFiles files(Supplier<HostFiles> first) {
+    if (files == null) {
+      files = first.get();
+    }
+    return files;
   }
 
   /** A copy of some files for halted processes, which must still read what they write. */
@@ -84,6 +94,7 @@ public final class Disks {
     Disks disks = new Disks(this);
     disks.machine = machine;
     disks.space = space;
+    disks.files = files;
     return disks;
   }
 
@@ -91,12 +102,18 @@ public final class Disks {
   public void sync() {
     machine.sync(machine.changes());
     volume.sync(volume.changes());
+    if (files != null) {
+      files.sync();
+    }
   }
 
   /** Undoes some of the changes that were not synced, and returns them. */
-  public List<FileTable.LostWrites> crash(RandomStream random) {
+  public List<FileTable.LostWrites> crash(RandomStream random, long nowNanos) {
     List<FileTable.LostWrites> losses = new ArrayList<>(machine.crash(random.fork("machine")));
     losses.addAll(volume.crash(random.fork("volume")));
+    if (files != null) {
+      losses.addAll(files.crash(random.fork("files"), nowNanos));
+    }
     return losses;
   }
 }

@@ -2,6 +2,7 @@ package dev.cascade.models.jvm;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -42,6 +43,7 @@ public record JvmConfig(
     @JsonPropertyDescription("Cores of each host, by which the program sizes its pools.")
         @JsonProperty(defaultValue = "2")
         int cores,
+    @JsonPropertyDescription(DiskSpace.DESCRIPTION) @Nullable DiskSpace diskSpace,
     @JsonPropertyDescription(
             "Time from an exit with an error, or in a rolling restart, until the next start.")
         @Guess("the start of a container and a JVM")

@@ -81,7 +81,7 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
     HostNetwork.place(placement);
     placement.template(
         TEMPLATE,
-        HostSpec.cores(config.cores()),
+        HostSpec.cores(config.cores()).diskSpace(config.diskSpace()),
         boot -> boot.start(placement.entry(), JvmProcess.spec(config, this)));
     placement.replicas(TEMPLATE);
   }

@@ -5,6 +5,7 @@ import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.jvm.Launcher;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.disk.ProcessFiles;
 import dev.cascade.jvm.driver.DriverCalls;
 import dev.cascade.jvm.driver.ProgramException;
 import dev.cascade.jvm.os.RestartOrder;
@@ -151,6 +152,7 @@ final class JvmProcess implements GuestJvm.Observer {
             new Loaders(
                 path, config.classes() == JvmConfig.Classes.SHARED, Driver.class, config.opens()),
             this);
+    launcher.jvm().part(ProcessFiles.class).install(filled(config.files()));
     GuestJvm jvm = launcher.jvm();
     jvm.add(new DriverCalls(env, model.test(), this::withdraw));
   }
@@ -265,6 +267,9 @@ final class JvmProcess implements GuestJvm.Observer {
 
   @Override
   public void exited(int status) {
+    if (phase == Phase.SETTING_UP) {
+      Objects.requireNonNull(launcher).jvm().part(ProcessFiles.class).syncAll();
+    }
     launcher = null;
     timers.cancelAll();
     if (phase == Phase.SETTING_UP) {

@@ -1,8 +1,10 @@
 package dev.cascade.models.jvm;
 
 import dev.cascade.node.Action;
+import dev.cascade.node.DiskSpace;
 import dev.cascade.node.JoinHost;
 import dev.cascade.node.RollingRestart;
+import dev.cascade.node.Size;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
 import java.nio.file.Path;
@@ -119,6 +121,11 @@ public final class JvmProgram {
   /** Sets the cores of each host, 2 by default. */
   public JvmProgram cores(int cores) {
     return with(copy().cores(cores));
+  }
+
+  /** Limits the disk of each host, so that it can fill up. */
+  public JvmProgram diskSpace(Size size) {
+    return with(copy().diskSpace(new DiskSpace(size, new Size(0))));
   }
 
   /**

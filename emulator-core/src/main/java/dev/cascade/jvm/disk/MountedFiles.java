@@ -1,0 +1,152 @@
+package dev.cascade.jvm.disk;
+
+import static dev.cascade.jvm.disk.fs.Errno.EISDIR;
+import static dev.cascade.jvm.disk.fs.Volume.BLOCK_BYTES;
+
+import dev.cascade.jvm.disk.fs.FileTree;
+import dev.cascade.jvm.disk.fs.Inode;
+import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.random.Hash64;
+import dev.cascade.random.RandomStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The paths outside a host's disk: a few devices, and the real files of the JDK and the class path.
+ * These are only read, and show no real time, owner or link.
+ */
+final class MountedFiles implements FileTree.Mounts {
+  private static final long RANDOM = Hash64.of("/dev/urandom");
+  private static final List<String> DEVICES =
+      List.of(
+          "/dev/null",
+          "/dev/zero",
+          "/dev/random",
+          "/dev/urandom",
+          "/dev/stdin",
+          "/dev/stdout",
+          "/dev/stderr");
+
+  private final Set<String> roots = new LinkedHashSet<>(DEVICES);
+  private final GuestJvm jvm;
+
+  MountedFiles(GuestJvm jvm, Collection<Path> classPath) {
+    this.jvm = jvm;
+    roots.add(FileTree.normal(System.getProperty("java.home")));
+    classPath.forEach(path -> roots.add(FileTree.normal(path.toString())));
+  }
+
+  @Override
+  public boolean covers(String path) {
+    for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
+      if (roots.contains(path.substring(0, end))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public @Nullable Inode find(String path) {
+    if (DEVICES.contains(path)) {
+      return new Device(path);
+    }
+    File real = new File(path);
+    return real.isFile() || real.isDirectory() ? new RealFile(real) : null;
+  }
+
+  private static final class RealFile extends Inode {
+    private final File real;
+    private final long size;
+    private @Nullable RandomAccessFile opened;
+
+    RealFile(File real) {
+      super(
+          real.isFile() ? Kind.FILE : Kind.FOLDER,
+          real.getPath(),
+          Hash64.of(real.getPath()) >>> 1,
+          real.isFile() ? 0644 : 0755,
+          ProcessFiles.START_NANOS);
+      this.real = real;
+      this.size = kind == Kind.FILE ? real.length() : BLOCK_BYTES;
+    }
+
+    @Override
+    public long size() {
+      return size;
+    }
+
+    @Override
+    public int read(long at, byte[] into) {
+      EISDIR.failIf(kind == Kind.FOLDER);
+      try {
+        if (opened == null) {
+          opened = new RandomAccessFile(real, "r");
+        }
+        opened.seek(at);
+        return Math.max(0, opened.read(into));
+      } catch (IOException unreadable) {
+        throw new UncheckedIOException(unreadable);
+      }
+    }
+
+    @Override
+    public List<String> names() {
+      String[] names = real.list();
+      return names == null ? super.names() : Stream.of(names).sorted().toList();
+    }
+
+    @Override
+    protected void closed() {
+      try {
+        if (opened != null) {
+          opened.close();
+          opened = null;
+        }
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
+    }
+  }
+
+  private final class Device extends Inode {
+    Device(String path) {
+      super(Kind.DEVICE, path, DEVICES.indexOf(path), 0666, ProcessFiles.START_NANOS);
+    }
+
+    @Override
+    public long size() {
+      return 0;
+    }
+
+    @Override
+    public int read(long at, byte[] into) {
+      switch (path()) {
+        case "/dev/random", "/dev/urandom" -> RandomStream.of(jvm.draw(RANDOM)).nextBytes(into);
+        case "/dev/zero" -> Arrays.fill(into, (byte) 0);
+        default -> {
+          return 0;
+        }
+      }
+      return into.length;
+    }
+
+    @Override
+    protected void accept(byte[] data) {
+      if (path().equals("/dev/stdout") || path().equals("/dev/stderr")) {
+        jvm.terminal().write(data, Internals.BYTES, data.length);
+      }
+    }
+  }
+}

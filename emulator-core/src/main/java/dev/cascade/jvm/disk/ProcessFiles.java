@@ -1,0 +1,267 @@
+package dev.cascade.jvm.disk;
+
+import static dev.cascade.jvm.disk.fs.Errno.EIO;
+import static dev.cascade.jvm.disk.fs.Errno.EMFILE;
+
+import dev.cascade.engine.LowLevel;
+import dev.cascade.engine.agent.Sentry;
+import dev.cascade.jvm.disk.fs.Errno;
+import dev.cascade.jvm.disk.fs.FileTree;
+import dev.cascade.jvm.disk.fs.Mappings;
+import dev.cascade.jvm.disk.fs.OpenFile;
+import dev.cascade.jvm.disk.fs.OpenFile.Flag;
+import dev.cascade.jvm.disk.fs.Volume;
+import dev.cascade.jvm.os.Step;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.node.Alarm;
+import dev.cascade.node.DiskAccount;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Joins one process, the files of its host, and the engine's disk. */
+public final class ProcessFiles implements FileTree.Host {
+  static final long START_NANOS = TimeUnit.SECONDS.toNanos(Sentry.Emulator.START.getEpochSecond());
+
+  /** The name of all files in the host's {@link DiskAccount}. */
+  private static final String ACCOUNT = "/jvm";
+
+  /** The size that a disk without a limit shows; a guess that alarms no program. */
+  private static final long SHOWN_BYTES = 1L << 40;
+
+  /** Changes that are no effects, and always have room. */
+  private static final FileTree.Host INSTALLER =
+      new FileTree.Host() {
+        @Override
+        public void change(String path, Runnable change) {
+          change.run();
+        }
+
+        @Override
+        public long freeBytes(long neededBytes) {
+          return Long.MAX_VALUE;
+        }
+      };
+
+  final FileTree tree;
+  final Mappings mappings;
+  private final GuestJvm jvm;
+  private final LowLevel.Storage storage;
+  private final DiskAccount account;
+  private final Volume volume;
+  private final FileTree installer;
+  private final Set<OpenFile> open = new LinkedHashSet<>();
+  private final Alarm round;
+  private boolean hasRound;
+  private boolean isFirstBoot;
+
+  /** Mounts the host's files, or creates them. */
+  public ProcessFiles(GuestJvm jvm, Collection<Path> classPath) {
+    this.jvm = jvm;
+    this.storage = ((LowLevel) jvm.env()).storage();
+    this.account = jvm.env().diskAccount();
+    this.volume =
+        (Volume)
+            storage.files(
+                () -> {
+                  isFirstBoot = true;
+                  return new Volume(START_NANOS + jvm.env().nowNanos());
+                });
+    MountedFiles mounts = new MountedFiles(jvm, classPath);
+    this.tree = new FileTree(volume, this, mounts);
+    this.installer = new FileTree(volume, INSTALLER, mounts);
+    this.mappings = new Mappings(volume);
+    this.round = jvm.env().alarm(new Step(this::endRound));
+    advance();
+    if (isFirstBoot) {
+      List.of("/tmp", "/root", "/dev").forEach(installer::makeFolders);
+      volume.sync();
+    }
+    account.resize(ACCOUNT, Math.min(volume.usedBytes(), roomBytes()));
+    jvm.onEnd(this::end);
+  }
+
+  /**
+   * Writes and syncs some files with their folders, if this is the host's first process.
+   *
+   * @throws IllegalArgumentException if a path cannot be written
+   */
+  public void install(Map<String, String> texts) {
+    if (isFirstBoot) {
+      texts.forEach((path, text) -> install(FileTree.normal(path), text));
+      volume.sync();
+      account.resize(ACCOUNT, Math.min(volume.usedBytes(), roomBytes()));
+    }
+  }
+
+  private void install(String path, String text) {
+    try {
+      installer.makeFolders(path.substring(0, path.lastIndexOf('/')));
+      OpenFile file = installer.open(path, EnumSet.of(Flag.WRONLY, Flag.CREAT, Flag.EXCL), 0666);
+      file.write(0, text.getBytes(StandardCharsets.UTF_8));
+      file.close();
+    } catch (Errno.Failure failure) {
+      throw new IllegalArgumentException(
+          "The file (%s) cannot be installed: %s. Maybe its path clashes with another file, or with the class path?"
+              .formatted(path, failure.errno.text),
+          failure);
+    }
+  }
+
+  /** Makes all files of the host safe at once, as the command {@code sync} after a set-up. */
+  public void syncAll() {
+    volume.sync();
+  }
+
+  /** Makes a call for the present thread, outside the emulation; passes on an {@link Errno}. */
+  static <T> T call(Function<ProcessFiles, T> call) {
+    GuestThread thread = GuestThread.current();
+    ProcessFiles files = thread.jvm().part(ProcessFiles.class);
+    try {
+      return thread.systemCall(() -> files.accounted(call));
+    } finally {
+      String refusal = files.volume.refusal();
+      if (refusal != null) {
+        var unused = thread.jvm().refuse(refusal);
+      }
+    }
+  }
+
+  /** The same, with an error as java.io and the channels report it. */
+  static <T> T callIo(Function<ProcessFiles, T> call) throws IOException {
+    try {
+      return call(call);
+    } catch (Errno.Failure failure) {
+      throw new IOException(failure.errno.text);
+    }
+  }
+
+  /** Adapts a call without a result. */
+  static <T> Function<T, Boolean> done(Consumer<T> call) {
+    return target -> {
+      call.accept(target);
+      return true;
+    };
+  }
+
+  private <T> T accounted(Function<ProcessFiles, T> call) {
+    long usedBefore = volume.usedBytes();
+    try {
+      advance();
+      return call.apply(this);
+    } catch (UncheckedIOException real) {
+      volume.refuse(
+          "A real file cannot be read (%s). Maybe a build has replaced it?"
+              .formatted(real.getMessage()));
+      throw EIO.failure();
+    } finally {
+      settle(usedBefore);
+    }
+  }
+
+  private void advance() {
+    volume.advance(jvm.nowNanos(), START_NANOS + jvm.env().nowNanos());
+  }
+
+  private void settle(long usedBefore) {
+    long used = volume.usedBytes();
+    if (used != usedBefore && !account.resize(ACCOUNT, used) && used > usedBefore) {
+      volume.refuse(
+          "The program has stored into a new block of a mapped file, and the disk is full. Linux sends SIGBUS for that, which is not emulated. Maybe leave some space free?");
+    }
+    if (!hasRound && !mappings.isEmpty()) {
+      hasRound = true;
+      round.ringAt((jvm.nowNanos() / Volume.WRITEBACK_NANOS + 1) * Volume.WRITEBACK_NANOS);
+    }
+  }
+
+  /** Stores into mappings make no call, and must still age. */
+  private void endRound() {
+    if (!jvm.isDead()) {
+      long usedBefore = volume.usedBytes();
+      hasRound = false;
+      advance();
+      settle(usedBefore);
+      String refusal = volume.refusal();
+      if (refusal != null) {
+        throw GuestJvm.refusal(refusal, List.of());
+      }
+    }
+  }
+
+  /** Begins a sync and waits for its end; as on Linux, no interrupt ends that wait. */
+  static void sync(Function<ProcessFiles, Optional<Volume.Sync>> begin) throws IOException {
+    GuestThread thread = GuestThread.current();
+    AtomicBoolean isOver = new AtomicBoolean();
+    Step end =
+        new Step(
+            () -> {
+              isOver.set(true);
+              thread.wake();
+            });
+    boolean hasBegun =
+        callIo(
+            files -> {
+              Optional<Volume.Sync> sync = begin.apply(files);
+              sync.ifPresent(one -> files.storage.sync(one.path(), one.finish(), end));
+              return sync.isPresent();
+            });
+    while (hasBegun && !isOver.get()) {
+      thread.await(GuestThread.NEVER, Thread.State.RUNNABLE);
+    }
+  }
+
+  @Override
+  public void change(String path, Runnable change) {
+    EIO.failIf(!storage.write(path, change));
+  }
+
+  @Override
+  public long freeBytes(long neededBytes) {
+    return account.hasReserve(neededBytes) ? Math.max(0, roomBytes() - volume.usedBytes()) : 0;
+  }
+
+  /** The space that the files may take together. */
+  private long roomBytes() {
+    return account.isLimited() ? account.freeBytes() + account.bytesOf(ACCOUNT) : SHOWN_BYTES;
+  }
+
+  long sizeBytes() {
+    return account.isLimited() ? account.sizeBytes() : SHOWN_BYTES;
+  }
+
+  /** Gives an open file its descriptor. */
+  int add(OpenFile file) {
+    try {
+      open.add(file);
+      return jvm.descriptors().add(new FileHandle(file));
+    } catch (IOException tooMany) {
+      close(file);
+      throw EMFILE.failure();
+    }
+  }
+
+  void close(OpenFile file) {
+    open.remove(file);
+    file.close();
+  }
+
+  private void end() {
+    advance();
+    mappings.close();
+    List.copyOf(open).forEach(this::close);
+  }
+}

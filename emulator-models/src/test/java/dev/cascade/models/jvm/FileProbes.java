@@ -1,0 +1,179 @@
+package dev.cascade.models.jvm;
+
+import static java.nio.channels.FileChannel.MapMode.READ_WRITE;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.RandomAccessFile;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.Currency;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
+
+/** Small programs that use the files of an emulated host. They must never run really. */
+final class FileProbes {
+  private FileProbes() {}
+
+  static FileChannel open(String path) throws IOException {
+    return FileChannel.open(Path.of(path), CREATE, READ, WRITE);
+  }
+
+  static String outcome(Callable<?> call) {
+    try {
+      return String.valueOf(call.call());
+    } catch (Exception failure) {
+      return failure.toString();
+    }
+  }
+
+  @Gives("[[dev, root, tmp], /a, /a, /tmp, /tmp, root, ext4]")
+  public static Object newHost() throws IOException {
+    return List.of(
+        List.of(new File(".").list()),
+        new File("a").getAbsolutePath(),
+        Path.of("a").toAbsolutePath(),
+        Files.createTempDirectory("a").getParent(),
+        File.createTempFile("abc", "").getParent(),
+        Files.getOwner(Path.of("/tmp")),
+        Files.getFileStore(Path.of("/tmp")).type());
+  }
+
+  @Gives("[3, 103, 3]")
+  public static Object subclassOfRandomAccessFile() throws Exception {
+    try (var file =
+        new RandomAccessFile("a", "rw") {
+          @Override
+          public long length() throws IOException {
+            return 100 + super.length();
+          }
+        }) {
+      file.writeBytes("abc");
+      Callable<Long> reference = file::getFilePointer;
+      return List.of(file.getFilePointer(), file.length(), reference.call());
+    }
+  }
+
+  @Gives("[5, 5]")
+  public static Object asynchronousChannel() throws Exception {
+    try (var channel = AsynchronousFileChannel.open(Path.of("a"), CREATE, READ, WRITE)) {
+      channel.lock().get().release();
+      return List.of(
+          channel.write(ByteBuffer.allocate(5), 0).get(),
+          channel.read(ByteBuffer.allocate(9), 0).get());
+    }
+  }
+
+  /** All hosts have the same path, inode and time, and leave their file open. */
+  @Gives("[true, true, true]")
+  public static Object zipFilesOfItsOwn() throws IOException {
+    URI uri = URI.create("jar:file:/a.zip");
+    try (var zip = FileSystems.newFileSystem(uri, Map.of("create", "true"))) {
+      Files.writeString(zip.getPath(Driver.host()), "x");
+    }
+    new File("a.zip").setLastModified(0);
+    return List.of(
+        new ZipFile("a.zip").getEntry(Driver.host()) != null,
+        URI.create(uri + "!/" + Driver.host()).toURL().openStream().read() == 'x',
+        Files.exists(FileSystems.newFileSystem(uri, Map.of()).getPath(Driver.host())));
+  }
+
+  @Gives("[java.nio.channels.OverlappingFileLockException, true]")
+  public static Object locks() throws IOException {
+    FileLock held = open("a").lock();
+    String second = outcome(open("a")::tryLock);
+    held.release();
+    return List.of(second, open("a").tryLock().isValid());
+  }
+
+  @Gives("[7, 7, 9, 1]")
+  public static Object mappingsAgreeWithTheirFile() throws IOException {
+    FileChannel file = open("a");
+    MappedByteBuffer small = file.map(READ_WRITE, 0, 10);
+    MappedByteBuffer large = file.map(READ_WRITE, 0, 10 << 20).load();
+    small.put(0, (byte) 7);
+    large.put(9 << 20, (byte) 1);
+    file.write(ByteBuffer.wrap(new byte[] {9}), 1);
+    byte[] all = Files.readAllBytes(Path.of("a"));
+    return List.of(large.get(0), all[0], small.get(1), all[9 << 20]);
+  }
+
+  @Gives("[1099511627777, 4096]")
+  public static Object sparseFile() throws IOException {
+    long free = new File("/").getFreeSpace();
+    open("a").write(ByteBuffer.allocate(1), 1L << 40);
+    return List.of(new File("a").length(), free - new File("/").getFreeSpace());
+  }
+
+  @Gives("[0, 2, 5]")
+  public static Object times() throws Exception {
+    Instant start = Instant.now();
+    Path file = Files.createFile(Path.of("a"));
+    Thread.sleep(2000);
+    Files.writeString(file, "x");
+    Thread.sleep(3000);
+    Files.readString(file);
+    BasicFileAttributes all = Files.readAttributes(file, BasicFileAttributes.class);
+    return Stream.of(
+            Files.getLastModifiedTime(Path.of("/")), all.lastModifiedTime(), all.lastAccessTime())
+        .map(time -> Duration.between(start, time.toInstant()).toSeconds())
+        .toList();
+  }
+
+  @Gives("[0, 0, false, false, false]")
+  public static Object devices() throws IOException {
+    try (InputStream random = new FileInputStream("/dev/urandom");
+        InputStream zero = Files.newInputStream(Path.of("/dev/zero"))) {
+      return List.of(
+          Files.readAllBytes(Files.writeString(Path.of("/dev/null"), "x")).length,
+          zero.read(),
+          Arrays.equals(random.readNBytes(8), random.readNBytes(8)),
+          new File("/proc/self").exists(),
+          new File("/sys").exists());
+    }
+  }
+
+  @Gives("[true, Europe/Oslo, 2, true, 202]")
+  public static Object filesOfTheJdkAndTheClassPath() throws Exception {
+    return List.of(
+        Files.readString(Path.of(System.getProperty("java.home"), "release"))
+            .contains("JAVA_VERSION"),
+        ZoneId.of("Europe/Oslo"),
+        Currency.getInstance("EUR").getDefaultFractionDigits(),
+        Files.size(Path.of(URI.create("jrt:/java.base/java/lang/Object.class"))) > 0,
+        Test.class.getResource("Test.class").openStream().read());
+  }
+
+  @Gives("[3, 3, 3]")
+  public static Object transferToAnAppendingFile() throws IOException {
+    Files.writeString(Path.of("a"), "abc");
+    try (FileOutputStream out = new FileOutputStream("b", true)) {
+      return List.of(
+          open("a").transferTo(0, 9, out.getChannel()),
+          out.getChannel().position(),
+          new File("b").length());
+    }
+  }
+}
