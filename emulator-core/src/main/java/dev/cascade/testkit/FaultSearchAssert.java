@@ -1,11 +1,14 @@
 package dev.cascade.testkit;
 
+import static dev.cascade.study.explore.FaultShrinking.runOnce;
+
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.fault.FaultSpaceCopy;
 import dev.cascade.node.Invariant;
 import dev.cascade.node.World;
 import dev.cascade.run.Checks;
+import dev.cascade.run.Design;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
@@ -17,6 +20,7 @@ import dev.cascade.scenario.Section;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
+import dev.cascade.study.explore.CheckedSearch;
 import dev.cascade.study.explore.FaultShrinking;
 import dev.cascade.study.explore.Look;
 import dev.cascade.study.explore.Repeatability;
@@ -27,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,12 +49,13 @@ public final class FaultSearchAssert {
   private final FaultSpaceCopy space;
   private Schedule schedule;
   private boolean countsMessages;
-  private int shrinkRuns = SHRINK_RUNS;
+  private int shrinkRuns;
 
   FaultSearchAssert(Emulation emulation, List<FaultKind> kinds, @Nullable Runner runner) {
     Scenario scenario = emulation.scenario();
     this.emulation = emulation;
     this.runner = runner;
+    this.shrinkRuns = Design.runsPrograms(scenario) ? FaultShrinking.PROGRAM_RUNS : SHRINK_RUNS;
     this.schedule = Objects.requireNonNullElse(scenario.timing().schedule(), Schedule.RANDOM);
     this.space = FaultSpaceCopy.of(Objects.requireNonNullElse(scenario.faults(), FaultSpace.of()));
     if (!kinds.isEmpty()) {
@@ -99,7 +105,7 @@ public final class FaultSearchAssert {
     return this;
   }
 
-  /** Limits the runs for shrinking; 1000 by default. */
+  /** Limits the runs for shrinking; 1000 by default, and 50 with JVM programs. */
   public FaultSearchAssert shrinkingIn(int runs) {
     shrinkRuns = runs;
     return this;
@@ -150,14 +156,14 @@ public final class FaultSearchAssert {
 
   /** Returns the outcome of a search that holds, or throws. */
   Search.Outcome passing(int runs) {
-    Search search = search();
+    CheckedSearch search = checkedSearch();
     Search.Outcome outcome = run(search, runs);
     if (!outcome.tally().hits().isEmpty()) {
       throw SearchFailure.of(shrunk(search, outcome));
     }
     Look first = outcome.tally().first();
     if (first != null) {
-      requireRepeat(search, first, search.repeat(first.seed()));
+      requireRepeat(search, first, () -> search.repeat(first.seed()));
     }
     requireNoGap(outcome, runs);
     return outcome;
@@ -165,7 +171,7 @@ public final class FaultSearchAssert {
 
   /** Asserts that the search finds a violation in at most this many runs, as for a planted bug. */
   public Counterexample failsIn(int runs) {
-    Search search = search();
+    CheckedSearch search = checkedSearch();
     Search.Outcome outcome = run(search, runs);
     if (outcome.tally().hits().isEmpty()) {
       throw new AssertionError(
@@ -213,19 +219,22 @@ public final class FaultSearchAssert {
     return checked.with(ScenarioPatch.EMPTY.set(Section.SURVIVES.key, faults));
   }
 
-  private Search search() {
+  private CheckedSearch checkedSearch() {
     Scenario scenario = prepared(space.build()).scenario();
     Search search = new Search(scenario, schedule, List.of(), null);
-    return countsMessages ? search.withMeasuredSteps(scenario.timing().seed()) : search;
+    return new CheckedSearch(
+        countsMessages ? search.withMeasuredSteps(scenario.timing().seed()) : search,
+        warning -> new Warnings().printAll(List.of(warning)));
   }
 
-  private Search.Outcome run(Search search, int runs) {
+  private Search.Outcome run(CheckedSearch search, int runs) {
     if (runs < 1) {
       throw new IllegalArgumentException("At least one run is needed, not " + runs + ".");
     }
-    List<Long> seeds = Runner.seeds(search.scenario().timing().seed(), runs);
+    List<Long> seeds = Runner.seeds(search.plain().scenario().timing().seed(), runs);
     Search.Outcome outcome =
-        runner().followedBy(new Warnings(), on -> search.run(on, seeds, 1, tally -> {}));
+        search.run(
+            one -> runner().followedBy(new Warnings(), on -> one.run(on, seeds, 1, tally -> {})));
     Look failed = outcome.tally().failed();
     if (failed != null) {
       throw new FailedRun(Objects.requireNonNull(failed.failed()).withDrawnSteps())
@@ -240,8 +249,9 @@ public final class FaultSearchAssert {
     return runner != null ? runner : Runner.inCallingThread();
   }
 
-  private static void requireRepeat(Search search, Look first, RunResult repeat) {
-    Repeatability.problem(search, first, repeat)
+  private static void requireRepeat(CheckedSearch search, Look first, Supplier<RunResult> repeat) {
+    search
+        .repeatProblem(first, repeat)
         .ifPresent(
             problem -> {
               throw new AssertionError(String.join("\n", Wrapping.ofLines(problem)));
@@ -264,15 +274,19 @@ public final class FaultSearchAssert {
     }
   }
 
-  private Counterexample shrunk(Search search, Search.Outcome outcome) {
+  private Counterexample shrunk(CheckedSearch search, Search.Outcome outcome) {
     Look hit = outcome.tally().hits().get(0);
     String name = hit.hits().get(0);
-    RunResult found = violating(runOnce(search.variant(hit.seed())), name);
     // A violated property ends a run of the search early, which changes its hash.
-    requireRepeat(
-        search, hit, search.scenario().properties().isEmpty() ? found : search.repeat(hit.seed()));
+    boolean isWhole = search.plain().scenario().properties().isEmpty();
+    RunResult found =
+        violating(
+            isWhole ? search.repeat(hit.seed()) : runOnce(search.plain().variant(hit.seed())),
+            name);
+    requireRepeat(search, hit, () -> isWhole ? found : search.repeat(hit.seed()));
     FaultShrinking shrinking = new FaultShrinking(runner(), found, name, shrinkRuns, runs -> {});
-    Scenario smallest = shrinking.shrink().scenario();
+    RunResult last = shrinking.shrinkAndRepeat();
+    Scenario smallest = last.scenario();
     if (shrinkRuns > 0 && shrinking.runs() >= shrinkRuns && !DrawnSteps.of(smallest).isEmpty()) {
       Warnings.print(
           RunningTest.name(),
@@ -283,7 +297,7 @@ public final class FaultSearchAssert {
         name,
         outcome.tally().runs(),
         DrawnSteps.of(smallest).stream().map(DrawnFault::yaml).toList(),
-        violating(runOnce(smallest), name));
+        violating(last, name));
   }
 
   /** Returns a run that has a violation to shrink and draw, or throws what is wrong with it. */
@@ -299,11 +313,5 @@ public final class FaultSearchAssert {
                   .formatted(violated, Repeatability.CAUSES));
     }
     return run;
-  }
-
-  private static RunResult runOnce(Scenario scenario) {
-    try (Emulation one = Emulation.of(scenario)) {
-      return one.run();
-    }
   }
 }

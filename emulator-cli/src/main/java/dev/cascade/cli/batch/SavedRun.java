@@ -20,6 +20,7 @@ import dev.cascade.run.diagram.MessagesSvg;
 import dev.cascade.run.diagram.SpaceTime;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderWriter;
+import dev.cascade.run.folder.RunLog;
 import dev.cascade.run.folder.SideBySide;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.RunJson;
@@ -171,9 +172,17 @@ public record SavedRun(
     if (folder != null && (!isOneScreen || report == null)) {
       out.println("  results  " + folder);
     }
+    printLog(out);
     if (report != null) {
       out.println("  report   " + report);
     }
     out.flush();
+  }
+
+  /** Prints where the merged log of its programs is, if it has one. */
+  void printLog(PrintWriter out) {
+    if (folder != null && !result.recording().log().isEmpty()) {
+      out.println("  log      " + Path.of(folder, RunLog.OF_PROGRAMS));
+    }
   }
 }

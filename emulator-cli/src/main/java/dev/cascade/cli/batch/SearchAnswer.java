@@ -223,6 +223,7 @@ public record SearchAnswer(
       if (messages != null) {
         out.println("  messages " + messages);
       }
+      Objects.requireNonNullElse(smallest, first).printLog(out);
       String report = Objects.requireNonNullElse(smallest, first).report();
       if (report != null) {
         out.println("  report   " + report);

@@ -13,6 +13,7 @@ import dev.cascade.run.Shell;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunLog;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.config.YamlWriter;
@@ -45,7 +46,7 @@ public record ShrunkFile(Path file, String text, Shrinking.Shrunk shrunk) {
           "The file (%s) already exists and is not overwritten. Maybe choose another name?"
               .formatted(file));
     }
-    how.budget();
+    how.budget(false);
     how.limit();
   }
 
@@ -67,7 +68,7 @@ public record ShrunkFile(Path file, String text, Shrinking.Shrunk shrunk) {
     Duration violation = violated.at();
     String name = violated.name();
     String text = ScenarioSource.file(folder.scenarioFile()).text();
-    Shrinking.Budget budget = how.budget();
+    Shrinking.Budget budget = how.budget(Files.exists(folder.path().resolve(RunLog.OF_PROGRAMS)));
     SlowProgress progress = new SlowProgress(output.screen(), output.quiet);
     IntConsumer onRun =
         done -> progress.print(() -> "shrinking: %d of %d runs".formatted(done, budget.runs()));

@@ -20,6 +20,7 @@ import dev.cascade.cli.text.CheckText;
 import dev.cascade.cli.text.FailureReport;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.SlowProgress;
+import dev.cascade.run.Design;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
@@ -35,8 +36,8 @@ import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
+import dev.cascade.study.explore.CheckedSearch;
 import dev.cascade.study.explore.Look;
-import dev.cascade.study.explore.Repeatability;
 import dev.cascade.study.explore.Search;
 import dev.cascade.study.explore.Tally;
 import dev.cascade.text.Wrapping;
@@ -99,7 +100,8 @@ public final class ExploreCommand implements Callable<Integer> {
     Search search = asked.search(scenario);
     Schedule schedule = search.schedule();
     CommandRunner batch = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output);
-    Search.Outcome outcome = run(batch, search, limit, began);
+    CheckedSearch checked = new CheckedSearch(search, this::warn);
+    Search.Outcome outcome = run(batch, checked, limit, began);
     Tally tally = outcome.tally();
     Search.End end = outcome.end();
     Duration wall = Duration.ofNanos(System.nanoTime() - began);
@@ -119,22 +121,25 @@ public final class ExploreCommand implements Callable<Integer> {
             end,
             wall,
             command,
-            repeatProblem(search, end, hit == null ? tally.first() : hit));
+            repeatProblem(checked, end, hit == null ? tally.first() : hit));
     batch.conclude(() -> printAndSave(answer, file, search, hit));
     return code(answer).code;
   }
 
   /** Repeats one run if the user's code takes part; the built-in models are tested to repeat. */
-  private static @Nullable String repeatProblem(Search search, Search.End end, @Nullable Look run) {
+  private static @Nullable String repeatProblem(
+      CheckedSearch search, Search.End end, @Nullable Look run) {
+    Scenario scenario = search.plain().scenario();
     boolean hasUserCode =
         !Models.arguments().isEmpty()
-            || search.scenario().topology().stream()
+            || Design.runsPrograms(scenario)
+            || scenario.topology().stream()
                 .anyMatch(
                     entry -> !entry.model().getClass().getName().startsWith("dev.cascade.models."));
     if (run == null || !hasUserCode || end == Search.End.FAILED || end == Search.End.INTERRUPTED) {
       return null;
     }
-    return Repeatability.problem(search, run, search.repeat(run.seed())).orElse(null);
+    return search.repeatProblem(run, () -> search.repeat(run.seed())).orElse(null);
   }
 
   /** The JSON says which files there are, so it follows the attempt, however that ends. */
@@ -196,17 +201,19 @@ public final class ExploreCommand implements Callable<Integer> {
     } catch (WriteException unsaved) {
       throw unsaved;
     } catch (RuntimeException undrawn) {
-      Wrapping.ofMessage(
-              "warning: There is no diagram. "
-                  + Objects.requireNonNullElse(undrawn.getMessage(), undrawn))
-          .forEach(output.screen().err()::println);
-      output.screen().err().flush();
+      warn("There is no diagram. " + Objects.requireNonNullElse(undrawn.getMessage(), undrawn));
       return null;
     }
   }
 
+  private void warn(String warning) {
+    Wrapping.ofMessage("warning: " + warning).forEach(output.screen().err()::println);
+    output.screen().err().flush();
+  }
+
   private Search.Outcome run(
-      CommandRunner batch, Search search, @Nullable Duration limit, long beganNanos) {
+      CommandRunner batch, CheckedSearch checked, @Nullable Duration limit, long beganNanos) {
+    Search search = checked.plain();
     try (batch) {
       String question =
           List.of(which.typed(), mitigations.names, search.schedule(), asked.from).toString();
@@ -215,11 +222,13 @@ public final class ExploreCommand implements Callable<Integer> {
       SlowProgress progress = new SlowProgress(output.screen(), output.quiet);
       return batch.run(
           runner ->
-              search.run(
-                  runner.timeLimit(limit),
-                  Runner.seeds(asked.from, asked.runsMax),
-                  asked.deviations,
-                  tally -> progress.print(() -> progress(tally, beganNanos))));
+              checked.run(
+                  one ->
+                      one.run(
+                          runner.timeLimit(limit),
+                          Runner.seeds(asked.from, asked.runsMax),
+                          asked.deviations,
+                          tally -> progress.print(() -> progress(tally, beganNanos)))));
     }
   }
 
@@ -294,6 +303,16 @@ public final class ExploreCommand implements Callable<Integer> {
           command(schedule, look),
           output.verbose,
           output.screen().err());
+      if (!result.recording().log().isEmpty()) {
+        RunResult kept = result.withDrawnSteps();
+        SavedRun.of(
+                RunFolderWriter.begin(runs.folder(), kept.scenario()),
+                kept,
+                AnswerSearch.of(kept),
+                command(schedule, look),
+                PageKind.NONE)
+            .printPlaces(output.screen().err(), false);
+      }
     }
   }
 

@@ -1,19 +1,27 @@
 package dev.cascade.cli.option;
 
 import dev.cascade.cli.process.UsageException;
+import dev.cascade.study.explore.FaultShrinking;
 import dev.cascade.study.explore.Shrinking;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** Budget options for shrinking. */
 public final class ShrinkOptions {
+  private static final int RUNS = 500;
+
   @Option(
       names = "--shrink-runs",
-      defaultValue = "500",
       paramLabel = "N",
-      description = "Shrinking ends after this number of runs. Default: ${DEFAULT-VALUE}.")
-  int runs = 500;
+      description =
+          "Shrinking ends after this number of runs. Default: "
+              + RUNS
+              + ", and "
+              + FaultShrinking.PROGRAM_RUNS
+              + " with JVM programs.")
+  @Nullable Integer givenRuns;
 
   @Option(
       names = "--shrink-attempts",
@@ -29,7 +37,9 @@ public final class ShrinkOptions {
       description = "Shrinking ends after this much wall-clock time: 10m.")
   @Nullable String time;
 
-  public Shrinking.Budget budget() {
+  public Shrinking.Budget budget(boolean hasPrograms) {
+    int runs =
+        Objects.requireNonNullElse(givenRuns, hasPrograms ? FaultShrinking.PROGRAM_RUNS : RUNS);
     if (runs < 1 || attempts < 1) {
       throw new UsageException(
           "The --shrink-runs (%d) and --shrink-attempts (%d) must be at least 1."

@@ -1,5 +1,6 @@
 package dev.cascade.cli.process;
 
+import dev.cascade.jvm.os.JarContents;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.scenario.ModelCatalog;
 import java.io.IOException;
@@ -69,15 +70,7 @@ public final class Models {
 
   /** A text that changes whenever one of the user's jars or classes does. */
   public static String fingerprint() throws IOException {
-    StringBuilder text = new StringBuilder();
-    for (Path jar : JARS) {
-      try (Stream<Path> files = Files.walk(jar)) {
-        for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-          text.append(List.of(file, Files.size(file), Files.getLastModifiedTime(file)));
-        }
-      }
-    }
-    return text.toString();
+    return JarContents.fingerprint(JARS);
   }
 
   private static String typed() {

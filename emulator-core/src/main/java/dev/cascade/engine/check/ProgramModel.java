@@ -18,6 +18,9 @@ public interface ProgramModel<C> extends Model<C>, UsersWrites {
    */
   void prepare();
 
+  /** A text that changes whenever the program's code does. */
+  String fingerprint(C config);
+
   /** Returns settings for cheaper runs, which may be wrong; the same if the user has chosen. */
   C withSharedClasses(C config);
 }

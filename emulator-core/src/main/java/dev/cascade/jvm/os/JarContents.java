@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
-/** Lists jars and folders of classes, for advice in errors. */
+/** Lists jars and folders of classes. */
 public final class JarContents {
   private JarContents() {}
 
@@ -38,6 +38,19 @@ public final class JarContents {
         .filter(file -> file.endsWith(ending))
         .distinct()
         .toList();
+  }
+
+  /** A text that changes whenever one of their files does. */
+  public static String fingerprint(List<Path> jars) throws IOException {
+    StringBuilder text = new StringBuilder();
+    for (Path jar : jars) {
+      try (Stream<Path> files = Files.walk(jar)) {
+        for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+          text.append(List.of(file, Files.size(file), Files.getLastModifiedTime(file)));
+        }
+      }
+    }
+    return text.toString();
   }
 
   private static List<String> filesIn(Path place) {

@@ -2,6 +2,7 @@ package dev.cascade.run.batch;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.mesh.ValueMapper;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Ending;
@@ -9,6 +10,7 @@ import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.remote.ResultFormat;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.TopologyEntry;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -29,6 +31,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -208,13 +211,17 @@ public final class ResultLog implements AutoCloseable {
     Scenario scenario = emulation.scenario();
     RunOptions options = emulation.options();
     return digest(
-        build,
+        build + scenario.topology().stream().map(ResultLog::codeOf).collect(Collectors.joining()),
         variant.name(),
         scenario.merged(),
         String.join("+", scenario.active()),
         scenario.timing().toString(),
         emulation.earlyEnd().times().toString(),
         List.of(options.clock(), options.checked(), options.failFast()).toString());
+  }
+
+  private static <C> String codeOf(TopologyEntry<C> entry) {
+    return entry.model() instanceof ProgramModel<C> model ? model.fingerprint(entry.config()) : "";
   }
 
   /** A digest of some texts, as 32 hexadecimal digits. */

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What the runs of a search have tried and judged, and why that may be too little for a pass. */
 public final class Coverage {
+  private final List<Line> notes = new ArrayList<>();
   private final Scenario scenario;
   private final List<String> sought;
   private final Map<FaultKind.Type, Integer> faults = new TreeMap<>();
@@ -277,7 +278,13 @@ public final class Coverage {
     if (scenario.faults() != null && !checksProgress()) {
       lines.add(new Line("not checked", "progress, by operations or by eventually"));
     }
+    lines.addAll(notes);
     return lines;
+  }
+
+  /** Adds a line on how the runs were made. */
+  void note(Line line) {
+    notes.add(line);
   }
 
   private boolean checksProgress() {

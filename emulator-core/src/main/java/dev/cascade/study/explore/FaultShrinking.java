@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Shrinks the drawn faults of a failing run: fewer, on fewer hosts, and shorter. All else stays,
@@ -32,6 +33,9 @@ import java.util.function.Supplier;
  * With fewer replicas or other settings a correct protocol could fail, too.
  */
 public final class FaultShrinking {
+  /** The default budget with whole programs: five minutes for a broker that needs 6 s a run. */
+  public static final int PROGRAM_RUNS = 50;
+
   /** Runs that new draws leave of the budget, for shrinking what they find. */
   private static final int RESERVE = 60;
 
@@ -53,6 +57,10 @@ public final class FaultShrinking {
   private final IntConsumer progress;
   private RunResult smallest;
   private int runs;
+  private boolean sharesClasses;
+
+  /** The smallest run with its recording, if there is one already. */
+  private @Nullable RunResult whole;
 
   /**
    * Prepares the search.
@@ -71,6 +79,49 @@ public final class FaultShrinking {
 
   /** Returns the smallest failing run, perhaps without its recording. */
   public RunResult shrink() {
+    RunResult failing = smallest;
+    if (!faults().isEmpty() && !isOver() && ClassSharing.in(failing.scenario()).isPresent()) {
+      whole = withSharedClasses(failing);
+      if (whole != null) {
+        return whole;
+      }
+      smallest = failing;
+      tried.clear();
+      runs = 0;
+    }
+    return reduce();
+  }
+
+  /** Returns the smallest failing run with its recording. */
+  public RunResult shrinkAndRepeat() {
+    Scenario scenario = shrink().scenario();
+    return whole != null ? whole : runOnce(scenario);
+  }
+
+  /** Returns null unless shared classes show the violation, and fresh ones confirm the result. */
+  private @Nullable RunResult withSharedClasses(RunResult failing) {
+    List<DrawnFault> given = faults();
+    sharesClasses = true;
+    RunResult shared = accept(given) ? reduce() : null;
+    sharesClasses = false;
+    if (shared == null) {
+      return null;
+    }
+    RunResult fresh = faults().equals(given) ? failing : runOnce(shared.scenario());
+    return ClassSharing.difference(Look.of(shared, 0, List.of()), Look.of(fresh, 0, List.of()))
+            .isEmpty()
+        ? fresh
+        : null;
+  }
+
+  /** Runs a scenario in this thread. */
+  public static RunResult runOnce(Scenario scenario) {
+    try (Emulation one = Emulation.of(scenario)) {
+      return one.run();
+    }
+  }
+
+  private RunResult reduce() {
     do {
       Halving.leaveOut(this::faults, some -> accept(without(faults(), some)), this::isOver);
     } while (faults().size() > 1 && drawFewer());
@@ -162,7 +213,10 @@ public final class FaultShrinking {
     if (isOver()) {
       return false;
     }
-    Variant variant = Variant.of("fewer faults", Emulation.of(candidate));
+    Variant variant =
+        Variant.of(
+            "fewer faults",
+            Emulation.of(sharesClasses ? ClassSharing.in(candidate).orElseThrow() : candidate));
     try (Batch<Verdict> batch = runner.start(List.of(variant), seeds, Evaluation.VERDICT)) {
       for (Finished<Verdict> run : batch) {
         progress.accept(++runs);

@@ -22,6 +22,7 @@ public final class Tally {
   private long messages;
   private double wallSeconds;
   private @Nullable Look first;
+  private @Nullable Look last;
   private @Nullable Look failed;
 
   /**
@@ -36,6 +37,7 @@ public final class Tally {
   /** Counts a run; whether the search should go on. */
   public boolean add(Look look) {
     first = first == null ? look : first;
+    last = look;
     runs++;
     unjudged += look.judged() || look.isHit() ? 0 : 1;
     choices += look.counts().choices();
@@ -47,6 +49,10 @@ public final class Tally {
     }
     failed = look.failed() != null && failed == null ? look : failed;
     return failed == null && !hasEnough();
+  }
+
+  @Nullable Look last() {
+    return last;
   }
 
   /** Whether as many hits were found as were asked for. */

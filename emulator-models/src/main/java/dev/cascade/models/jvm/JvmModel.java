@@ -3,6 +3,7 @@ package dev.cascade.models.jvm;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.Installation;
 import dev.cascade.jvm.net.HostNetwork;
+import dev.cascade.jvm.os.JarContents;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.EventInfo;
@@ -13,6 +14,8 @@ import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.World;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -94,6 +97,18 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
   @Override
   public void prepare() {
     Installation.require();
+  }
+
+  @Override
+  public String fingerprint(JvmConfig config) {
+    try {
+      return JarContents.fingerprint(jars().open(config, false).paths())
+          + (config.upgradeTo().isEmpty()
+              ? ""
+              : JarContents.fingerprint(jars().open(config, true).paths()));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 
   @Override

@@ -1,0 +1,74 @@
+package dev.cascade.study.explore;
+
+import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.check.ProgramModel;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.TopologyEntry;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the runs of whole programs cheaper by sharing their classes. Fresh classes define what is
+ * right.
+ */
+final class ClassSharing {
+  private ClassSharing() {}
+
+  /** Returns the cheaper scenario; empty if it has no program for which the choice is open. */
+  static Optional<Scenario> in(Scenario scenario) {
+    List<TopologyEntry<?>> entries =
+        scenario.topology().stream().<TopologyEntry<?>>map(ClassSharing::in).toList();
+    return entries.equals(scenario.topology())
+        ? Optional.empty()
+        : Optional.of(
+            scenario.staged(
+                entries, scenario.timing().duration(), scenario.method(), scenario.rollbacks()));
+  }
+
+  private static <C> TopologyEntry<C> in(TopologyEntry<C> entry) {
+    return entry.model() instanceof ProgramModel<C> model
+        ? new TopologyEntry<>(
+            entry.name(),
+            model,
+            model.withSharedClasses(entry.config()),
+            entry.replicas(),
+            entry.zones(),
+            entry.labels())
+        : entry;
+  }
+
+  /**
+   * Says how a run with shared classes differs from its repeat with fresh ones; empty if it does
+   * not.
+   */
+  static Optional<String> difference(Look shared, Look fresh) {
+    String failure = failureOf(shared);
+    if (!failure.isEmpty() && !failure.equals(failureOf(fresh))) {
+      return Optional.of(
+          "The run with seed %d fails only with shared ones:\n%s"
+              .formatted(shared.seed(), failure.indent(2).stripTrailing()));
+    }
+    return Optional.ofNullable(differingPart(shared, fresh))
+        .map(
+            part -> "The run with seed %d has %s with shared ones.".formatted(shared.seed(), part));
+  }
+
+  private static @Nullable String differingPart(Look one, Look other) {
+    if (!one.hits().equals(other.hits()) || !failureOf(one).equals(failureOf(other))) {
+      return "another verdict";
+    } else if (!one.traceHash().equals(other.traceHash())) {
+      return "another trace";
+    } else if (one.contents().bytesHash() != other.contents().bytesHash()) {
+      return "other bytes";
+    } else if (one.contents().resultsHash() != other.contents().resultsHash()) {
+      return "other results";
+    }
+    return one.contents().statesHash() != other.contents().statesHash() ? "other states" : null;
+  }
+
+  private static String failureOf(Look run) {
+    RunFailure failure = run.failed() == null ? null : run.failed().end().failure();
+    return failure == null ? "" : failure.message();
+  }
+}

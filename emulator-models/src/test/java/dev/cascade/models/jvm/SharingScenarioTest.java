@@ -1,0 +1,127 @@
+package dev.cascade.models.jvm;
+
+import static dev.cascade.fault.FaultKind.kills;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.testkit.Counterexample;
+import dev.cascade.testkit.EmulationAssertions;
+import dev.cascade.testkit.FaultSearchAssert;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A search shares classes, and fresh ones check it. */
+@OnLinux
+class SharingScenarioTest {
+  record Seen(boolean isShared) {}
+
+  static final class Apps {
+    static int counter = 7;
+
+    /** A real leak: the first host changes its class loader, and the second looks at its own. */
+    static boolean isShared() throws InterruptedException {
+      if (Driver.number() == 1) {
+        Apps.class.getClassLoader().setClassAssertionStatus(Apps.class.getName(), false);
+        Thread.sleep(100_000);
+      }
+      Thread.sleep(2000);
+      boolean isShared = !Apps.class.desiredAssertionStatus();
+      System.out.println(isShared ? "shared" : "fresh");
+      return isShared;
+    }
+
+    static void honest() throws InterruptedException {
+      var unused = isShared();
+      Driver.publish(new Seen(false));
+    }
+
+    static void leaky() throws InterruptedException {
+      Driver.publish(new Seen(isShared()));
+    }
+
+    static void handle() throws Exception {
+      VarHandle handle =
+          MethodHandles.lookup().findStaticVarHandle(Apps.class, "counter", int.class);
+      assert (int) handle.get() == 7;
+      honest();
+    }
+
+    static void countsStarts() throws InterruptedException {
+      Driver.publish(Driver.host());
+      honest();
+    }
+  }
+
+  private final List<String> runs = new ArrayList<>();
+
+  private FaultSearchAssert search(JvmProgram program) {
+    return EmulationAssertions.assertThat(
+            Programs.emulation(
+                program.logging(line -> runs.add(line.substring(line.lastIndexOf(' ') + 1)))))
+        .under(kills("app-1"));
+  }
+
+  private FaultSearchAssert search(JvmProgram program, boolean forbidden) {
+    return search(program)
+        .always("never", world -> !world.ever(Seen.class).contains(new Seen(forbidden)));
+  }
+
+  private static JvmProgram app(String method) {
+    return Programs.of(2, Apps.class, method);
+  }
+
+  @Test
+  void plainRunHasFreshClasses() {
+    assertThat(Programs.log(app("honest"))).contains("app-2 fresh");
+  }
+
+  @Test
+  void passingSearchRepeatsOneRun() {
+    search(app("honest"), true).holdsIn(3);
+
+    assertThat(runs).containsExactly("shared", "shared", "shared", "fresh");
+  }
+
+  @Test
+  void choiceOfTheUserStands() {
+    search(app("honest").classes(JvmConfig.Classes.FRESH), true).holdsIn(2);
+    search(app("honest").classes(JvmConfig.Classes.SHARED), true).holdsIn(2);
+
+    assertThat(runs).containsExactly("fresh", "fresh", "fresh", "shared", "shared", "shared");
+  }
+
+  @Test
+  void violationThatSharingCausesIsNoFind() {
+    search(app("leaky"), true).holdsIn(2);
+
+    assertThat(runs).containsExactly("shared", "fresh", "fresh", "fresh", "fresh");
+  }
+
+  @Test
+  void violationThatSharingHidesIsFoundAndShrunk() {
+    Counterexample found = search(app("leaky"), false).failsIn(2);
+
+    assertThat(found.violated()).isEqualTo("never");
+    assertThat(found.faults()).isEmpty();
+  }
+
+  @Test
+  void refusalOfSharedClassesLeadsToFreshOnes() {
+    assertThat(Programs.failureOf(() -> search(app("handle"), true).failsIn(2)))
+        .contains("found none in 2 runs", "classes fresh, as a run differed");
+  }
+
+  @Test
+  void shrunkFindNeedsTwoFreshRuns() {
+    Counterexample found =
+        search(app("countsStarts"))
+            .atEnd("starts once", world -> world.unique(String.class, host -> host))
+            .failsIn(5);
+
+    assertThat(found.faults()).hasSize(1);
+    assertThat(runs).endsWith("shared", "fresh").filteredOn("fresh"::equals).hasSize(2);
+    assertThat(found.run().recording().log()).anyMatch(line -> line.endsWith("app-2 fresh"));
+  }
+}
