@@ -5,6 +5,7 @@ import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.tcp.IpPort;
 import dev.cascade.node.HostInfo;
 import java.io.IOException;
@@ -12,11 +13,15 @@ import java.net.InetAddress;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The names of hosts, as if /etc/hosts listed them all. */
+/**
+ * The names of hosts, as if /etc/hosts listed them all. An entry's name stands for all its hosts.
+ */
 @Confines({
   "java/net/Inet4AddressImpl",
   "java/net/Inet6AddressImpl",
@@ -24,7 +29,11 @@ import org.jspecify.annotations.Nullable;
   "sun/net/spi/DefaultProxySelector"
 })
 public final class NameHooks {
-  private static final String RESOLVER = "java/net/Inet4AddressImpl.";
+  /**
+   * The JDK calls the native methods through this interface, where no hook of theirs would apply.
+   */
+  private static final String RESOLVER = "java/net/InetAddressImpl.";
+
   private static final String LOCALHOST = "localhost";
   private static final int ECHO_PORT = 7;
 
@@ -55,14 +64,24 @@ public final class NameHooks {
     return GuestJvm.current().env().host().name();
   }
 
-  @Hook(at = INSTEAD, of = RESOLVER + "lookupAllHostAddr(Ljava/lang/String;)")
+  @Hook(at = INSTEAD, of = RESOLVER + "lookupAllHostAddr")
   public static InetAddress[] lookUp(Object resolver, String name) throws UnknownHostException {
-    String host = name.toLowerCase(Locale.ROOT);
-    int ip = host.equals(LOCALHOST) ? Ipv4.LOOPBACK : Ipv4.ofHost(host);
-    if (!nameAt(ip).equals(Optional.of(host))) {
+    String wanted = name.toLowerCase(Locale.ROOT);
+    if (wanted.equals(LOCALHOST)) {
+      return new InetAddress[] {Ipv4.toInet(name, Ipv4.LOOPBACK)};
+    }
+    List<InetAddress> found = new ArrayList<>();
+    for (HostInfo host : GuestThread.current().systemCall(HostNetwork.current()::hosts)) {
+      if (host.name().equals(wanted)) {
+        return new InetAddress[] {Ipv4.toInet(name, Ipv4.ofHost(wanted))};
+      } else if (host.entry().equals(wanted)) {
+        found.add(Ipv4.toInet(name, Ipv4.ofHost(host.name())));
+      }
+    }
+    if (found.isEmpty()) {
       throw new UnknownHostException(name + ": Name or service not known");
     }
-    return new InetAddress[] {Ipv4.toInet(name, ip)};
+    return found.toArray(InetAddress[]::new);
   }
 
   @Hook(at = INSTEAD, of = RESOLVER + "getHostByAddr")
@@ -79,7 +98,7 @@ public final class NameHooks {
   }
 
   /** Tries the echo port, as the JDK does without the right to ping. A refusal is an answer too. */
-  @Hook(at = INSTEAD, of = RESOLVER + "isReachable0")
+  @Hook(at = INSTEAD, of = "java/net/Inet4AddressImpl.isReachable0")
   public static boolean isReachable(Object resolver, byte[] address, int millis)
       throws IOException {
     int number = SocketHooks.open(false, true, false);

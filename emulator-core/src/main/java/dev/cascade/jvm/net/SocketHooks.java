@@ -71,6 +71,20 @@ public final class SocketHooks {
     return null;
   }
 
+  /** Their native methods override abstract ones, and so escape the confinement. */
+  @Hook(
+      at = INSTEAD,
+      of = {
+        "java/net/AbstractPlainSocketImpl.create",
+        "java/net/AbstractPlainDatagramSocketImpl.create"
+      },
+      until = 17)
+  public static void openLegacy() {
+    throw GuestJvm.current()
+        .refuse(
+            "Java's former sockets are not emulated. Maybe run without jdk.net.usePlainSocketImpl and jdk.net.usePlainDatagramSocketImpl?");
+  }
+
   @Hook(at = INSTEAD, of = NET + "socket0")
   public static int open(boolean prefersIpv6, boolean isStream, boolean reusesAddress)
       throws IOException {
