@@ -5,13 +5,11 @@ import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
 import dev.cascade.jvm.disk.fs.Inode;
-import dev.cascade.jvm.disk.fs.OpenFile;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.Descriptor;
 import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestJvm;
-import dev.cascade.jvm.process.GuestThread;
 import java.io.FileDescriptor;
 import java.io.IOException;
 
@@ -24,12 +22,7 @@ public final class FileChannelHooks {
   /** Codes of sun.nio.ch.FileDispatcher and IOStatus. */
   private static final int LOCKED = 0;
 
-  private static final int NO_LOCK = -1;
-  private static final int TRY_AGAIN = 2;
   private static final int UNSUPPORTED_CASE = -6;
-
-  /** How often a thread looks whether another process has released a lock; a guess. */
-  private static final long LOCK_POLL_NANOS = 10_000_000;
 
   /** The capacity of the pipe through which Linux's sendfile copies. */
   private static final int TRANSFER_BYTES = 64 << 10;
@@ -105,29 +98,18 @@ public final class FileChannelHooks {
     return BLOCK_BYTES;
   }
 
+  /** A host runs one JVM at a time, and the JDK itself checks the locks within that. */
   @Hook(
       at = INSTEAD,
       of = {FILE + "lock0", UNIX + "lock0"})
-  public static int lock(
-      FileDescriptor descriptor, boolean waits, long from, long size, boolean isShared)
-      throws IOException {
-    OpenFile file = FileHandle.of(descriptor).file;
-    if (ProcessFiles.callIo(files -> file.tryLock(from, size, isShared))) {
-      return LOCKED;
-    } else if (!waits) {
-      return NO_LOCK;
-    }
-    GuestThread thread = GuestThread.current();
-    thread.await(thread.deadlineAfter(LOCK_POLL_NANOS), Thread.State.RUNNABLE);
-    return TRY_AGAIN;
+  public static int lock() {
+    return LOCKED;
   }
 
   @Hook(
       at = INSTEAD,
       of = {FILE + "release0", UNIX + "release0"})
-  public static void unlock(FileDescriptor descriptor, long from) throws IOException {
-    FileHandle.of(descriptor).run(file -> file.unlock(from));
-  }
+  public static void unlock() {}
 
   @Hook(at = INSTEAD, of = "sun/nio/ch/FileKey.create")
   public static Object key(FileDescriptor descriptor) throws IOException {
@@ -150,7 +132,7 @@ public final class FileChannelHooks {
   }
 
   /** Acts as sendfile: returns the bytes that the target took, or else its code or error. */
-  static long send(int source, long at, long count, int target) throws IOException {
+  private static long send(int source, long at, long count, int target) throws IOException {
     FileHandle from = FileHandle.of(source);
     Descriptor to = GuestJvm.current().descriptors().get(target);
     byte[] buffer = new byte[(int) Math.min(count, TRANSFER_BYTES)];

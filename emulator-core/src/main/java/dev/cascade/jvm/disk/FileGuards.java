@@ -1,6 +1,5 @@
 package dev.cascade.jvm.disk;
 
-import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
 import dev.cascade.jvm.hook.Confines;
@@ -57,20 +56,5 @@ public final class FileGuards {
     throw GuestJvm.current()
         .refuse(
             "The program watches files with a WatchService, which is not emulated. Maybe a setting turns its reloading off?");
-  }
-
-  /** A real thread of the JDK would write them later. */
-  @Hook(
-      at = BEFORE,
-      of = {
-        "java/util/prefs/FileSystemPreferencesFactory.userRoot",
-        "java/util/prefs/FileSystemPreferencesFactory.systemRoot",
-        "java/util/prefs/MacOSXPreferencesFactory.userRoot",
-        "java/util/prefs/MacOSXPreferencesFactory.systemRoot"
-      })
-  public static void preferences() {
-    throw GuestJvm.current()
-        .refuse(
-            "The program uses java.util.prefs, which is not emulated. Maybe it can keep its settings in a file?");
   }
 }

@@ -12,7 +12,6 @@ import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.Outside;
-import dev.cascade.jvm.process.Terminal;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
@@ -214,9 +213,6 @@ public final class FileStreamHooks {
   @Hook(at = INSTEAD, of = DESCRIPTOR + "close0", when = "isEmulated")
   public static void close(FileDescriptor descriptor) throws IOException {
     int number = numberOf(descriptor);
-    if (GuestJvm.current().descriptors().get(number) instanceof Terminal) {
-      return; // the real JVM shares these objects
-    }
     Descriptors.setNumber(descriptor, -1);
     GuestJvm.current().descriptors().close(number);
   }

@@ -65,6 +65,7 @@ public final class ProcessFiles implements FileTree.Host {
   private final FileTree installer;
   private final Set<OpenFile> open = new LinkedHashSet<>();
   private final Alarm round;
+  private long settledBytes;
   private boolean hasRound;
   private boolean isFirstBoot;
 
@@ -90,7 +91,7 @@ public final class ProcessFiles implements FileTree.Host {
       List.of("/tmp", "/root", "/dev").forEach(installer::makeFolders);
       volume.sync();
     }
-    account.resize(ACCOUNT, Math.min(volume.usedBytes(), roomBytes()));
+    claimSpace();
     jvm.onEnd(this::end);
   }
 
@@ -103,7 +104,7 @@ public final class ProcessFiles implements FileTree.Host {
     if (isFirstBoot) {
       texts.forEach((path, text) -> install(FileTree.normal(path), text));
       volume.sync();
-      account.resize(ACCOUNT, Math.min(volume.usedBytes(), roomBytes()));
+      claimSpace();
     }
   }
 
@@ -158,7 +159,6 @@ public final class ProcessFiles implements FileTree.Host {
   }
 
   private <T> T accounted(Function<ProcessFiles, T> call) {
-    long usedBefore = volume.usedBytes();
     try {
       advance();
       return call.apply(this);
@@ -168,7 +168,7 @@ public final class ProcessFiles implements FileTree.Host {
               .formatted(real.getMessage()));
       throw EIO.failure();
     } finally {
-      settle(usedBefore);
+      settle();
     }
   }
 
@@ -176,12 +176,19 @@ public final class ProcessFiles implements FileTree.Host {
     volume.advance(jvm.nowNanos(), START_NANOS + jvm.env().nowNanos());
   }
 
-  private void settle(long usedBefore) {
+  /** Takes the space of the files that a new process finds, as far as a fault has left it. */
+  private void claimSpace() {
+    settledBytes = volume.usedBytes();
+    account.resize(ACCOUNT, Math.min(settledBytes, roomBytes()));
+  }
+
+  private void settle() {
     long used = volume.usedBytes();
-    if (used != usedBefore && !account.resize(ACCOUNT, used) && used > usedBefore) {
+    if (used != settledBytes && !account.resize(ACCOUNT, used) && used > settledBytes) {
       volume.refuse(
           "The program has stored into a new block of a mapped file, and the disk is full. Linux sends SIGBUS for that, which is not emulated. Maybe leave some space free?");
     }
+    settledBytes = used;
     if (!hasRound && !mappings.isEmpty()) {
       hasRound = true;
       round.ringAt((jvm.nowNanos() / Volume.WRITEBACK_NANOS + 1) * Volume.WRITEBACK_NANOS);
@@ -191,10 +198,9 @@ public final class ProcessFiles implements FileTree.Host {
   /** Stores into mappings make no call, and must still age. */
   private void endRound() {
     if (!jvm.isDead()) {
-      long usedBefore = volume.usedBytes();
       hasRound = false;
       advance();
-      settle(usedBefore);
+      settle();
       String refusal = volume.refusal();
       if (refusal != null) {
         throw GuestJvm.refusal(refusal, List.of());
@@ -216,7 +222,7 @@ public final class ProcessFiles implements FileTree.Host {
         callIo(
             files -> {
               Optional<Volume.Sync> sync = begin.apply(files);
-              sync.ifPresent(one -> files.storage.sync(one.path(), one.finish(), end));
+              sync.ifPresent(one -> files.storage.sync(one.path(), () -> files.finish(one), end));
               return sync.isPresent();
             });
     while (hasBegun && !isOver.get()) {
@@ -257,6 +263,11 @@ public final class ProcessFiles implements FileTree.Host {
   void close(OpenFile file) {
     open.remove(file);
     file.close();
+  }
+
+  private void finish(Volume.Sync sync) {
+    advance();
+    sync.finish().run();
   }
 
   private void end() {

@@ -94,7 +94,12 @@ final class UnixCalls {
   /** Reads a path that begins in an open folder; a negative descriptor is the working folder. */
   static String pathAt(int folder, long address) throws IOException {
     String path = text(address);
-    return folder < 0 || path.startsWith("/") ? path : nodeOf(folder).path() + "/" + path;
+    if (folder < 0 || path.startsWith("/")) {
+      return path;
+    } else if (nodeOf(folder).linkCount() == 0) {
+      throw fail(Errno.ENOENT);
+    }
+    return nodeOf(folder).path() + "/" + path;
   }
 
   static Inode nodeOf(int descriptor) throws IOException {

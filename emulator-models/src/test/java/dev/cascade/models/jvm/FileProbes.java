@@ -6,17 +6,22 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.File;
+import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.lang.reflect.Field;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.channels.SocketChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +33,11 @@ import java.util.Arrays;
 import java.util.Currency;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.logging.FileHandler;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
@@ -164,6 +173,61 @@ final class FileProbes {
         Currency.getInstance("EUR").getDefaultFractionDigits(),
         Files.size(Path.of(URI.create("jrt:/java.base/java/lang/Object.class"))) > 0,
         Test.class.getResource("Test.class").openStream().read());
+  }
+
+  @Gives("true")
+  public static Object transferToASocket() throws Exception {
+    byte[] data = new byte[300_000];
+    new Random(1).nextBytes(data);
+    Files.write(Path.of("a"), data);
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        SocketChannel client = SocketChannel.open(server.getLocalSocketAddress())) {
+      Future<byte[]> received =
+          Executors.newSingleThreadExecutor()
+              .submit(() -> server.accept().getInputStream().readNBytes(data.length));
+      client.configureBlocking(false);
+      for (long sent = 0; sent < data.length; Thread.sleep(1)) {
+        sent += open("a").transferTo(sent, data.length, client);
+      }
+      return Arrays.equals(received.get(), data);
+    }
+  }
+
+  @Gives("[7, true]")
+  public static Object unmapping() throws Exception {
+    long free = new File("/").getFreeSpace();
+    Field unsafe = Class.forName("sun.misc.Unsafe").getDeclaredField("theUnsafe");
+    unsafe.setAccessible(true);
+    try (FileChannel file = open("a")) {
+      unsafe
+          .getType()
+          .getMethod("invokeCleaner", ByteBuffer.class)
+          .invoke(unsafe.get(null), file.map(READ_WRITE, 0, 1).put((byte) 7));
+    }
+    return List.of(
+        Files.readAllBytes(Path.of("a"))[0],
+        new File("a").delete() && free == new File("/").getFreeSpace());
+  }
+
+  @Gives("[a.log, a.log.lck]")
+  public static Object logFile() throws IOException {
+    new FileHandler("/tmp/a.log").flush();
+    return List.of(new File("/tmp").list());
+  }
+
+  @Gives("[true, false]")
+  public static Object closedStandardStream() throws IOException {
+    boolean wasOpen = FileDescriptor.err.valid();
+    new FileOutputStream(FileDescriptor.err).close();
+    return List.of(wasOpen, FileDescriptor.err.valid());
+  }
+
+  @Gives("true")
+  public static Object contentTypesOfItsOwn() throws IOException {
+    Files.writeString(
+        Files.createDirectory(Path.of("/etc")).resolve("mime.types"),
+        "text/" + Driver.host() + " own");
+    return ("text/" + Driver.host()).equals(Files.probeContentType(Path.of("a.own")));
   }
 
   @Gives("[3, 3, 3]")

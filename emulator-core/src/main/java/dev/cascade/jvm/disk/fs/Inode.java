@@ -122,6 +122,10 @@ public abstract class Inode {
   /** Called when a descriptor of it is closed. */
   protected void closed() {}
 
+  final boolean exists() {
+    return links > 0 || users > 0;
+  }
+
   long blocks() {
     return 0;
   }
@@ -153,7 +157,9 @@ public abstract class Inode {
 
     @Override
     public int linkCount() {
-      return 2 + (int) entries.values().stream().filter(Folder.class::isInstance).count();
+      return links == 0
+          ? 0
+          : 2 + (int) entries.values().stream().filter(Folder.class::isInstance).count();
     }
 
     @Override

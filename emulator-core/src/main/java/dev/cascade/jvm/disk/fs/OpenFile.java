@@ -31,9 +31,6 @@ public final class OpenFile {
     DSYNC
   }
 
-  /** A lock of fcntl(2), which belongs to a process. */
-  record Lock(FileTree owner, Inode node, long from, long size, boolean isShared) {}
-
   public final Inode node;
   private final FileTree tree;
   private final Set<Flag> flags;
@@ -123,32 +120,7 @@ public final class OpenFile {
     tree.host.change(file.path(), () -> file.resize(size));
   }
 
-  /** Returns false if another process holds a lock in the way. */
-  public boolean tryLock(long from, long size, boolean isShared) {
-    long length = size == 0 ? Long.MAX_VALUE : size;
-    for (Lock held : tree.volume.locks) {
-      if (held.node.equals(node)
-          && !held.owner.equals(tree)
-          && !(held.isShared && isShared)
-          && held.from - from < length
-          && from - held.from < held.size) {
-        return false;
-      }
-    }
-    return tree.volume.locks.add(new Lock(tree, node, from, length, isShared));
-  }
-
-  public void unlock(long from) {
-    tree.volume.locks.removeIf(held -> isOwn(held) && held.from == from);
-  }
-
-  private boolean isOwn(Lock held) {
-    return held.owner.equals(tree) && held.node.equals(node);
-  }
-
-  /** Also ends the locks that the process took through other descriptors, as POSIX demands. */
   public void close() {
-    tree.volume.locks.removeIf(this::isOwn);
     node.closed();
     tree.volume.release(node);
   }

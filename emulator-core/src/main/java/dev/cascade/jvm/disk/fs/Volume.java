@@ -43,7 +43,6 @@ public final class Volume implements HostFiles {
   final Journal journal = new Journal();
   final Inode.Folder root;
   final Set<RegularFile> mapped = new LinkedHashSet<>();
-  final List<OpenFile.Lock> locks = new ArrayList<>();
   long wallNanos;
   long unsyncedBytes;
 
@@ -83,6 +82,7 @@ public final class Volume implements HostFiles {
     }
     if (journal.isDue(nowNanos) || freedBytes > UNSYNCED_BYTES_MAX) {
       journal.commit(numbers);
+      dirty.keySet().stream().filter(file -> !file.exists()).toList().forEach(this::writeBack);
       freedBytes = 0;
     }
   }
@@ -92,7 +92,11 @@ public final class Volume implements HostFiles {
         .takeWhile(one -> one.getValue() <= dirtySinceNanos)
         .map(Map.Entry::getKey)
         .toList()
-        .forEach(file -> file.syncData(numbers, 0, Long.MAX_VALUE));
+        .forEach(this::writeBack);
+  }
+
+  private void writeBack(RegularFile file) {
+    file.syncData(numbers, 0, Long.MAX_VALUE);
   }
 
   public long usedBytes() {
@@ -127,7 +131,7 @@ public final class Volume implements HostFiles {
 
   /** Updates the sums after a change of a file's content, names or users. */
   void count(Inode node) {
-    boolean exists = (node.links > 0 || node.users > 0) && !node.isMounted();
+    boolean exists = node.exists() && !node.isMounted();
     long newBlocks = exists ? node.blocks() : 0;
     long newBytes =
         exists ? INODE_BYTES + (long) node.links * ENTRY_BYTES + node.contentBytes() : 0;
