@@ -4,6 +4,7 @@ import dev.cascade.engine.Guard;
 import dev.cascade.engine.agent.StuckThreads;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -157,6 +158,19 @@ final class Carrier extends Thread implements Guard.Deputy {
       LockSupport.park();
     }
     endOutside();
+  }
+
+  /** The engine finds the classes of messages by its thread's loader. */
+  static <T extends @Nullable Object> T callEngine(Callable<T> call) throws Exception {
+    Thread real = currentThread();
+    Thread waiting = real instanceof Carrier carrier ? carrier.engine : null;
+    ClassLoader own = real.getContextClassLoader();
+    real.setContextClassLoader(waiting == null ? own : waiting.getContextClassLoader());
+    try {
+      return call.call();
+    } finally {
+      real.setContextClassLoader(own);
+    }
   }
 
   private void giveBack() {

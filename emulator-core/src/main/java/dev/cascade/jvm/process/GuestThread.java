@@ -176,7 +176,7 @@ public final class GuestThread {
   public <T extends @Nullable Object> T systemCall(Callable<T> call) {
     leaveIfDead();
     try {
-      return Outside.get(call);
+      return Outside.get(() -> Carrier.callEngine(call));
     } finally {
       if (jvm.isHalted()) {
         var unused = stop();
