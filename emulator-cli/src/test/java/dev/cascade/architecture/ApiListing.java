@@ -171,6 +171,8 @@ final class ApiListing {
             "scenario.patch.ScenarioPatch",
             "models.code.JavaCode",
             "models.code.Host",
+            "models.jvm.JvmProgram",
+            "models.jvm.Driver",
             "models.pekko.PekkoNodes",
             "models.pekko.PekkoNode",
             "models.pekko.MembershipView",

@@ -248,7 +248,9 @@ class TidyTest {
         Pattern.compile(
             "\\bmodel:\\s*[\"']?" + Pattern.quote(model.name()) + "(?![\\w-])" + section);
     return !tree.has("config/scenarios")
-        || entry.matcher(tree.text("docs/models/pekko.md")).find() // these need a user's jars
+        || entry
+            .matcher(tree.text("docs/models/pekko.md") + tree.text("docs/models/jvm.md"))
+            .find() // these need a user's jars
         || tree.scenarios().stream().anyMatch(file -> entry.matcher(Tree.text(file)).find());
   }
 

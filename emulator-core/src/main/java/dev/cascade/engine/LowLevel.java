@@ -22,6 +22,9 @@ public interface LowLevel {
     /** Returns the machine's files, which its first caller creates. */
     HostFiles files(Supplier<HostFiles> first);
 
+    /** Forgets these files, as on a new machine. */
+    void erase();
+
     /** Makes a change as one effect; false if the process ends before it. */
     boolean write(String file, Runnable change);
 

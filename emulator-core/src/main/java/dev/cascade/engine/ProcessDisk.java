@@ -103,6 +103,11 @@ abstract class ProcessDisk {
     }
 
     @Override
+    public void erase() {
+      disk.host.disks().eraseFiles();
+    }
+
+    @Override
     public boolean write(String file, Runnable change) {
       disk.change(
           file,

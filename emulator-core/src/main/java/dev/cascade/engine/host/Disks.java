@@ -43,6 +43,10 @@ public final class Disks {
     return files;
   }
 
+  public void eraseFiles() {
+    files = null;
+  }
+
   /** A copy of some files for halted processes, which must still read what they write. */
   public FileTable scratchOf(FileTable table) {
     if (scratch == null) {

@@ -13,10 +13,17 @@ public final class ProcessSockets {
   final RandomStream random;
   final Set<IpSocket> open = new LinkedHashSet<>();
 
+  boolean hasListened;
+
   public ProcessSockets(GuestJvm jvm) {
     this.env = jvm.env();
     this.random = env.random("sockets");
     jvm.onEnd(this::closeAll);
+  }
+
+  /** Whether it has ever opened a port for connections. */
+  public boolean isServer() {
+    return hasListened;
   }
 
   private void closeAll() {

@@ -116,6 +116,7 @@ public final class SocketHooks {
   @Hook(at = INSTEAD, of = NET + "listen")
   public static void listen(FileDescriptor descriptor, int backlog) throws IOException {
     tcp(descriptor).listen(backlog);
+    GuestJvm.current().part(ProcessSockets.class).hasListened = true;
   }
 
   @Hook(at = INSTEAD, of = NET + "accept")

@@ -137,11 +137,11 @@ final class Jars {
     }
   }
 
-  /** Reports mistakes, each after the key or value that has it. */
+  /** Reports mistakes, each after the value that has it. */
   void check(JvmConfig config, BiConsumer<String, String> problems) {
     if (config.jars().isEmpty() && standard.isEmpty()) {
       problems.accept(
-          "main",
+          config.main(),
           "The program has no jars. Maybe jars: [app.jar, lib/*], or --models? In a JUnit test, use JvmProgram.");
       return;
     }
@@ -153,7 +153,12 @@ final class Jars {
 
   private void check(JvmConfig config, boolean isUpgraded, BiConsumer<String, String> problems) {
     String key = isUpgraded ? "upgradeTo" : "jars";
+    String where = config.main();
     try {
+      for (String named : isUpgraded ? config.upgradeTo() : config.jars()) {
+        where = named;
+        var unused = expand(named, config.relativeTo());
+      }
       ClassPath path = open(config, isUpgraded);
       Stream.concat(Stream.of(config.main()), config.setUp().stream().limit(isUpgraded ? 0 : 1))
           .filter(main -> !path.hasClass(main))
@@ -167,7 +172,7 @@ final class Jars {
                               isUpgraded ? "jars of upgradeTo" : key,
                               JarContents.adviceFor(main, path.paths()))));
     } catch (IllegalArgumentException wrong) {
-      problems.accept(key, String.valueOf(wrong.getMessage()));
+      problems.accept(where, String.valueOf(wrong.getMessage()));
     }
   }
 }

@@ -8,6 +8,7 @@ import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.disk.ProcessFiles;
 import dev.cascade.jvm.driver.DriverCalls;
 import dev.cascade.jvm.driver.ProgramException;
+import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.os.RestartOrder;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
@@ -45,10 +46,7 @@ final class JvmProcess implements GuestJvm.Observer {
   /** The state of a host that counts as recovered. */
   record Ready() {}
 
-  /**
-   * Follows a host's first JVMs from SETTING_UP, if it has a set-up, and then each one from
-   * STARTING.
-   */
+  /** A program passes these in order, but may skip some. Each exit leads to WAITING or DONE. */
   private enum Phase {
     /** A start is planned. */
     WAITING,
@@ -130,6 +128,7 @@ final class JvmProcess implements GuestJvm.Observer {
     } else {
       phase = Phase.SETTING_UP;
       reports.note("starts its set-up");
+      ((LowLevel) env).storage().erase(); // a fault may have cut an earlier one short
       down("Its set-up has not ended.");
       launch(setUp.get(0), setUp.subList(1, setUp.size()), false);
     }
@@ -152,9 +151,14 @@ final class JvmProcess implements GuestJvm.Observer {
             new Loaders(
                 path, config.classes() == JvmConfig.Classes.SHARED, Driver.class, config.opens()),
             this);
-    launcher.jvm().part(ProcessFiles.class).install(filled(config.files()));
+
     GuestJvm jvm = launcher.jvm();
     jvm.add(new DriverCalls(env, model.test(), this::withdraw));
+    try {
+      jvm.part(ProcessFiles.class).install(filled(config.files()));
+    } catch (IllegalArgumentException wrong) {
+      throw refusal(String.valueOf(wrong.getMessage()));
+    }
   }
 
   private boolean has(String mark) {
@@ -267,12 +271,11 @@ final class JvmProcess implements GuestJvm.Observer {
 
   @Override
   public void exited(int status) {
-    if (phase == Phase.SETTING_UP) {
-      Objects.requireNonNull(launcher).jvm().part(ProcessFiles.class).syncAll();
-    }
+    GuestJvm ended = Objects.requireNonNull(launcher).jvm();
     launcher = null;
     timers.cancelAll();
     if (phase == Phase.SETTING_UP) {
+      ended.part(ProcessFiles.class).syncAll();
       finishSetUp(status);
       return;
     }
@@ -287,6 +290,9 @@ final class JvmProcess implements GuestJvm.Observer {
     if (hasFailed || phase == Phase.TERMINATING) {
       startAfter(config.restartAfter());
     } else {
+      if (ended.part(ProcessSockets.class).isServer() && !env.isEnding()) {
+        down("It had opened a port, but exited with status 0, which no start follows.");
+      }
       recovered(Phase.DONE);
     }
   }
