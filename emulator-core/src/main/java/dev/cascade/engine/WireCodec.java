@@ -12,7 +12,7 @@ final class WireCodec {
   static Message copy(Message message) {
     WireMessage payload = (WireMessage) message.payload;
     byte[] bytes = WireFormat.write(payload);
-    WireMessage read = WireFormat.read(WireFormat.typeOf(payload), bytes);
+    WireMessage read = WireFormat.Type.of(payload).read(bytes);
     if (!read.equals(payload)) {
       throw new IllegalStateException(
           "The message ("

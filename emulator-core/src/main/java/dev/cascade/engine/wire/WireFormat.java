@@ -50,7 +50,7 @@ public final class WireFormat {
       this.reader = MAPPER.readerFor(type);
     }
 
-    static Type of(WireMessage message) {
+    public static Type of(WireMessage message) {
       return TYPES.get(
           message instanceof Enum<?> constant ? constant.getDeclaringClass() : message.getClass());
     }

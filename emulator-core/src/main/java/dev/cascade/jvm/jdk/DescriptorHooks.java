@@ -117,12 +117,6 @@ public final class DescriptorHooks {
     closeNumber(Descriptors.numberOf(descriptor));
   }
 
-  @Hook(at = INSTEAD, of = "java/io/FileDescriptor.close0", when = "isEmulated")
-  public static void closeAndInvalidate(FileDescriptor descriptor) throws IOException {
-    close(descriptor);
-    Descriptors.setNumber(descriptor, -1);
-  }
-
   @Hook(
       at = INSTEAD,
       of = {FILE + "closeIntFD", UNIX_FILE + "closeIntFD"},
