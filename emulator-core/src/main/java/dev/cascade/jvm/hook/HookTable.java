@@ -3,8 +3,10 @@ package dev.cascade.jvm.hook;
 import static org.objectweb.asm.Opcodes.ACC_ABSTRACT;
 import static org.objectweb.asm.Opcodes.ACC_FINAL;
 import static org.objectweb.asm.Opcodes.ACC_NATIVE;
+import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
 import static org.objectweb.asm.Opcodes.ACC_PROTECTED;
 import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
@@ -56,6 +58,32 @@ public final class HookTable {
         add(confines);
       }
     }
+    for (List<Native> named : nativesByName.values()) {
+      List.copyOf(named).stream()
+          .filter(
+              one -> (one.method.access & (ACC_NATIVE | ACC_STATIC | ACC_PRIVATE)) == ACC_NATIVE)
+          .forEach(one -> coverAbove(one.owner, one));
+    }
+  }
+
+  /**
+   * A call may name the abstract method that a native one implements, and would escape its hooks.
+   */
+  private void coverAbove(String owner, Native below) {
+    ClassNode type = JdkClasses.outline(owner);
+    if (type == null || type.superName == null) {
+      return;
+    }
+    for (MethodNode method : type.methods) {
+      if ((method.access & ACC_ABSTRACT) != 0
+          && method.name.equals(below.method.name)
+          && method.desc.equals(below.method.desc)) {
+        List<Rule> rules = nativeOf(type, method).rules();
+        rules.addAll(rules.isEmpty() ? below.rules : List.of());
+      }
+    }
+    coverAbove(type.superName, below);
+    type.interfaces.forEach(above -> coverAbove(above, below));
   }
 
   /** The hooks for which this JDK should have a target, and has none. */
