@@ -123,6 +123,7 @@ public final class Launcher {
 
   private void runMain(Properties properties) {
     setUpJdk(properties);
+    jvm.launch().properties().forEach(RefusalHooks::startWithProperty);
     Internals.call(findMain(), (Object) jvm.launch().arguments().toArray(String[]::new));
     status = 0;
   }
@@ -134,7 +135,6 @@ public final class Launcher {
     Statics.set("java/lang/System", "props", properties);
     Statics.set("java/lang/ApplicationShutdownHooks", "hooks", new IdentityHashMap<>());
     Statics.set("java/io/DeleteOnExitHook", "files", new LinkedHashSet<>());
-    jvm.launch().properties().forEach(RefusalHooks::startWithProperty);
     // The JDK reads these before main, so that a later change has no effect.
     Object unused = Statics.get("jdk/internal/util/StaticProperty", "JAVA_HOME");
     unused = Charset.defaultCharset();

@@ -10,6 +10,7 @@ enum Entry {
   BEGIN_OUTSIDE("beginOutside", "(Z)V"),
   END_OUTSIDE("endOutside", "()V"),
   REFUSE_NATIVE("refuseNative", "(Ljava/lang/String;)V"),
+  REFUSE_WRITE("refuseWrite", "(Ljava/lang/String;)V"),
   INHERITS("inherits", "(Ljava/lang/Object;Ljava/lang/String;)Z"),
   ENTER("enter", "(Ljava/lang/Object;)V"),
   ENTER_JDK_BLOCK("enterJdkBlock", "(Ljava/lang/Object;)V"),

@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -166,6 +167,11 @@ public final class HookTable {
     return isMatched;
   }
 
+  /** The methods without a body that have a hook, or are refused. */
+  List<Native> natives() {
+    return nativesByName.values().stream().flatMap(List::stream).toList();
+  }
+
   private void add(Confines confines) {
     for (String owner : confines.value()) {
       ClassNode type = JdkClasses.outline(owner);
@@ -175,8 +181,24 @@ public final class HookTable {
                 method ->
                     (method.access & ACC_NATIVE) != 0
                         && !List.of(confines.harmless()).contains(method.name))
-            .forEach(method -> nativeOf(type, method));
+            .forEach(method -> confine(type, method));
       }
+    }
+  }
+
+  /** A call may also name the abstract method that it implements. */
+  private void confine(ClassNode type, MethodNode method) {
+    nativeOf(type, method);
+    for (String name :
+        Stream.concat(Stream.of(type.superName), type.interfaces.stream()).toList()) {
+      ClassNode parent = Objects.requireNonNull(JdkClasses.outline(name));
+      parent.methods.stream()
+          .filter(
+              one ->
+                  (one.access & ACC_ABSTRACT) != 0
+                      && one.name.equals(method.name)
+                      && one.desc.equals(method.desc))
+          .forEach(one -> nativeOf(parent, one));
     }
   }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
@@ -24,6 +25,7 @@ import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -121,7 +123,7 @@ public final class JdkRewriter {
     return false;
   }
 
-  /** Looks for a monitor, or for an initializer that has yet to run. */
+  /** Looks for a monitor, a write to a shared field, or an initializer that has yet to run. */
   private static final class MonitorScan extends ClassVisitor {
     private final boolean isInitialized;
     private boolean isConcerned;
@@ -142,6 +144,14 @@ public final class JdkRewriter {
             @Override
             public void visitInsn(int opcode) {
               isConcerned |= opcode == MONITORENTER;
+            }
+
+            @Override
+            public void visitFieldInsn(int opcode, String owner, String field, String type) {
+              isConcerned |=
+                  opcode == Opcodes.PUTSTATIC
+                      && !name.equals(Code.INITIALIZER)
+                      && !SharedStatics.isListed(owner, field);
             }
           };
     }
@@ -183,6 +193,10 @@ public final class JdkRewriter {
       Integer slot = JdkStatics.slot(field.owner, field.name);
       if (slot != null) {
         body.replaceIf(field, Code.of(Entry.IS_EMULATED.call()), StaticLayout.access(field, slot));
+      } else if (SharedStatics.refuses(body.method, field)) {
+        body.before(
+            field,
+            Code.of(new LdcInsnNode(field.owner + "." + field.name), Entry.REFUSE_WRITE.call()));
       }
     } else if (node.getOpcode() == MONITORENTER) {
       body.before(node, Code.of(new InsnNode(DUP), Entry.ENTER_JDK_BLOCK.call()));

@@ -28,7 +28,12 @@ public final class ChanceHooks {
 
   private ChanceHooks() {}
 
-  @Hook(at = INSTEAD, of = "java/util/Random.seedUniquifier")
+  @Hook(
+      at = INSTEAD,
+      of = {
+        "java/util/Random.seedUniquifier",
+        "jdk/internal/util/random/RandomSupport.initialSeed"
+      })
   public static long seed() {
     return GuestJvm.current().draw(PLAIN);
   }

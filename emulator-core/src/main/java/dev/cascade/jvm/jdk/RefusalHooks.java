@@ -47,6 +47,14 @@ public final class RefusalHooks {
                 .formatted(method.replace('/', '.')));
   }
 
+  @Hook(at = ENTRY)
+  public static void refuseWrite(String field) {
+    throw GuestJvm.current()
+        .refuse(
+            "The program changes a static field of the JDK (%s), which all processes would share. Please report this stack."
+                .formatted(field.replace('/', '.')));
+  }
+
   @Hook(at = BEFORE, of = "java/lang/ProcessImpl.start")
   public static void startProcess(String[] command) {
     throw GuestJvm.current()
@@ -132,7 +140,9 @@ public final class RefusalHooks {
         "java/awt/Toolkit.getDefaultToolkit",
         "java/awt/GraphicsEnvironment.getLocalGraphicsEnvironment",
         "sun/awt/AppContext.getAppContext",
-        "sun/java2d/Disposer.addRecord"
+        "sun/java2d/Disposer.addRecord",
+        "sun/java2d/Disposer.addObjectRecord",
+        "sun/java2d/Disposer.addReference"
       })
   public static void graphics() {
     throw refuseUse("AWT");

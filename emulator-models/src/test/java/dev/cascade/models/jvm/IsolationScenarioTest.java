@@ -2,17 +2,25 @@ package dev.cascade.models.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.hook.JdkStatics;
+import dev.cascade.jvm.hook.StaticLayout;
 import java.io.ObjectInputFilter;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
 import java.security.Security;
 import java.sql.DriverManager;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.TimeZone;
+import java.util.TreeSet;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -47,6 +55,45 @@ class IsolationScenarioTest {
     List<Object> before = realState();
     Probes.assertGives(StateProbes.class, probe, expected(probe));
     assertThat(realState()).isEqualTo(before);
+  }
+
+  /** Reads the static fields that its arguments name, each after its class. */
+  static final class FieldReader {
+    public static void main(String[] names) throws ReflectiveOperationException {
+      int read = 0;
+      for (int i = 0; i < names.length; i += 2) {
+        Field field = Class.forName(names[i]).getDeclaredField(names[i + 1]);
+        field.setAccessible(true);
+        try {
+          var unused = field.get(null);
+          read++;
+        } catch (LinkageError failed) {
+          System.out.println("result: " + field + " " + failed + " " + failed.getCause());
+        }
+      }
+      System.out.println("result: " + read);
+    }
+  }
+
+  @Test
+  @Tag("incident")
+  void processCanRepeatEachListedInitializer() {
+    List<String> names = new ArrayList<>();
+    Set<String> packages = new TreeSet<>();
+    for (StaticLayout layout : JdkStatics.layouts()) {
+      Class<?> type = Internals.type(layout.name());
+      packages.add(type.getModule().getName() + "/" + type.getPackageName());
+      Stream.of(type.getDeclaredFields())
+          .filter(field -> layout.slot(field.getName()) != null)
+          .findFirst()
+          .ifPresent(field -> names.addAll(List.of(type.getName(), field.getName())));
+    }
+    JvmProgram program =
+        JvmProgram.of("app", 1)
+            .main(FieldReader.class, names.toArray(String[]::new))
+            .opens(packages.toArray(String[]::new));
+
+    assertThat(Probes.results(program)).containsExactly(String.valueOf(names.size() / 2));
   }
 
   @Tag("long")

@@ -11,11 +11,18 @@ import java.lang.invoke.MethodType;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
+import java.nio.ByteBuffer;
+import java.nio.channels.AsynchronousFileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.Provider;
 import java.security.SecureRandom;
 import java.security.Security;
 import java.sql.DriverManager;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.Date;
@@ -220,6 +227,24 @@ final class StateProbes {
                 lookup
                     .bind(Runtime.getRuntime(), "maxMemory", MethodType.methodType(long.class))
                     .invoke());
+  }
+
+  @Gives("3")
+  public static Object writesAFileAsynchronously() throws Exception {
+    try (AsynchronousFileChannel file =
+        AsynchronousFileChannel.open(
+            Files.createTempFile("probe", ""),
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE)) {
+      return file.write(ByteBuffer.allocate(3), 0).get();
+    }
+  }
+
+  @Gives("0")
+  public static Object fileTimeFollowsTheClock() throws Exception {
+    Path file = Files.createTempFile("probe", "");
+    file.toFile().deleteOnExit();
+    return Duration.between(Files.getLastModifiedTime(file).toInstant(), Instant.now()).toHours();
   }
 
   static final class Template {

@@ -1,0 +1,179 @@
+package dev.cascade.models.jvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.tools.attach.spi.AttachProvider;
+import java.awt.Toolkit;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.rmi.server.ObjID;
+import java.util.Calendar;
+import java.util.Map;
+import java.util.Objects;
+import java.util.prefs.Preferences;
+import javax.management.ObjectName;
+import jdk.jfr.FlightRecorder;
+import jdk.jfr.Recording;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A feature of the JDK that a process cannot have fails the run with the program's line. */
+@OnLinux
+class JdkRefusalScenarioTest {
+  @SuppressWarnings("removal") // old programs still use these
+  static final class Uses {
+    private Uses() {}
+
+    public static Object childProcess() {
+      try {
+        return new ProcessBuilder("no-such-program").start();
+      } catch (Throwable swallowed) {
+        return "caught";
+      }
+    }
+
+    public static void heapDump() throws IOException {
+      ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class).dumpHeap("", true);
+    }
+
+    public static Object diagnosticCommand() throws Exception {
+      return ManagementFactory.getPlatformMBeanServer()
+          .invoke(
+              new ObjectName("com.sun.management:type=DiagnosticCommand"), "vmUptime", null, null);
+    }
+
+    public static Object preferences() {
+      return Preferences.userNodeForPackage(Uses.class);
+    }
+
+    public static Object recording() {
+      return FlightRecorder.isAvailable() ? "available" : new Recording();
+    }
+
+    public static Object attach() {
+      return AttachProvider.providers();
+    }
+
+    public static Object toolkit() {
+      return Toolkit.getDefaultToolkit();
+    }
+
+    public static Object remoteObject() {
+      return new ObjID();
+    }
+
+    public static void securityManager() {
+      System.setSecurityManager(new SecurityManager());
+    }
+
+    public static void property() {
+      System.setProperty("java.locale.providers", "CLDR");
+    }
+
+    @SuppressWarnings("deprecation")
+    public static void unlistedField() {
+      java.rmi.server.LogStream.setDefaultStream(System.err);
+    }
+
+    /** Plants a leak: the second process finds the first one's thread in a table of the JDK. */
+    @SuppressWarnings("unchecked") // the table is a map
+    public static void foreignThread() throws Exception {
+      Field table = Calendar.class.getDeclaredField("cachedLocaleData");
+      table.setAccessible(true);
+      Map<Object, Object> shared = (Map<Object, Object>) table.get(null);
+      if (shared.remove("probe") instanceof Thread other) {
+        other.interrupt();
+      }
+      shared.put("probe", Thread.currentThread());
+      Thread.sleep(10_000);
+    }
+
+    public static Object library() {
+      try {
+        System.loadLibrary("probe");
+        return "loaded";
+      } catch (UnsatisfiedLinkError missing) {
+        return missing.getMessage();
+      }
+    }
+
+    public static Object linker() throws ReflectiveOperationException {
+      try {
+        return Class.forName("java.lang.foreign.Linker").getMethod("nativeLinker").invoke(null);
+      } catch (InvocationTargetException thrown) {
+        return thrown.getCause();
+      }
+    }
+  }
+
+  private static void assertRefused(String probe, String reason) {
+    assertThat(Probes.failureOf(Uses.class, probe))
+        .containsIgnoringWhitespaces(reason)
+        .containsPattern(probe + "\\(JdkRefusalScenarioTest.java:\\d+");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "childProcess, starts a process (no-such-program)",
+    "heapDump, a heap dump",
+    "diagnosticCommand, a diagnostic command",
+    "preferences, java.util.prefs",
+    "recording, the Flight Recorder",
+    "attach, the Attach API",
+    "toolkit, AWT",
+    "remoteObject, RMI",
+    "property, (java.locale.providers)",
+    "unlistedField, (java.rmi.server.LogStream.defaultStream)"
+  })
+  void refusesWithTheLine(String probe, String reason) {
+    assertRefused(probe, reason);
+  }
+
+  @Test
+  @EnabledForJreRange(max = JRE.JAVA_23)
+  void refusesASecurityManager() {
+    assertRefused("securityManager", "a security manager");
+  }
+
+  private static String failureOf(JvmProgram program) {
+    return Objects.requireNonNull(Probes.run(program).end().failure(), "The run passed.").message();
+  }
+
+  @Test
+  void refusesAPropertyOfTheCommandLine() {
+    assertThat(
+            failureOf(
+                Probes.program("app", 1, Uses.class, "library")
+                    .property("java.system.class.loader", "Own")))
+        .contains("(java.system.class.loader)");
+  }
+
+  @Test
+  void refusesTheThreadOfAnotherProcess() {
+    assertThat(
+            failureOf(
+                Probes.program("app", 2, Uses.class, "foreignThread").opens("java.base/java.util")))
+        .containsIgnoringWhitespaces("thread (main) of another process")
+        .contains("foreignThread(JdkRefusalScenarioTest.java:");
+  }
+
+  @Test
+  void nativeLibraryIsMissing() {
+    Probes.assertGives(Uses.class, "library", "Native code (probe) is not emulated.");
+  }
+
+  @Test
+  @EnabledForJreRange(min = JRE.JAVA_21)
+  void foreignLinkerIsUnsupported() {
+    Probes.assertGives(
+        Uses.class,
+        "linker",
+        "java.lang.UnsupportedOperationException: Native code (the foreign linker) is not emulated.");
+  }
+}
