@@ -10,6 +10,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.rmi.server.ObjID;
+import java.security.Security;
 import java.util.Calendar;
 import java.util.Map;
 import java.util.Objects;
@@ -73,6 +74,7 @@ class JdkRefusalScenarioTest {
     }
 
     public static void property() {
+      Security.setProperty("crypto.policy", Security.getProperty("crypto.policy")); // no change
       System.setProperty("java.locale.providers", "CLDR");
     }
 
