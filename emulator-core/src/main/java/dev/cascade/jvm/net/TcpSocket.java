@@ -9,6 +9,7 @@ import dev.cascade.jvm.tcp.Label;
 import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.node.Address;
+import dev.cascade.node.Caption;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.net.BindException;
@@ -108,6 +109,11 @@ final class TcpSocket extends IpSocket {
 
   private void attach(Socket socket) {
     connection = socket;
+    socket.labelFin(
+        new Label(
+            ":" + serverPort() + "/close",
+            (isServer ? "close from :" : "close to :") + serverPort(),
+            Caption.Role.DRAWN));
     configure();
     socket.onChange(
         () -> {
@@ -273,7 +279,11 @@ final class TcpSocket extends IpSocket {
   }
 
   private Label label(int length) {
-    return label(length, isServer, (isServer ? local : remote).port());
+    return label(length, isServer, serverPort());
+  }
+
+  private int serverPort() {
+    return (isServer ? local : remote).port();
   }
 
   void shutdown(boolean input, boolean output) {

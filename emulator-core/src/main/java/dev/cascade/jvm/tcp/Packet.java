@@ -67,7 +67,9 @@ public sealed interface Packet extends WireMessage {
 
     @Override
     public Caption caption() {
-      return bytes.isEmpty() ? Caption.HIDDEN : frame.caption(List.of(to, number));
+      return bytes.isEmpty() && frame.type().isEmpty()
+          ? Caption.HIDDEN
+          : frame.caption(List.of(to, number));
     }
   }
 

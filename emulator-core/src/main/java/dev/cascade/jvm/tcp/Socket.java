@@ -68,6 +68,7 @@ public final class Socket {
   private final ByteQueue unread = new ByteQueue();
   private int sendBufferBytes = BUFFER_BYTES;
   private int receiveBufferBytes = BUFFER_BYTES;
+  private Label finLabel = Label.NONE;
   private boolean hasWindow;
   private long peerLimit = Long.MAX_VALUE;
   private long sentBytes;
@@ -103,6 +104,11 @@ public final class Socket {
   /** Lets a server drop its client's packets, the handshake's last one too, until it has room. */
   public void establishIf(BooleanSupplier admits) {
     admission = admits;
+  }
+
+  /** Lets diagrams show the end of its stream. */
+  public void labelFin(Label label) {
+    finLabel = label;
   }
 
   /** Sizes the buffers, and keeps to the peer's receive window; the peer must do the same. */
@@ -299,7 +305,7 @@ public final class Socket {
   }
 
   public void shutdownOutput() {
-    write(Part.FIN, "", Label.NONE);
+    write(Part.FIN, "", finLabel);
   }
 
   /** The application lets go; the kernel still delivers what it has written. */

@@ -28,7 +28,7 @@ final class TlsPair {
   /** More than the records of a handshake. */
   private static final int ROUNDS = 30;
 
-  private final SSLContext context = SSLContext.getInstance("TLS");
+  final SSLContext context = SSLContext.getInstance("TLS");
   private final CRC32 wire = new CRC32();
 
   TlsPair() throws Exception {
