@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
@@ -181,24 +180,8 @@ public final class HookTable {
                 method ->
                     (method.access & ACC_NATIVE) != 0
                         && !List.of(confines.harmless()).contains(method.name))
-            .forEach(method -> confine(type, method));
+            .forEach(method -> nativeOf(type, method));
       }
-    }
-  }
-
-  /** A call may also name the abstract method that it implements. */
-  private void confine(ClassNode type, MethodNode method) {
-    nativeOf(type, method);
-    for (String name :
-        Stream.concat(Stream.of(type.superName), type.interfaces.stream()).toList()) {
-      ClassNode parent = Objects.requireNonNull(JdkClasses.outline(name));
-      parent.methods.stream()
-          .filter(
-              one ->
-                  (one.access & ACC_ABSTRACT) != 0
-                      && one.name.equals(method.name)
-                      && one.desc.equals(method.desc))
-          .forEach(one -> nativeOf(parent, one));
     }
   }
 
