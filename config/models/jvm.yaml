@@ -60,7 +60,8 @@ restartAfter: 5s
 # as 500ms)
 readyAfter: 5s
 
-# Time from SIGTERM until SIGKILL; the default is that of Kubernetes. (a duration such as 500ms)
+# Time that shutdown hooks have after SIGTERM; the default is that of Kubernetes. (a duration such
+# as 500ms)
 grace: 30s
 
 # How each start gets its own static fields. If absent, a run has fresh classes, and a search has

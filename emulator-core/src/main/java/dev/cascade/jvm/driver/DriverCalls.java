@@ -5,6 +5,8 @@ import dev.cascade.history.Invocation;
 import dev.cascade.history.SequentialOperation;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.hook.JdkClasses;
+import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Threads;
 import dev.cascade.node.Env;
@@ -53,6 +55,13 @@ public final class DriverCalls {
 
   public void publish(Object state) {
     Object copy = ValueCopy.of(state, test);
+    if (JdkClasses.contains(copy.getClass().getModule())
+        && !JdkClasses.contains(state.getClass().getModule())) {
+      throw GuestJvm.current()
+          .refuse(
+              "A published collection (%s) would lose its class, by which invariants find it. Maybe put it into a record?"
+                  .formatted(state.getClass().getName()));
+    }
     GuestThread.current().systemRun(() -> env.publish(new Copied(copy)));
   }
 

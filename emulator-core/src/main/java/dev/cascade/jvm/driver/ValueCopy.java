@@ -104,8 +104,14 @@ final class ValueCopy {
   private final ClassLoader test;
   private int depth;
   private int parts;
+  private int constants;
 
   private record Slot(String name, Class<?> type, MethodHandle getter, MethodHandle setter) {
+    boolean mayHoldHashCodes() {
+      return (type == int.class || type == int[].class)
+          && name.toLowerCase(Locale.ROOT).contains("hash");
+    }
+
     static Slot of(Field field) {
       try {
         return new Slot(
@@ -186,6 +192,7 @@ final class ValueCopy {
 
   private Object copy(Object value) throws NoCopyException, ReflectiveOperationException {
     if (value instanceof Enum<?> constant) {
+      constants++;
       return constant(inTest(constant.getDeclaringClass()).getField(constant.name()));
     } else if (value instanceof Record) {
       return object(value);
@@ -308,6 +315,7 @@ final class ValueCopy {
     Class<?> type = inTest(value.getClass());
     Optional<Field> singleton = singletonOf(type);
     if (singleton.isPresent()) {
+      constants++;
       return constant(singleton.get());
     }
     requireValue(value, type);
@@ -319,6 +327,7 @@ final class ValueCopy {
     }
     Object copy = stamped(UNSAFE.allocateInstance(type));
     @Nullable Object[] contents = new Object[to.size()];
+    int constantsBefore = constants;
     for (int i = 0; i < contents.length; i++) {
       Slot slot = to.get(i);
       Object content = part(Internals.call(from.get(i).getter(), value));
@@ -333,6 +342,11 @@ final class ValueCopy {
     }
     boolean isOurs =
         type.isRecord() && type == value.getClass(); // a bundled operation hashes its values
+    if (!isOurs && constants > constantsBefore && to.stream().anyMatch(Slot::mayHoldHashCodes)) {
+      throw new NoCopyException(
+          type,
+          "it seems to store the hash code of an enum, which has another in the test. Maybe use the enum's name, or a collection of the JDK?");
+    }
     return isOurs
         ? Internals.call(
             Internals.LOOKUP.unreflectConstructor(

@@ -54,7 +54,8 @@ public record JvmConfig(
         @Guess("an election and a short catch-up")
         @JsonProperty(defaultValue = "5s")
         Duration readyAfter,
-    @JsonPropertyDescription("Time from SIGTERM until SIGKILL; the default is that of Kubernetes.")
+    @JsonPropertyDescription(
+            "Time that shutdown hooks have after SIGTERM; the default is that of Kubernetes.")
         @JsonProperty(defaultValue = "30s")
         Duration grace,
     @JsonPropertyDescription(

@@ -151,6 +151,14 @@ class DriverScenarioTest {
       Driver.publish(new Box(new OwnException()));
     }
 
+    static void storedHash() {
+      Driver.publish(new Box(new scala.collection.immutable.HashSet<Role>().incl(Role.LEADER)));
+    }
+
+    static void ownCollection() {
+      Driver.publish(new ArrayList<String>() {});
+    }
+
     static void thread() {
       Driver.invoke("call").ok(Thread.currentThread());
     }
@@ -261,6 +269,8 @@ class DriverScenarioTest {
     "lambda, A value (a lambda) cannot be passed",
     "cycle, it has a cycle",
     "identity, it lacks equals",
+    "storedHash, the hash code of an enum",
+    "ownCollection, would lose its class",
     "thread, it is no plain value",
     "badConfiguration, Its last lines: dataDir is not set",
     "lingers, never starts. Its main thread threw java.lang.IllegalStateException: no port",
