@@ -99,6 +99,18 @@ public final class Guard {
 
   /** A thread that works while another one waits for it; no API. */
   public interface Deputy {
+    /** Returns the thread itself or its handler of exceptions, if that is one; else null. */
+    static @Nullable Deputy of(Thread thread) {
+      Object candidate = thread instanceof Deputy ? thread : thread.getUncaughtExceptionHandler();
+      return candidate instanceof Deputy deputy ? deputy : null;
+    }
+
+    /** Whether a thread works for another one now. */
+    static boolean isAtWork(Thread thread, Thread waiting) {
+      Deputy deputy = of(thread);
+      return deputy != null && deputy.worksFor(waiting);
+    }
+
     boolean worksFor(Thread waiting);
 
     /** Whether it has got on since the last question, so that its long turn is not stuck. */
@@ -109,8 +121,7 @@ public final class Guard {
 
   private boolean isAtWork() {
     Thread current = Thread.currentThread();
-    return working
-        && (current == owner || (current instanceof Deputy deputy && deputy.worksFor(owner)));
+    return working && (current == owner || Deputy.isAtWork(current, owner));
   }
 
   boolean hasFailed() {
@@ -295,7 +306,8 @@ public final class Guard {
   synchronized void stuck(String actor) {
     StuckTurn turn = StuckTurn.of(owner);
     String message = turn.describe(actor);
-    if (!working || (!isStuck && turn.thread() instanceof Deputy deputy && deputy.hasAdvanced())) {
+    Deputy deputy = Deputy.of(turn.thread());
+    if (!working || (!isStuck && deputy != null && deputy.hasAdvanced())) {
       return;
     }
     if (wasStopped) {

@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /** The thread of a turn that does not end, and its stack. */
@@ -16,9 +17,10 @@ record StuckTurn(Thread thread, List<StackTraceElement> stack) {
   static StuckTurn of(Thread owner) {
     Thread busy =
         Thread.getAllStackTraces().keySet().stream()
-            .filter(other -> other instanceof Guard.Deputy deputy && deputy.worksFor(owner))
+            .filter(other -> Guard.Deputy.isAtWork(other, owner))
             .findAny()
-            .orElse(owner);
+            // No list has the virtual threads.
+            .orElse(LockSupport.getBlocker(owner) instanceof Thread mounted ? mounted : owner);
     return new StuckTurn(busy, List.of(busy.getStackTrace()));
   }
 

@@ -7,6 +7,7 @@ import dev.cascade.jvm.classes.GeneratedClasses;
 import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.classes.LoadingHooks;
 import dev.cascade.jvm.classes.SharingHooks;
+import dev.cascade.jvm.classes.TraceHooks;
 import dev.cascade.jvm.disk.AttributeHooks;
 import dev.cascade.jvm.disk.FileChannelHooks;
 import dev.cascade.jvm.disk.FileGuards;
@@ -68,6 +69,7 @@ public final class Installation implements ClassFileTransformer {
           SharingHooks.class,
           GeneratedClasses.class,
           AgentHooks.class,
+          TraceHooks.class,
           // Network
           SocketHooks.class,
           DatagramHooks.class,

@@ -55,7 +55,7 @@ public final class Launcher {
    */
   public Launcher(Env<Object> env, Launch launch, Loaders loaders, GuestJvm.Observer observer) {
     this.loaders = loaders;
-    this.jvm = new GuestJvm(env, launch, loaders::layout, observer);
+    this.jvm = new GuestJvm(env, launch, loaders::layout, loaders.areShared(), observer);
     jvm.add(new ClockHooks());
     jvm.add(new CollectorHooks(jvm));
     jvm.add(loaders);

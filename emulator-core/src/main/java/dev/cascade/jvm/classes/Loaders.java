@@ -54,6 +54,10 @@ public final class Loaders {
     return system;
   }
 
+  public boolean areShared() {
+    return system.shared != null;
+  }
+
   public ClassPath path() {
     return system.path;
   }

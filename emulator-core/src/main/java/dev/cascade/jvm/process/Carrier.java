@@ -1,29 +1,29 @@
 package dev.cascade.jvm.process;
 
+import static dev.cascade.jvm.hook.Internals.UNSAFE;
+
 import dev.cascade.engine.Guard;
-import dev.cascade.engine.agent.StuckThreads;
-import java.util.Deque;
+import dev.cascade.jvm.hook.Internals;
 import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentLinkedDeque;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A real thread that keeps the stack of an emulated one. It runs only while the engine's thread
- * waits for it.
- */
-final class Carrier extends Thread implements Guard.Deputy {
-  /** How often the engine looks whether a running carrier has stopped at a real lock. */
-  private static final long LOOK_NANOS = 500_000_000;
+/** Keeps the stack of an emulated thread. It runs only while the engine's thread waits for it. */
+abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler {
+  /** From Java 24 on a virtual thread can wait with a monitor (JEP 491); we test with 25. */
+  private static final @Nullable Class<?> VIRTUAL =
+      Runtime.version().feature() >= 25 && !Hangs.IS_DEBUGGED
+          ? Internals.type("java/lang/VirtualThread")
+          : null;
 
-  /** An idle carrier ends after this real time. */
-  private static final long IDLE_NANOS = 5_000_000_000L;
+  private static final long SCHEDULER =
+      VIRTUAL == null ? 0 : UNSAFE.objectFieldOffset(VIRTUAL, "scheduler");
 
-  /** Twice HotSpot's default on Linux, as hooks and the engine need frames too. */
-  private static final long STACK_BYTES = 2 << 20;
-
-  private static final Deque<Carrier> IDLE = new ConcurrentLinkedDeque<>();
+  static {
+    // Resolves what current() needs, as loading a class calls that.
+    var unused =
+        schedulerOf(VIRTUAL == null ? Thread.currentThread() : new VirtualCarrier().thread());
+  }
 
   /** The thread that it carries. */
   @Nullable GuestThread guest;
@@ -31,141 +31,123 @@ final class Carrier extends Thread implements Guard.Deputy {
   /** The same, but null while it is outside the emulation. */
   @Nullable GuestThread inside;
 
+  volatile boolean hasBaton;
+
+  /** The thread that has last given it a turn; null if that has given it up. */
+  volatile @Nullable Thread engine;
+
   private int outsideDepth = 1;
-  private volatile boolean hasBaton;
-  private volatile @Nullable Thread engine;
   private boolean waitsAtMonitor;
-  private boolean isRetired;
   private int classesSeen;
 
-  private Carrier() {
-    super(null, null, "cascade-carrier", STACK_BYTES, false);
-  }
-
+  /**
+   * A virtual thread cannot wait inside a real static initializer, so it serves only shared
+   * classes.
+   */
   static Carrier of(GuestThread guest) {
-    Carrier carrier = IDLE.pollFirst();
-    if (carrier == null) {
-      carrier = new Carrier();
-      carrier.setDaemon(true);
-      carrier.setContextClassLoader(ClassLoader.getPlatformClassLoader());
-      carrier.start();
-    }
+    Carrier carrier =
+        VIRTUAL != null && guest.jvm().hasSharedClasses()
+            ? new VirtualCarrier()
+            : PlatformCarrier.take();
     carrier.guest = guest;
     if (Hangs.IS_DEBUGGED) {
-      carrier.setName(guest.jvm().env().host().name() + " " + guest.thread().getName());
+      carrier.thread().setName(guest.jvm().env().host().name() + " " + guest.thread().getName());
     }
     return carrier;
   }
 
-  @Override
-  public void run() {
-    while (!isRetired && awaitGuest()) {
-      try {
-        endOutside();
-        Objects.requireNonNull(guest).live();
-      } finally {
-        inside = null;
-        outsideDepth = 1;
-        guest = null;
-        isRetired = StuckThreads.isStuck();
-        giveBack();
-      }
-    }
-    StuckThreads.release();
+  /** Returns null for an ordinary thread. */
+  static @Nullable Carrier current() {
+    Thread real = Thread.currentThread();
+    return real instanceof PlatformCarrier.Real own ? own.carrier : schedulerOf(real);
   }
 
-  private boolean awaitGuest() {
-    long end = System.nanoTime() + IDLE_NANOS;
-    while (!hasBaton) {
-      if (System.nanoTime() - end > 0 && IDLE.removeLastOccurrence(this)) {
-        return false;
-      }
-      LockSupport.parkNanos(IDLE_NANOS);
-    }
-    return true;
+  private static @Nullable Carrier schedulerOf(Thread real) {
+    return real.getClass() == VIRTUAL
+            && UNSAFE.getReference(real, SCHEDULER) instanceof VirtualCarrier own
+        ? own
+        : null;
   }
 
-  void beginOutside(boolean isWanted) {
+  /** The real thread. */
+  abstract Thread thread();
+
+  /**
+   * Lets the real thread run until it gives the baton back.
+   *
+   * @param isAtMonitor whether only an interrupt wakes it
+   * @return null, or why it hangs
+   */
+  abstract @Nullable String run(GuestJvm jvm, boolean isAtMonitor);
+
+  /** Gives the baton back, and waits for it; returns false at once if that is impossible here. */
+  abstract boolean pause(@Nullable Object monitor);
+
+  /** Lets it run until it waits or ends; returns null, or why it can do neither. */
+  final @Nullable String takeTurn() {
+    engine = Thread.currentThread();
+    String hang = run(Objects.requireNonNull(guest).jvm(), waitsAtMonitor);
+    if (hang != null) {
+      engine = null;
+    }
+    return hang;
+  }
+
+  /**
+   * Waits for its next turn; returns false if it cannot.
+   *
+   * @param monitor a real one that it holds, and gives up meanwhile
+   */
+  final boolean suspend(@Nullable Object monitor) {
+    beginOutside(true);
+    waitsAtMonitor = monitor != null;
+    boolean hasWaited = pause(monitor);
+    waitsAtMonitor = false;
+    endOutside();
+    return hasWaited;
+  }
+
+  /** A notify would need the monitor, and wake others too. */
+  static void awaitInterrupt(@Nullable Object monitor) {
+    try {
+      while (monitor != null) {
+        monitor.wait();
+      }
+    } catch (InterruptedException resumed) {
+      // It has the baton again.
+    }
+  }
+
+  /** Runs the guest from its start to its end. */
+  final void carry() {
+    try {
+      endOutside();
+      Objects.requireNonNull(guest).live();
+    } finally {
+      inside = null;
+      outsideDepth = 1;
+      guest = null;
+    }
+  }
+
+  final void beginOutside(boolean isWanted) {
     if (isWanted || outsideDepth > 0) {
       outsideDepth++;
       inside = null;
     }
   }
 
-  void endOutside() {
+  final void endOutside() {
     if (outsideDepth > 0 && --outsideDepth == 0) {
       inside = guest;
     }
   }
 
-  /** Lets it run until it waits or ends; returns null, or why it can do neither. */
-  @Nullable String takeTurn() {
-    GuestThread resumed = Objects.requireNonNull(guest);
-    boolean needsInterrupt = waitsAtMonitor;
-    engine = currentThread();
-    hasBaton = true;
-    if (needsInterrupt) {
-      interrupt();
-    } else {
-      LockSupport.unpark(this);
-    }
-    String hang = awaitBaton(resumed.jvm());
-    if (hang != null) {
-      engine = null;
-    } else if (guest == null && !isRetired) {
-      IDLE.addFirst(this);
-    }
-    return hang;
-  }
-
-  private @Nullable String awaitBaton(GuestJvm jvm) {
-    boolean wasInterrupted = false;
-    Hangs hangs = null;
-    String hang = null;
-    long lookAt = System.nanoTime() + LOOK_NANOS;
-    while (hasBaton && hang == null) {
-      LockSupport.parkNanos(LOOK_NANOS);
-      wasInterrupted |= interrupted();
-      if (hasBaton && System.nanoTime() - lookAt > 0) {
-        lookAt = System.nanoTime() + LOOK_NANOS;
-        hangs = hangs == null ? new Hangs(this, jvm) : hangs;
-        hang = hangs.look();
-      }
-    }
-    if (wasInterrupted) {
-      currentThread().interrupt();
-    }
-    return hang;
-  }
-
-  /**
-   * Waits for the next {@link #takeTurn}.
-   *
-   * @param monitor a real one that it holds, and gives up meanwhile
-   */
-  void suspend(@Nullable Object monitor) {
-    beginOutside(true);
-    waitsAtMonitor = monitor != null;
-    giveBack();
-    try {
-      while (monitor != null) {
-        monitor.wait(); // a notify would need the monitor, and wake others too
-      }
-    } catch (InterruptedException resumed) {
-      waitsAtMonitor = false;
-    }
-    while (!hasBaton) {
-      LockSupport.park();
-    }
-    endOutside();
-  }
-
   /** The engine finds the classes of messages by its thread's loader. */
-  static <T extends @Nullable Object> T callEngine(Callable<T> call) throws Exception {
-    Thread real = currentThread();
-    Thread waiting = real instanceof Carrier carrier ? carrier.engine : null;
+  final <T extends @Nullable Object> T callEngine(Callable<T> call) throws Exception {
+    Thread real = thread();
     ClassLoader own = real.getContextClassLoader();
-    real.setContextClassLoader(waiting == null ? own : waiting.getContextClassLoader());
+    real.setContextClassLoader(Objects.requireNonNull(engine).getContextClassLoader());
     try {
       return call.call();
     } finally {
@@ -173,28 +155,23 @@ final class Carrier extends Thread implements Guard.Deputy {
     }
   }
 
-  private void giveBack() {
-    Thread waiting = engine;
-    isRetired |= waiting == null;
-    hasBaton = false;
-    LockSupport.unpark(waiting);
-  }
-
-  boolean isSuspendedBeside(Carrier running) {
-    return !hasBaton && Objects.equals(engine, running.engine);
-  }
-
   @Override
-  public boolean worksFor(Thread waiting) {
+  public final boolean worksFor(Thread waiting) {
     return hasBaton && waiting.equals(engine);
   }
 
   /** The start of a large program is one turn, and a breakpoint may last for any time. */
   @Override
-  public boolean hasAdvanced() {
+  public final boolean hasAdvanced() {
     GuestThread running = guest;
     int before = classesSeen;
     classesSeen = running == null ? before : running.classesLoaded;
     return Hangs.IS_DEBUGGED || classesSeen != before;
+  }
+
+  /** The engine finds a thread's deputy as its handler. */
+  @Override
+  public final void uncaughtException(Thread real, Throwable thrown) {
+    real.getThreadGroup().uncaughtException(real, thrown);
   }
 }

@@ -18,6 +18,7 @@ public final class GuestJvm {
   private final Env<Object> env;
   private final Launch launch;
   private final Observer observer;
+  private final boolean hasSharedClasses;
   private final long seed;
   private final long startNanos;
   private final Threads threads;
@@ -31,6 +32,7 @@ public final class GuestJvm {
   private @Nullable Throwable failure;
   private @Nullable Integer status;
   private boolean isDead;
+  private boolean isKilled;
 
   /**
    * The process around a JVM. It is called outside the emulation, and must run no code of the
@@ -52,7 +54,12 @@ public final class GuestJvm {
    * @param layouts finds the static fields of a class by its id
    */
   public GuestJvm(
-      Env<Object> env, Launch launch, IntFunction<StaticLayout> layouts, Observer observer) {
+      Env<Object> env,
+      Launch launch,
+      IntFunction<StaticLayout> layouts,
+      boolean hasSharedClasses,
+      Observer observer) {
+    this.hasSharedClasses = hasSharedClasses;
     this.env = env;
     this.launch = launch;
     this.observer = observer;
@@ -174,6 +181,16 @@ public final class GuestJvm {
     throw GuestThread.current().stop();
   }
 
+  /** Fails the run, and lets the calling thread unwind first. */
+  void abort(Throwable cause) {
+    fail(cause);
+    isDead = true;
+  }
+
+  boolean hasSharedClasses() {
+    return hasSharedClasses;
+  }
+
   boolean isHalted() {
     return isDead || ((LowLevel) env).isHalted();
   }
@@ -197,11 +214,12 @@ public final class GuestJvm {
 
   /** Ends it as SIGKILL does: no finally block of the program runs. Only the engine calls it. */
   public void kill() {
-    if (!isDead) {
+    if (!isKilled) {
+      isKilled = true;
       isDead = true;
       threads.kill();
       statics.clear();
-      endings.forEach(Runnable::run);
+      List.copyOf(endings).forEach(Runnable::run);
     }
   }
 }

@@ -2,7 +2,9 @@ package dev.cascade.jvm.process;
 
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
+import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.os.ErrorReturn;
 import dev.cascade.jvm.os.Timers;
 import java.lang.invoke.MethodHandle;
 import java.util.List;
@@ -63,7 +65,8 @@ public final class GuestThread {
 
   /** Returns the calling thread, also while it is {@link Outside}; null for a real one. */
   public static @Nullable GuestThread carried() {
-    return Thread.currentThread() instanceof Carrier carrier ? carrier.guest : null;
+    Carrier carrier = Carrier.current();
+    return carrier == null ? null : carrier.guest;
   }
 
   public static GuestThread current() {
@@ -154,7 +157,9 @@ public final class GuestThread {
         shown == Thread.State.WAITING && untilNanos != NEVER ? Thread.State.TIMED_WAITING : shown;
     spins = 0;
     spinNanos = SPIN_NANOS_MIN;
-    Objects.requireNonNull(carrier).suspend(held.realOneToRelease(wanted));
+    if (!Objects.requireNonNull(carrier).suspend(held.realOneToRelease(wanted))) {
+      Outside.run(() -> jvm.abort(GuestJvm.refusal(VirtualCarrier.CANNOT_WAIT, List.of(this))));
+    }
     state = Thread.State.RUNNABLE;
     leaveIfDead();
     return true;
@@ -176,7 +181,13 @@ public final class GuestThread {
   public <T extends @Nullable Object> T systemCall(Callable<T> call) {
     leaveIfDead();
     try {
-      return Outside.get(() -> Carrier.callEngine(call));
+      return Outside.get(() -> Objects.requireNonNull(carrier).callEngine(call));
+    } catch (RuntimeException thrown) {
+      if (thrown instanceof ErrorReturn) {
+        throw thrown;
+      }
+      jvm.fail(new CannotEmulateException(thrown));
+      throw stop();
     } finally {
       if (jvm.isHalted()) {
         var unused = stop();
@@ -234,6 +245,8 @@ public final class GuestThread {
   /** Its frames, without those of the emulation. */
   public List<StackTraceElement> stack() {
     Carrier real = carrier;
-    return real == null ? List.of() : Outside.get(() -> Stacks.ofProgram(real.getStackTrace()));
+    return real == null
+        ? List.of()
+        : Outside.get(() -> Stacks.ofProgram(real.thread().getStackTrace()));
   }
 }

@@ -3,6 +3,7 @@ package dev.cascade.jvm.process;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Recognizes a carrier that the real JVM has stopped for a thread which waits in emulated time. */
@@ -29,12 +30,12 @@ final class Hangs {
   /** Returns null while it may still get on. */
   @SuppressWarnings("deprecation") // threadId needs Java 19
   @Nullable String look() {
-    ThreadInfo info = threads.getThreadInfo(carrier.getId());
+    ThreadInfo info = threads.getThreadInfo(carrier.thread().getId());
     if (info == null || info.isSuspended()) {
       return null;
     }
     long before = cpuNanos;
-    cpuNanos = threads.getThreadCpuTime(carrier.getId());
+    cpuNanos = threads.getThreadCpuTime(carrier.thread().getId());
     stillLooks = cpuNanos == before ? stillLooks + 1 : 0;
     boolean isBlocked =
         info.getLockOwnerId() >= 0
@@ -42,8 +43,9 @@ final class Hangs {
                 .anyMatch(
                     one ->
                         one.getId() == info.getLockOwnerId()
-                            && one instanceof Carrier owner
-                            && owner.isSuspendedBeside(carrier));
+                            && one instanceof PlatformCarrier.Real owner
+                            && !owner.carrier.hasBaton
+                            && Objects.equals(owner.carrier.engine, carrier.engine));
     if (isBlocked && wasBlocked) {
       return "A thread needs the JDK's lock of a %s, with which another thread waits. This wait cannot be emulated. Maybe guard that object by a lock of your own?"
           .formatted(info.getLockInfo().getClassName());

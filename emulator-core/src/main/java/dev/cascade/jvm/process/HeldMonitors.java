@@ -33,6 +33,14 @@ final class HeldMonitors {
         .toArray();
   }
 
+  int count() {
+    return count;
+  }
+
+  @Nullable Object get(int index) {
+    return objects[index];
+  }
+
   boolean contains(@Nullable Object monitor) {
     for (int i = count - 1; i >= 0; i--) {
       if (objects[i] == monitor) {

@@ -60,7 +60,8 @@ public final class IdentityHashes {
   /** Precedes a call of hashCode, which its class may override. */
   @Hook(at = ENTRY, onEveryThread = true)
   public static void stamp(@Nullable Object object) {
-    if (Thread.currentThread() instanceof Carrier carrier
+    Carrier carrier = Carrier.current();
+    if (carrier != null
         && object != null
         && !(object instanceof String || object instanceof Integer || object instanceof Long)) {
       stampIfNew(carrier, object, 0);
@@ -69,7 +70,8 @@ public final class IdentityHashes {
 
   @Hook(at = ENTRY, onEveryThread = true)
   public static void stampIdentity(@Nullable Object object) {
-    if (Thread.currentThread() instanceof Carrier carrier && object != null) {
+    Carrier carrier = Carrier.current();
+    if (carrier != null && object != null) {
       stampIfNew(carrier, object, 1L << Integer.SIZE);
     }
   }

@@ -1,6 +1,7 @@
 package dev.cascade.jvm.process;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -12,7 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ReferenceEquality")
 public final class Monitors {
-  /** The suspended threads that hold any. */
+  /** The monitors of suspended threads, and at the same places their owners. */
+  private @Nullable Object[] taken = new Object[16];
+
   private final List<GuestThread> holders = new ArrayList<>();
 
   private final List<GuestThread> entering = new ArrayList<>();
@@ -29,10 +32,10 @@ public final class Monitors {
 
   /** Returns the suspended thread that holds a monitor, or null. */
   @Nullable GuestThread ownerOf(Object monitor) {
-    for (int i = 0; i < holders.size(); i++) {
-      GuestThread one = holders.get(i);
-      if (one.wanted != monitor && one.held.contains(monitor)) {
-        return one;
+
+    for (int i = holders.size() - 1; i >= 0; i--) {
+      if (taken[i] == monitor) {
+        return holders.get(i);
       }
     }
     return null;
@@ -44,13 +47,25 @@ public final class Monitors {
       entering.add(thread);
       return false;
     }
-    holders.remove(thread);
+    for (int i = thread.held.count() == 0 ? -1 : holders.size() - 1; i >= 0; i--) {
+      if (holders.get(i) == thread) {
+        int last = holders.size() - 1;
+        holders.set(i, holders.get(last));
+        holders.remove(last);
+        taken[i] = taken[last];
+        taken[last] = null;
+      }
+    }
     return true;
   }
 
   void suspended(GuestThread thread) {
-    if (thread.held.hasOtherThan(thread.wanted)) {
-      holders.add(thread);
+    for (int i = 0; i < thread.held.count(); i++) {
+      if (thread.held.get(i) != thread.wanted) {
+        taken = holders.size() < taken.length ? taken : Arrays.copyOf(taken, 2 * taken.length);
+        taken[holders.size()] = thread.held.get(i);
+        holders.add(thread);
+      }
     }
   }
 

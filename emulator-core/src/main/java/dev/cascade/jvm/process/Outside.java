@@ -47,20 +47,23 @@ public final class Outside {
 
   @Hook(at = ENTRY, onEveryThread = true)
   public static boolean isEmulated() {
-    return Thread.currentThread() instanceof Carrier carrier && carrier.inside != null;
+    Carrier carrier = Carrier.current();
+    return carrier != null && carrier.inside != null;
   }
 
   /** Each call needs its {@link #endOutside}, wanted or not. */
   @Hook(at = ENTRY, onEveryThread = true)
   public static void beginOutside(boolean isWanted) {
-    if (Thread.currentThread() instanceof Carrier carrier) {
+    Carrier carrier = Carrier.current();
+    if (carrier != null) {
       carrier.beginOutside(isWanted);
     }
   }
 
   @Hook(at = ENTRY, onEveryThread = true)
   public static void endOutside() {
-    if (Thread.currentThread() instanceof Carrier carrier) {
+    Carrier carrier = Carrier.current();
+    if (carrier != null) {
       carrier.endOutside();
     }
   }

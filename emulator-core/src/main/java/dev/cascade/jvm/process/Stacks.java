@@ -1,6 +1,8 @@
 package dev.cascade.jvm.process;
 
 import dev.cascade.jvm.hook.Bridge;
+import dev.cascade.jvm.hook.StaticLayout;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -21,14 +23,30 @@ public final class Stacks {
             .filter(i -> all.get(i).getClassName().startsWith(Bridge.class.getName()))
             .findFirst()
             .orElse(0);
-    return all.stream()
-        .skip(from)
+    return withoutEmulation(all.subList(from, all.size())).stream()
         .filter(
             frame ->
                 frame.getFileName() != null
-                    && !frame.getClassName().startsWith("dev.cascade.jvm.")
                     && !frame.getClassName().startsWith("java.lang.invoke."))
         .toList();
+  }
+
+  /** The frames of reflection go too, as they change after some calls. */
+  public static List<StackTraceElement> withoutEmulation(List<StackTraceElement> frames) {
+    List<StackTraceElement> kept = new ArrayList<>(frames.size());
+    for (StackTraceElement frame : frames) {
+      String type = frame.getClassName();
+      if (type.equals(GuestThread.class.getName()) && frame.getMethodName().equals("live")) {
+        break;
+      } else if (frame.getMethodName().equals(StaticLayout.INITIALIZER)) {
+        kept.add(
+            new StackTraceElement(type, "<clinit>", frame.getFileName(), frame.getLineNumber()));
+      } else if (!type.startsWith("dev.cascade.jvm.")
+          && !type.startsWith("jdk.internal.reflect.")) {
+        kept.add(frame);
+      }
+    }
+    return kept;
   }
 
   /** Describes threads, each from its last call into the JDK. */

@@ -1,5 +1,7 @@
 package dev.cascade.jvm.disk.fs;
 
+import dev.cascade.jvm.os.ErrorReturn;
+
 /** The errors of file calls, with Linux's numbers and glibc's texts. */
 public enum Errno {
   EPERM(1, "Operation not permitted"),
@@ -32,7 +34,7 @@ public enum Errno {
   }
 
   /** Ends a call with an error. */
-  public static final class Failure extends RuntimeException {
+  public static final class Failure extends RuntimeException implements ErrorReturn {
     public final Errno errno;
 
     private Failure(Errno errno) {

@@ -1,0 +1,126 @@
+package dev.cascade.jvm.process;
+
+import dev.cascade.engine.agent.StuckThreads;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
+
+/** A carrier with a thread of the operating system, which is used again for later guests. */
+final class PlatformCarrier extends Carrier {
+  /** How often the engine looks whether a running carrier has stopped at a real lock. */
+  private static final long LOOK_NANOS = 500_000_000;
+
+  /** An idle carrier ends after this real time. */
+  private static final long IDLE_NANOS = 5_000_000_000L;
+
+  /** Twice HotSpot's default on Linux, as hooks and the engine need frames too. */
+  private static final long STACK_BYTES = 2 << 20;
+
+  private static final Deque<PlatformCarrier> IDLE = new ConcurrentLinkedDeque<>();
+
+  private final Real real = new Real(this);
+  private boolean isRetired;
+
+  /** Hooks recognize it by its class. */
+  static final class Real extends Thread {
+    final PlatformCarrier carrier;
+
+    private Real(PlatformCarrier carrier) {
+      super(null, carrier::serve, "cascade-carrier", STACK_BYTES, false);
+      this.carrier = carrier;
+    }
+  }
+
+  static PlatformCarrier take() {
+    PlatformCarrier carrier = IDLE.pollFirst();
+    if (carrier == null) {
+      carrier = new PlatformCarrier();
+      carrier.real.setDaemon(true);
+      carrier.real.setUncaughtExceptionHandler(carrier);
+      carrier.real.setContextClassLoader(ClassLoader.getPlatformClassLoader());
+      carrier.real.start();
+    }
+    return carrier;
+  }
+
+  @Override
+  Thread thread() {
+    return real;
+  }
+
+  private void serve() {
+    while (!isRetired && awaitGuest()) {
+      isRetired = true;
+      try {
+        carry();
+        isRetired = StuckThreads.isStuck() || engine == null;
+      } finally {
+        giveBack();
+      }
+    }
+    StuckThreads.release();
+  }
+
+  private boolean awaitGuest() {
+    long end = System.nanoTime() + IDLE_NANOS;
+    while (!hasBaton) {
+      if (System.nanoTime() - end > 0 && IDLE.removeLastOccurrence(this)) {
+        return false;
+      }
+      LockSupport.parkNanos(IDLE_NANOS);
+    }
+    return true;
+  }
+
+  @Override
+  @Nullable String run(GuestJvm jvm, boolean isAtMonitor) {
+    hasBaton = true;
+    if (isAtMonitor) {
+      real.interrupt();
+    } else {
+      LockSupport.unpark(real);
+    }
+    String hang = awaitBaton(jvm);
+    if (hang == null && guest == null && !isRetired) {
+      IDLE.addFirst(this);
+    }
+    return hang;
+  }
+
+  private @Nullable String awaitBaton(GuestJvm jvm) {
+    boolean wasInterrupted = false;
+    Hangs hangs = null;
+    String hang = null;
+    long lookAt = System.nanoTime() + LOOK_NANOS;
+    while (hasBaton && hang == null) {
+      LockSupport.parkNanos(LOOK_NANOS);
+      wasInterrupted |= Thread.interrupted();
+      if (hasBaton && System.nanoTime() - lookAt > 0) {
+        lookAt = System.nanoTime() + LOOK_NANOS;
+        hangs = hangs == null ? new Hangs(this, jvm) : hangs;
+        hang = hangs.look();
+      }
+    }
+    if (wasInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+    return hang;
+  }
+
+  @Override
+  boolean pause(@Nullable Object monitor) {
+    giveBack();
+    awaitInterrupt(monitor);
+    while (!hasBaton) {
+      LockSupport.park();
+    }
+    return true;
+  }
+
+  private void giveBack() {
+    Thread waiting = engine;
+    hasBaton = false;
+    LockSupport.unpark(waiting);
+  }
+}
