@@ -3,7 +3,7 @@ package dev.cascade.jvm.classes;
 import static dev.cascade.jvm.hook.Hook.At.AFTER;
 
 import dev.cascade.jvm.hook.Hook;
-import dev.cascade.scenario.config.Stacks;
+import dev.cascade.jvm.process.Stacks;
 import java.util.List;
 
 /** Programs print and send stack traces, so these must not show how the emulation runs them. */
