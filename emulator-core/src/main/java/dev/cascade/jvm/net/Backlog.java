@@ -8,7 +8,6 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The connections that a listening socket has yet to accept. */
 final class Backlog {
@@ -73,8 +72,8 @@ final class Backlog {
     return ready.isEmpty();
   }
 
-  @Nullable Connection poll() {
-    return ready.poll();
+  Connection take() {
+    return ready.remove();
   }
 
   void close() {

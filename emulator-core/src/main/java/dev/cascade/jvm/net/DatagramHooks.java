@@ -68,9 +68,9 @@ public final class DatagramHooks {
       throw GuestJvm.current()
           .refuse("Source-specific multicast is not emulated. Maybe join the whole group?");
     } else if (joins) {
-      udp(descriptor).groups.add(group);
+      udp(descriptor).groups.add(new UdpSocket.Membership(group, Ipv4.isLoopback(via)));
     } else {
-      udp(descriptor).groups.remove(Integer.valueOf(group));
+      udp(descriptor).groups.remove(new UdpSocket.Membership(group, Ipv4.isLoopback(via)));
     }
     return 0;
   }

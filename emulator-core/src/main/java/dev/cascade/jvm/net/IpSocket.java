@@ -82,17 +82,22 @@ abstract class IpSocket extends Pollable {
     return (local.ip() == IpPort.ANY ? 0 : 1) + (remote.ip() == IpPort.ANY ? 0 : 1);
   }
 
+  /** Whether its packets to an address leave through the interface lo. */
+  boolean usesLoopback(int target) {
+    return Ipv4.isLoopback(target);
+  }
+
   /** Returns the source of its packets to a target. It binds the socket if necessary. */
   final IpPort sourceFor(IpPort target) throws IOException {
     if (local.port() == 0) {
       bind(local);
     }
-    if (Ipv4.isLoopback(local.ip()) && !network.isOwn(target.ip()) && !Ipv4.isGroup(target.ip())) {
+    if (Ipv4.isLoopback(local.ip()) && !network.isOwn(target.ip()) && !usesLoopback(target.ip())) {
       throw new SocketException("Invalid argument");
     }
     return local.ip() != IpPort.ANY && network.isOwn(local.ip())
         ? local
-        : new IpPort(Ipv4.isLoopback(target.ip()) ? Ipv4.LOOPBACK : network.ip, local.port());
+        : new IpPort(usesLoopback(target.ip()) ? Ipv4.LOOPBACK : network.ip, local.port());
   }
 
   /** Describes bytes of the calling thread by the server's port, which may be its own. */

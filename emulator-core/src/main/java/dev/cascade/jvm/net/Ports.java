@@ -5,9 +5,12 @@ import dev.cascade.jvm.tcp.Kernel;
 import dev.cascade.random.RandomStream;
 import java.net.BindException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -17,18 +20,23 @@ final class Ports<S extends IpSocket> {
   private static final int EPHEMERAL_PORTS = 61_000 - Kernel.EPHEMERAL_PORT;
 
   private final Map<Integer, List<S>> byPort = new TreeMap<>();
+
+  /** The closed sockets that still hold their ports, as in TIME_WAIT. */
+  private final Map<Integer, Set<S>> closed = new TreeMap<>();
+
   private int next = -1;
 
   /** Binds a socket; the port 0 stands for any free one. */
   void bind(S socket, IpPort wanted) throws BindException {
-    IpPort chosen =
-        wanted.port() == 0 ? new IpPort(wanted.ip(), freePort(socket.process.random)) : wanted;
+    IpPort chosen = wanted.port() == 0 ? new IpPort(wanted.ip(), freePort(socket)) : wanted;
     requireFree(socket, chosen);
     add(socket, chosen);
   }
 
   void requireFree(S socket, IpPort wanted) throws BindException {
-    for (S other : byPort.getOrDefault(wanted.port(), List.of())) {
+    List<S> holders = new ArrayList<>(byPort.getOrDefault(wanted.port(), List.of()));
+    holders.addAll(closedAt(wanted.port()));
+    for (S other : holders) {
       if (!other.equals(socket)
           && (other.local.covers(wanted) || wanted.covers(other.local))
           && !other.sharesPortWith(socket)) {
@@ -49,10 +57,40 @@ final class Ports<S extends IpSocket> {
     }
   }
 
-  private int freePort(RandomStream random) throws BindException {
+  /** Keeps a closed socket's port; returns the action that frees it. */
+  Runnable hold(S socket) {
+    int port = socket.local.port();
+    Set<S> holders = closed.computeIfAbsent(port, any -> new LinkedHashSet<>());
+    holders.add(socket);
+    return () -> {
+      if (holders.remove(socket) && holders.isEmpty()) {
+        closed.remove(port);
+      }
+    };
+  }
+
+  private Set<S> closedAt(int port) {
+    return closed.getOrDefault(port, Collections.emptySet());
+  }
+
+  /**
+   * A connect may take a closed socket's port for another target, or on loopback (tcp_tw_reuse).
+   */
+  private boolean isFreeFor(S socket, int port) {
+    IpPort target = socket.remote;
+    return !byPort.containsKey(port)
+        && closedAt(port).stream()
+            .allMatch(
+                old ->
+                    target.port() != 0
+                        && (!old.remote.equals(target) || socket.network.isOwn(target.ip())));
+  }
+
+  private int freePort(S socket) throws BindException {
+    RandomStream random = socket.process.random;
     for (int tried = 0; tried < EPHEMERAL_PORTS; tried++) {
       next = next < 0 ? random.nextInt(EPHEMERAL_PORTS) : (next + 1) % EPHEMERAL_PORTS;
-      if (!byPort.containsKey(Kernel.EPHEMERAL_PORT + next)) {
+      if (isFreeFor(socket, Kernel.EPHEMERAL_PORT + next)) {
         return Kernel.EPHEMERAL_PORT + next;
       }
     }

@@ -4,7 +4,6 @@ import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
 import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
-import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.tcp.IpPort;
@@ -123,11 +122,10 @@ public final class SocketHooks {
   public static int accept(
       FileDescriptor listener, FileDescriptor descriptor, InetSocketAddress[] peer)
       throws IOException {
-    TcpSocket accepted = tcp(listener).accept();
+    TcpSocket accepted = tcp(listener).accept(descriptor);
     if (accepted == null) {
       return Pollable.idle(Pollable.UNAVAILABLE);
     }
-    Descriptors.setNumber(descriptor, accepted.register());
     peer[0] =
         new InetSocketAddress(Ipv4.toInet(null, accepted.remote.ip()), accepted.remote.port());
     return 1;

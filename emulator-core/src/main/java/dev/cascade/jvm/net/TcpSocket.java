@@ -3,6 +3,7 @@ package dev.cascade.jvm.net;
 import dev.cascade.engine.HostKernel;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.tcp.IpPort;
 import dev.cascade.jvm.tcp.Label;
@@ -10,6 +11,7 @@ import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
+import java.io.FileDescriptor;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.net.BindException;
@@ -71,13 +73,14 @@ final class TcpSocket extends IpSocket {
     Objects.requireNonNull(backlog).arrived(syn);
   }
 
-  /** Returns null if no connection waits. */
-  @Nullable TcpSocket accept() {
-    Backlog.Connection next = backlog == null || isClosing ? null : backlog.poll();
-    if (next == null) {
+  /** Returns null if no connection waits. Without a free descriptor, that stays in the backlog. */
+  @Nullable TcpSocket accept(FileDescriptor descriptor) throws IOException {
+    if (backlog == null || isClosing || backlog.isEmpty()) {
       return null;
     }
     TcpSocket accepted = new TcpSocket(network, process);
+    Descriptors.setNumber(descriptor, accepted.register());
+    Backlog.Connection next = backlog.take();
     accepted.options.putAll(options);
     accepted.isServer = true;
     accepted.remote = next.syn().from();
@@ -92,8 +95,8 @@ final class TcpSocket extends IpSocket {
     if (peer == null) {
       throw new NoRouteToHostException("No route to host");
     }
-    local = sourceFor(target);
     remote = target;
+    local = sourceFor(target);
     isConnecting = true;
     GuestThread.current()
         .systemRun(
@@ -324,6 +327,7 @@ final class TcpSocket extends IpSocket {
       } else {
         connection.close();
         connection.limitFinWait();
+        connection.onPortFree(network.tcpPorts.hold(this));
       }
     }
   }

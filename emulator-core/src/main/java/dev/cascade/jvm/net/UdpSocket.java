@@ -24,8 +24,10 @@ final class UdpSocket extends IpSocket {
   /** The buffer that a datagram needs beside its payload; a guess at the size of an sk_buff. */
   private static final int OVERHEAD_BYTES = 768;
 
-  /** The multicast groups that it has joined, once for each interface. */
-  final List<Integer> groups = new ArrayList<>();
+  /** A multicast group on one of the two interfaces. The JDK turns IP_MULTICAST_ALL off. */
+  record Membership(int group, boolean isOnLoopback) {}
+
+  final List<Membership> groups = new ArrayList<>();
 
   int multicastInterface = IpPort.ANY;
 
@@ -66,7 +68,8 @@ final class UdpSocket extends IpSocket {
   boolean wants(Packet.Datagram datagram) {
     int target = datagram.to().ip();
     return (remote.port() == 0 || remote.equals(datagram.from()))
-        && (!Ipv4.isMulticast(target) || groups.contains(target));
+        && (!Ipv4.isMulticast(target)
+            || groups.contains(new Membership(target, datagram.isLoopbackMulticast())));
   }
 
   /** Returns false if its buffer is full. */
@@ -134,6 +137,7 @@ final class UdpSocket extends IpSocket {
                       network.env().self(),
                       source,
                       target,
+                      Ipv4.isMulticast(target.ip()) && usesLoopback(target.ip()),
                       bytes,
                       label(
                           bytes.length(),
@@ -145,17 +149,24 @@ final class UdpSocket extends IpSocket {
     return bytes.length();
   }
 
+  @Override
+  boolean usesLoopback(int target) {
+    if (Ipv4.isMulticast(target) && multicastInterface != IpPort.ANY) {
+      return Ipv4.isLoopback(multicastInterface);
+    }
+    return Ipv4.isLoopback(Ipv4.isGroup(target) ? local.ip() : target);
+  }
+
   private List<Address> receiversAt(int ip) throws SocketException {
     if (!Ipv4.isGroup(ip)) {
       return Stream.ofNullable(network.route(ip)).toList();
     } else if (Ipv4.isBroadcast(ip) && !isOn(Option.SO_BROADCAST)) {
       throw new BindException("Permission denied");
     }
-    boolean isLooped = Ipv4.isBroadcast(ip) || isOn(Option.IP_MULTICAST_LOOP);
-    boolean leavesHost =
-        !Ipv4.isLoopback(local.ip())
-            && (Ipv4.isBroadcast(ip)
-                || (isOn(Option.IP_MULTICAST_TTL) && !Ipv4.isLoopback(multicastInterface)));
+    boolean isSent = Ipv4.isBroadcast(ip) || isOn(Option.IP_MULTICAST_TTL);
+    boolean isLooped =
+        Ipv4.isBroadcast(ip) || isOn(Option.IP_MULTICAST_LOOP) || (isSent && usesLoopback(ip));
+    boolean leavesHost = isSent && !usesLoopback(ip);
     return GuestThread.current().systemCall(network::everybody).stream()
         .filter(one -> one.equals(network.env().self()) ? isLooped : leavesHost)
         .toList();

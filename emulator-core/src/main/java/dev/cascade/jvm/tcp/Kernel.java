@@ -73,7 +73,7 @@ public final class Kernel {
     List.copyOf(sockets.values()).forEach(Socket::close);
   }
 
-  private Optional<Socket> find(End end) {
+  Optional<Socket> find(End end) {
     return Optional.ofNullable(sockets.get(end));
   }
 

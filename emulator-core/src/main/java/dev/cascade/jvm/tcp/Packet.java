@@ -83,8 +83,18 @@ public sealed interface Packet extends WireMessage {
   /** Says that the other end is gone, after it has sent the segments before a number. */
   record Rst(End to, long next) implements Packet {}
 
-  /** A datagram of UDP, with one character for each byte. */
-  record Datagram(Address sender, IpPort from, IpPort to, String bytes, Label label)
+  /**
+   * A datagram of UDP, with one character for each byte.
+   *
+   * @param isLoopbackMulticast whether it goes to a group on the interface lo
+   */
+  record Datagram(
+      Address sender,
+      IpPort from,
+      IpPort to,
+      boolean isLoopbackMulticast,
+      String bytes,
+      Label label)
       implements Packet {
     /** Bytes of the headers of Ethernet, IPv4 and UDP. */
     private static final int UDP_HEADER_BYTES = 42;

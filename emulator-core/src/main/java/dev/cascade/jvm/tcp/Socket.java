@@ -36,6 +36,9 @@ public final class Socket {
   /** The time for which a closed socket waits for its peer's FIN (tcp_fin_timeout). */
   private static final long FIN_WAIT_NANOS = 60_000_000_000L;
 
+  /** The time for which the end that closed first keeps its port (TCP_TIMEWAIT_LEN). */
+  private static final long TIME_WAIT_NANOS = 60_000_000_000L;
+
   /** The reasons for which a connection breaks. */
   public enum Failure {
     REFUSED("Connection refused"),
@@ -65,6 +68,7 @@ public final class Socket {
   private Timers.@Nullable Timer nextPiece;
   private Timers.@Nullable Timer finWait;
   private @Nullable BooleanSupplier admission;
+  private @Nullable Runnable onPortFree;
   private final ByteQueue unread = new ByteQueue();
   private int sendBufferBytes = BUFFER_BYTES;
   private int receiveBufferBytes = BUFFER_BYTES;
@@ -75,6 +79,7 @@ public final class Socket {
   private long readBytes;
   private long heardNanos;
   private long resetAt = Long.MAX_VALUE;
+  private long doneNanos = -1;
   private long written;
   private long expected;
   private long unconfirmedBytes;
@@ -84,6 +89,7 @@ public final class Socket {
   private boolean isConnected;
   private boolean hasSentFin;
   private boolean hasGotFin;
+  private boolean hasClosedFirst;
   private boolean isClosed;
   private boolean isPeerFull;
   private @Nullable Failure error;
@@ -305,7 +311,37 @@ public final class Socket {
   }
 
   public void shutdownOutput() {
+    if (!hasSentFin) { // on a real loopback, the peer's FIN or reset would be here already
+      hasClosedFirst =
+          !hasGotFin
+              && (!isLocal()
+                  || kernel.find(end.other()).filter(other -> !other.hasSentFin).isPresent());
+    }
     write(Part.FIN, "", finLabel);
+  }
+
+  private boolean isLocal() {
+    return peer.equals(kernel.self());
+  }
+
+  /** Sets what to call when a closed socket has ended its connection, and its TIME_WAIT. */
+  public void onPortFree(Runnable listener) {
+    onPortFree = listener;
+    freePortIfDone();
+  }
+
+  private void freePortIfDone() {
+    Runnable listener = onPortFree;
+    if (listener == null) {
+      return;
+    }
+    if (error != null || (!hasClosedFirst && (doneNanos >= 0 || isLocal()))) {
+      onPortFree = null;
+      listener.run();
+    } else if (doneNanos >= 0) {
+      onPortFree = null;
+      kernel.after(Math.max(0, doneNanos + TIME_WAIT_NANOS - kernel.nowNanos()), listener);
+    }
   }
 
   /** The application lets go; the kernel still delivers what it has written. */
@@ -358,6 +394,7 @@ public final class Socket {
               Stream.concat(inFlight.stream(), unsent.stream())
                   .filter(one -> one.part() == Part.DATA)
                   .count());
+      freePortIfDone();
       onChange.run();
     }
   }
@@ -366,6 +403,8 @@ public final class Socket {
     if (hasSentFin && hasGotFin && isFlushed()) {
       cancel(finWait);
       kernel.forget(end, 0);
+      doneNanos = doneNanos < 0 ? kernel.nowNanos() : doneNanos;
+      freePortIfDone();
     }
   }
 

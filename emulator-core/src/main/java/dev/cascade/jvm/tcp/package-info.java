@@ -1,6 +1,6 @@
 /**
- * TCP over the emulated network. Slow start, fast retransmit, Nagle's algorithm and TIME_WAIT are
- * not modeled. No API.
+ * TCP over the emulated network. Slow start, fast retransmit and Nagle's algorithm are not modeled.
+ * No API.
  */
 @NullMarked
 package dev.cascade.jvm.tcp;

@@ -22,6 +22,7 @@ import java.net.URLConnection;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SocketChannel;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -207,6 +208,66 @@ final class NetworkPrograms {
       count++;
     }
     System.out.println("= " + count);
+  }
+
+  static void timeWait() throws Exception {
+    if (!isServer()) {
+      Thread.sleep(1500);
+      try (Socket socket = new Socket("app-1", PORT)) {
+        socket.getInputStream().readAllBytes();
+      }
+      return;
+    }
+    try (ServerSocket listener = new ServerSocket(PORT)) {
+      listener.accept().close();
+    }
+    while (!SocketProbes.rebind(server(), false).equals("ok")) {
+      Thread.sleep(100);
+    }
+    System.out.println("= free");
+  }
+
+  static void noDescriptor() throws Exception {
+    if (!isServer()) {
+      Thread.sleep(1500);
+      new Socket("app-1", PORT).getOutputStream().write(7);
+      return;
+    }
+    ServerSocket listener = new ServerSocket(PORT);
+    List<SocketChannel> all = new ArrayList<>();
+    SocketProbes.failure(
+        () -> {
+          while (true) {
+            all.add(SocketChannel.open());
+          }
+        });
+    String first = SocketProbes.failure(listener::accept);
+    all.get(0).close();
+    System.out.println("= " + first + ", " + listener.accept().getInputStream().read());
+  }
+
+  /** The first host sends one datagram through each interface. */
+  static void interfaces() throws Exception {
+    InetSocketAddress group = new InetSocketAddress("239.1.1.1", PORT);
+    for (NetworkInterface via : NetworkInterface.networkInterfaces().toList()) {
+      MulticastSocket socket = new MulticastSocket(PORT);
+      socket.joinGroup(group, via);
+      socket.setNetworkInterface(via);
+      var unused =
+          SocketProbes.beside(
+              () -> {
+                Thread.sleep(1000);
+                if (isServer()) {
+                  socket.send(new DatagramPacket(new byte[1], 1, group));
+                }
+                DatagramPacket got = new DatagramPacket(new byte[1], 1);
+                while (true) {
+                  socket.receive(got);
+                  System.out.println(
+                      "= " + via.getName() + " from " + got.getAddress().getHostName());
+                }
+              });
+    }
   }
 
   static void groups() throws Exception {

@@ -115,6 +115,7 @@ class NetworkScenarioTest {
       connect       | 5 Partition app-1, duration: 3500ms | 9 app-2 ok;9 app-2 ok;.* timed out
       loopbackOnly  |                                 | 1 app-2 .* refused;1 app-2 .* Cannot assign requested address
       stalledReader |                                 | 1 app-2 part 1;21 app-2 part 2;21 app-1 60000
+      timeWait      |                                 | 61 app-1 free
       carelessReader|                                 | \\d app-1 short read
       """)
   void peersSeeWhatLinuxShows(String program, String faults, String expected) throws Exception {
@@ -192,6 +193,22 @@ class NetworkScenarioTest {
     assertThat(results(scenario(3, "groups")))
         .containsExactlyInAnyOrder(
             "1 app-2 1 from app-1", "2 app-1 2 from app-1", "2 app-3 2 from app-1");
+  }
+
+  @Tag("long")
+  @Test
+  void acceptWithoutADescriptorKeepsTheConnection() {
+    assertThat(results(scenario(2, "noDescriptor")))
+        .singleElement()
+        .asString()
+        .endsWith("Too many open files, 7");
+  }
+
+  @Test
+  void multicastKeepsToItsInterface() {
+    assertThat(results(scenario(2, "interfaces")))
+        .containsExactlyInAnyOrder(
+            "1 app-1 lo from localhost", "1 app-1 eth0 from app-1", "1 app-2 eth0 from app-1");
   }
 
   @Test

@@ -105,6 +105,28 @@ final class SocketProbes {
     }
   }
 
+  static String rebind(SocketAddress address, boolean reuses) throws IOException {
+    try (ServerSocket next = new ServerSocket()) {
+      next.setReuseAddress(reuses);
+      return failure(() -> next.bind(address));
+    }
+  }
+
+  public static Object firstToCloseKeepsItsPort() throws Exception {
+    List<String> results = new ArrayList<>();
+    for (String first : List.of("server", "client", "reset")) {
+      Pair pair = Pair.of(new Socket());
+      SocketAddress address = pair.server.getLocalSocketAddress();
+      pair.server.setSoLinger(first.equals("reset"), 0);
+      (first.equals("client") ? pair.client : pair.server).close();
+      Thread.sleep(50);
+      pair.close();
+      Thread.sleep(50);
+      results.add(rebind(address, false) + " " + rebind(address, true));
+    }
+    return results;
+  }
+
   public static Object resetAfterData() throws Exception {
     try (Pair pair = Pair.of(new Socket())) {
       pair.server.getOutputStream().write(7);
