@@ -157,9 +157,20 @@ public final class RefusalHooks {
     throw refuseUse("AWT");
   }
 
+  /** The initializer of its DnsClient, which has no hooks, would bind a real socket. */
+  @Hook(at = BEFORE, of = "com/sun/jndi/dns/Resolver.<init>", until = 0)
+  public static void queryNameServer() {
+    throw refuseUse("JNDI's DNS client");
+  }
+
+  /** Precedes the initializer of TCPEndpoint, which would ask the real resolver. */
   @Hook(
       at = BEFORE,
-      of = {"java/rmi/server/ObjID.<init>", "sun/rmi/transport/LiveRef.<init>"})
+      of = {
+        "java/rmi/server/ObjID.<init>",
+        "sun/rmi/transport/LiveRef.<init>",
+        "sun/rmi/transport/LiveRef.read"
+      })
   public static void remoteObject() {
     throw refuseUse("RMI");
   }

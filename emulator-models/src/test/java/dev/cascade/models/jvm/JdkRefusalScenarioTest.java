@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.tools.attach.spi.AttachProvider;
 import java.awt.Toolkit;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.ObjectStreamClass;
+import java.io.ObjectStreamConstants;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -16,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.prefs.Preferences;
 import javax.management.ObjectName;
+import javax.naming.InitialContext;
 import jdk.jfr.FlightRecorder;
 import jdk.jfr.Recording;
 import org.junit.jupiter.api.Test;
@@ -67,6 +74,20 @@ class JdkRefusalScenarioTest {
 
     public static Object remoteObject() {
       return new ObjID();
+    }
+
+    /** Reads the start of a serialized stub. */
+    public static Object remoteReference() throws Exception {
+      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+      ObjectOutputStream out = new ObjectOutputStream(bytes);
+      bytes.write(ObjectStreamConstants.TC_OBJECT);
+      out.writeObject(ObjectStreamClass.lookup(Class.forName("sun.rmi.server.UnicastRef")));
+      return new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
+    }
+
+    @SuppressWarnings("BanJNDI") // the name is fixed, and its server is the emulated host
+    public static Object nameServer() throws Exception {
+      return new InitialContext().lookup("dns://app-1/app-1");
     }
 
     public static void securityManager() {
@@ -130,6 +151,7 @@ class JdkRefusalScenarioTest {
     "attach, the Attach API",
     "toolkit, AWT",
     "remoteObject, RMI",
+    "nameServer, DNS client",
     "property, (java.locale.providers)",
     "unlistedField, (java.rmi.server.LogStream.defaultStream)"
   })
@@ -141,6 +163,17 @@ class JdkRefusalScenarioTest {
   @EnabledForJreRange(max = JRE.JAVA_23)
   void refusesASecurityManager() {
     assertRefused("securityManager", "a security manager");
+  }
+
+  /** With this property RMI asks no real resolver, should the refusal come too late. */
+  @Test
+  void refusesAStubBeforeRmiLooksUpItsHost() {
+    System.setProperty("java.rmi.server.hostname", "127.0.0.1");
+    try {
+      assertRefused("remoteReference", "RMI");
+    } finally {
+      System.clearProperty("java.rmi.server.hostname");
+    }
   }
 
   private static String failureOf(JvmProgram program) {
