@@ -115,6 +115,7 @@ final class HostDisk {
   /** Sets the latency, also for the waits under way. */
   void slow(long nanos) {
     latencyNanos = nanos;
+    host.disks().slowFiles(nanos, host.nowNanos());
     flushes.values().forEach(Flush::schedule);
     syncs.schedule();
     threads.forEach(thread -> thread.awaitDisk(nanos));

@@ -99,7 +99,9 @@ abstract class ProcessDisk {
 
     @Override
     public HostFiles files(Supplier<HostFiles> first) {
-      return disk.host.disks().files(first);
+      HostFiles files = disk.host.disks().files(first);
+      files.slow(disk.host.disk().latencyNanos(), disk.host.nowNanos());
+      return files;
     }
 
     @Override

@@ -43,6 +43,13 @@ public final class Disks {
     return files;
   }
 
+  /** See {@link HostFiles#slow}. */
+  public void slowFiles(long latencyNanos, long nowNanos) {
+    if (files != null) {
+      files.slow(latencyNanos, nowNanos);
+    }
+  }
+
   public void eraseFiles() {
     files = null;
   }

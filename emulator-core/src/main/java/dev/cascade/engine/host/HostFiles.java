@@ -8,6 +8,9 @@ public interface HostFiles {
   /** Makes all changes safe. */
   void sync();
 
+  /** Sets the latency that a fault adds from this time on, also to the writes under way. */
+  void slow(long latencyNanos, long nowNanos);
+
   /** Undoes some of the changes that are not safe at this time, and returns them. */
   List<FileTable.LostWrites> crash(RandomStream random, long nowNanos);
 }

@@ -79,7 +79,8 @@ public final class ProcessFiles implements FileTree.Host {
             storage.files(
                 () -> {
                   isFirstBoot = true;
-                  return new Volume(START_NANOS + jvm.env().nowNanos());
+                  return new Volume(
+                      START_NANOS + jvm.env().nowNanos(), jvm.env().random("folders").nextLong());
                 });
     MountedFiles mounts = new MountedFiles(jvm, classPath);
     this.tree = new FileTree(volume, this, mounts);

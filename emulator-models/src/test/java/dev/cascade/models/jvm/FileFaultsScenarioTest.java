@@ -38,6 +38,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A program's files under crashes and kills, and on a slow or full disk. */
@@ -163,7 +164,9 @@ class FileFaultsScenarioTest {
   static final class Restarted {
     public static void main(String[] arguments) throws Exception {
       System.out.println(
-          "> " + List.of(new File("/etc").list()) + Files.readString(Path.of("etc/id")));
+          "> "
+              + Stream.of(new File("/etc").list()).sorted().toList()
+              + Files.readString(Path.of("etc/id")));
       new File("/etc/once").deleteOnExit();
       Thread.sleep(3000);
       System.exit(1);
@@ -180,6 +183,44 @@ class FileFaultsScenarioTest {
         new Fault.Crash(ALL, ofSeconds(1)));
 
     assertThat(printed).containsExactly("[id, once]1", "[id, once]1", "[id]1");
+  }
+
+  static void listAndCreate() throws Exception {
+    System.out.println(String.join("", new File("/etc").list()));
+    Files.createDirectories(Path.of("/etc/z"));
+    Thread.sleep(Long.MAX_VALUE);
+  }
+
+  @Test
+  void eachHostListsInItsOwnLastingOrder() {
+    JvmProgram program = Programs.of(2, getClass(), "listAndCreate");
+    for (char name = 'a'; name < 'k'; name++) {
+      program = program.file("/etc/" + name, "");
+    }
+    List<String> orders =
+        Programs.log(program, "{at: 9s, action: crash, target: app, duration: 1s}").stream()
+            .filter(line -> line.matches(".* [a-jz]{10,}"))
+            .map(line -> line.replaceAll(".* |z", ""))
+            .toList();
+
+    assertThat(orders).hasSize(4).doesNotContain("abcdefghij");
+    assertThat(orders.stream().distinct()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0s, 1h, true", "2s, 1h, true", "2s, 1s, false"})
+  void stalledDiskMakesNothingSafeByAge(String at, String latency, boolean loses) {
+    RunResult run =
+        Programs.emulation(
+                Programs.of(HOSTS, getClass(), "listAndCreate")
+                    .file("/etc/a", "")
+                    .classes(JvmConfig.Classes.SHARED),
+                "{at: %s, action: disk, target: app, latency: %s}".formatted(at, latency),
+                "{at: 50s, action: crash, target: app}")
+            .run();
+
+    assertThat(run.end().failure()).isNull();
+    assertThat(run.recording().journal().toString().contains("/etc/z")).isEqualTo(loses);
   }
 
   /** Prints the milliseconds of a synchronous write, or its error: before, in and after a fault. */

@@ -34,6 +34,7 @@ import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -61,7 +62,7 @@ final class FileProbes {
   @Gives("[[dev, root, tmp], /a, /a, /tmp, /tmp, root, ext4]")
   public static Object newHost() throws IOException {
     return List.of(
-        List.of(new File(".").list()),
+        new TreeSet<>(List.of(new File(".").list())),
         new File("a").getAbsolutePath(),
         Path.of("a").toAbsolutePath(),
         Files.createTempDirectory("a").getParent(),
@@ -212,7 +213,7 @@ final class FileProbes {
   @Gives("[a.log, a.log.lck]")
   public static Object logFile() throws IOException {
     new FileHandler("/tmp/a.log").flush();
-    return List.of(new File("/tmp").list());
+    return new TreeSet<>(List.of(new File("/tmp").list()));
   }
 
   @Gives("[true, false]")

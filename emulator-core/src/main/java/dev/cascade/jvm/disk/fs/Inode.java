@@ -1,7 +1,8 @@
 package dev.cascade.jvm.disk.fs;
 
+import dev.cascade.random.Hash64;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -114,7 +115,7 @@ public abstract class Inode {
     throw Errno.EROFS.failure();
   }
 
-  /** The names in a folder, sorted. */
+  /** The names in a folder, in the order of a listing. */
   public List<String> names() {
     throw Errno.ENOTDIR.failure();
   }
@@ -142,9 +143,11 @@ public abstract class Inode {
   /** A directory. */
   static final class Folder extends Inode {
     final Map<String, Inode> entries = new TreeMap<>();
+    private final long hashSeed;
 
     Folder(Volume volume, int mode) {
       super(Kind.FOLDER, volume, mode);
+      this.hashSeed = volume.hashSeed;
     }
 
     String pathOf(String entry) {
@@ -169,7 +172,9 @@ public abstract class Inode {
 
     @Override
     public List<String> names() {
-      return new ArrayList<>(entries.keySet());
+      return entries.keySet().stream()
+          .sorted(Comparator.comparingLong(entry -> Hash64.mix(hashSeed ^ Hash64.of(entry))))
+          .toList();
     }
 
     @Override

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Journal {
   /** ext4's default of the mount option commit. */
-  private static final long COMMIT_NANOS = 5_000_000_000L;
+  static final long COMMIT_NANOS = 5_000_000_000L;
 
   /** A full transaction is committed early; a guess at its size. */
   private static final int ENTRIES_MAX = 1 << 14;
@@ -30,17 +30,19 @@ final class Journal {
    */
   void add(long number, long nowNanos, @Nullable String path, Runnable onCommit, Runnable onLoss) {
     entries.addLast(new Entry(number, nowNanos, path, onCommit, onLoss));
-    if (entries.size() > ENTRIES_MAX) {
-      commit(number);
-    }
+  }
+
+  boolean isFull() {
+    return entries.size() > ENTRIES_MAX;
   }
 
   boolean isCommitted(long number) {
     return number <= committed;
   }
 
-  boolean isDue(long nowNanos) {
-    return !entries.isEmpty() && entries.getFirst().nanos + COMMIT_NANOS <= nowNanos;
+  /** The time at which its age starts a commit. */
+  long dueNanos() {
+    return entries.isEmpty() ? Long.MAX_VALUE : entries.getFirst().nanos + COMMIT_NANOS;
   }
 
   void commit(long lastNumber) {

@@ -4,7 +4,6 @@ import dev.cascade.engine.host.FileTable.LostWrites;
 import dev.cascade.engine.host.HostFiles;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +30,6 @@ public final class Volume implements HostFiles {
 
   private static final int INODE_BYTES = 512;
 
-  /** Linux's vm.dirty_expire_centisecs. */
-  private static final long EXPIRY_NANOS = 30_000_000_000L;
-
   /** Beyond it all is written back, as by vm.dirty_background_bytes; chosen to bound the heap. */
   private static final long UNSYNCED_BYTES_MAX = 64L << 20;
 
@@ -46,8 +42,13 @@ public final class Volume implements HostFiles {
   long wallNanos;
   long unsyncedBytes;
 
-  /** The files with unsynced writes, and the time of the first; oldest first. */
-  private final Map<RegularFile, Long> dirty = new LinkedHashMap<>();
+  /** Stands for the seed of the hash by which ext4 orders a folder's names. */
+  final long hashSeed;
+
+  /** The files with unsynced writes. */
+  private final Set<RegularFile> dirty = new LinkedHashSet<>();
+
+  private final Aging aging = new Aging(journal);
 
   private long nowNanos;
   private long numbers;
@@ -60,7 +61,8 @@ public final class Volume implements HostFiles {
   private @Nullable String refusal;
 
   /** Creates one with only the root folder. */
-  public Volume(long wallNanos) {
+  public Volume(long wallNanos, long hashSeed) {
+    this.hashSeed = hashSeed;
     this.wallNanos = wallNanos;
     this.root = new Inode.Folder(this, 0755);
     root.links = 1;
@@ -74,25 +76,35 @@ public final class Volume implements HostFiles {
       // A running process with mappings calls in each round, so these stores precede the first.
       nowNanos += WRITEBACK_NANOS - nowNanos % WRITEBACK_NANOS;
       mapped.forEach(file -> file.collect(0, Long.MAX_VALUE));
-      writeBack(lastRound - EXPIRY_NANOS);
     }
     nowNanos = newNanos;
+    boolean hasCommitted = aging.advance(nowNanos, numbers);
     if (unsyncedBytes > UNSYNCED_BYTES_MAX) {
-      writeBack(nowNanos);
+      aging.skipWait(nowNanos);
+      List.copyOf(dirty).forEach(this::writeBack);
     }
-    if (journal.isDue(nowNanos) || freedBytes > UNSYNCED_BYTES_MAX) {
+    if (journal.isFull() || freedBytes > UNSYNCED_BYTES_MAX) {
+      aging.skipWait(nowNanos);
       journal.commit(numbers);
-      dirty.keySet().stream().filter(file -> !file.exists()).toList().forEach(this::writeBack);
+      hasCommitted = true;
+    }
+    if (hasCommitted) {
+      dirty.stream()
+          .filter(file -> !file.exists() && journal.isCommitted(numbers))
+          .toList()
+          .forEach(this::writeBack);
       freedBytes = 0;
     }
   }
 
-  private void writeBack(long dirtySinceNanos) {
-    dirty.entrySet().stream()
-        .takeWhile(one -> one.getValue() <= dirtySinceNanos)
-        .map(Map.Entry::getKey)
-        .toList()
-        .forEach(this::writeBack);
+  private void advance(long newNanos) {
+    advance(newNanos, wallNanos + newNanos - nowNanos);
+  }
+
+  @Override
+  public void slow(long latencyNanos, long atNanos) {
+    advance(atNanos);
+    aging.slow(latencyNanos, atNanos);
   }
 
   private void writeBack(RegularFile file) {
@@ -122,11 +134,13 @@ public final class Volume implements HostFiles {
   }
 
   void dirtied(RegularFile file) {
-    dirty.putIfAbsent(file, nowNanos);
+    dirty.add(file);
+    aging.dirtied(file, nowNanos);
   }
 
   void cleaned(RegularFile file) {
     dirty.remove(file);
+    aging.cleaned(file);
   }
 
   /** Updates the sums after a change of a file's content, names or users. */
@@ -158,7 +172,10 @@ public final class Volume implements HostFiles {
     mapped.remove(file);
   }
 
-  /** A folder's sync always commits the journal, and a file's only if that holds a change of it. */
+  /**
+   * A folder's sync always commits the journal, and a file's only if that holds a change of it
+   * (ext4_fsync_journal in fs/ext4/fsync.c).
+   */
   Sync beginSync(Inode node, long from, long to, boolean withAttributes) {
     if (node instanceof RegularFile file) {
       file.collect(from, to);
@@ -182,16 +199,21 @@ public final class Volume implements HostFiles {
   public void sync() {
     mapped.forEach(file -> file.collect(0, Long.MAX_VALUE));
     journal.commit(numbers);
-    writeBack(nowNanos);
+    List.copyOf(dirty).forEach(this::writeBack);
   }
 
   @Override
   public List<LostWrites> crash(RandomStream random, long atNanos) {
-    advance(atNanos, wallNanos + atNanos - nowNanos);
+    advance(atNanos);
+    if (aging.isAhead()) {
+      refuse(
+          "The host has crashed while its slow disk had more unsynced changes than the emulation can undo. Maybe write less during the disk fault?");
+    }
+    aging.stop();
     List.copyOf(mapped).forEach(this::detachMirror);
     List<LostWrites> report = new ArrayList<>();
     long firstLost = journal.crash(random.fork("journal"), report);
-    for (RegularFile file : List.copyOf(dirty.keySet())) {
+    for (RegularFile file : List.copyOf(dirty)) {
       LostWrites loss = file.crash(random.fork(file.path()), firstLost);
       if (file.links > 0 || file.lastChange >= firstLost) { // else the program had deleted it
         report.add(loss);

@@ -25,7 +25,7 @@ class VolumeTest {
   private static final int SECTOR = 512;
 
   private static final class Machine implements FileTree.Host, FileTree.Mounts {
-    final Volume volume = new Volume(0);
+    final Volume volume = new Volume(0, 0);
     final FileTree tree = new FileTree(volume, this, this);
     final Mappings mappings = new Mappings(volume);
     long nowNanos;
@@ -81,6 +81,7 @@ class VolumeTest {
         case "store" ->
             Internals.UNSAFE.setMemory(null, address + bytes(words[1]), SECTOR, (byte) 'm');
         case "msync" -> mappings.sync(address, SECTOR).orElseThrow().finish().run();
+        case "slow" -> volume.slow(TimeUnit.SECONDS.toNanos(Long.parseLong(words[1])), nowNanos);
         case "wait" -> nowNanos += TimeUnit.SECONDS.toNanos(Long.parseLong(words[1]));
         default -> throw new IllegalArgumentException(words[0]);
       }
@@ -89,6 +90,7 @@ class VolumeTest {
 
     String state() {
       return tree.find("/").names().stream()
+          .sorted()
           .map(name -> name + "=" + content(name))
           .collect(Collectors.joining(",", "(", ")"));
     }
@@ -100,6 +102,18 @@ class VolumeTest {
           .collect(Collectors.joining())
           .replace('\0', '_');
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8, true", "9, false"})
+  void refusesCrashBeforeAForcedCommitCouldEnd(String seconds, boolean isRefused) {
+    Machine machine = new Machine();
+    for (String step :
+        ("slow 9; " + "close a; delete a; ".repeat(9000) + "wait " + seconds).split("; ", -1)) {
+      machine.run(step.split(" ", -1));
+    }
+    machine.volume.crash(RandomStream.of(1), machine.nowNanos);
+    assertThat(machine.volume.refusal() != null).isEqualTo(isRefused);
   }
 
   /** Each script begins with the safe file a=oo. */
@@ -127,9 +141,16 @@ class VolumeTest {
       names are young for 5 s | delete a; wait 4 | (a=oo) ()
       and then safe | delete a; wait 5 | ()
       data is young for 30 s | write a 2 x; wait 29 | (a=oo) (a=oox)
-      and safe after 35 s | wait 1; write a 2 x; wait 35 | (a=oox)
+      its writeback needs a commit | wait 1; write a 2 x; wait 35 | (a=oo) (a=oox)
+      so it is safe after 40 s | wait 1; write a 2 x; wait 40 | (a=oox)
+      but a later write is not | write a 2 x; wait 31; write a 3 y; wait 9 | (a=oox) (a=ooxy)
+      a stall holds data back | write a 2 x; slow 99; wait 90 | (a=oo) (a=oox)
+      and names | slow 99; delete a; wait 90 | (a=oo) ()
+      until it ends | slow 99; write b 0 x; wait 90; slow 0 | (a=oo,b=x)
+      it undoes nothing | write a 2 x; wait 40; slow 99 | (a=oox)
+      a slow commit covers its start | slow 9; close b; wait 6; delete a; wait 9 | (a=oo,b=) (b=)
       stores are young too | map a; store 0; wait 29 | (a=oo) (a=mo)
-      and age too | map a; store 0; wait 35 | (a=mo)
+      and age too | map a; store 0; wait 40 | (a=mo)
       fsync covers stores | map a; store 0; fsync a | (a=mo)
       msync covers its range | resize a 9; map a; store 0; store 8; msync | (a=mo_______) (a=mo______m)
       """)
