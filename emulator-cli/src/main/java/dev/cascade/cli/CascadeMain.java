@@ -33,6 +33,7 @@ import dev.cascade.cli.process.Models;
 import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.PrintableWriter;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.importer.draft.ImportException;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.run.Version;
@@ -107,6 +108,10 @@ public final class CascadeMain implements Callable<Integer> {
   /** Commands that need all other commands to be registered. */
   private static final List<Class<?>> GUIDES =
       List.of(CompletionCommand.class, CommandLine.HelpCommand.class);
+
+  /** Commands whose scenarios come from others: from a pull request, or from a coordinator. */
+  private static final List<Class<?>> RUN_OTHERS_FILES =
+      List.of(AuditCommand.class, ImportCommand.class, NodeCommand.class);
 
   @Spec
   @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -201,9 +206,17 @@ public final class CascadeMain implements Callable<Integer> {
     } catch (UsageException wrong) {
       return explain(wrong, parsed.commandSpec().commandLine(), parsed);
     }
+    CommandSpec command = (parsed.hasSubcommand() ? parsed.subcommand() : parsed).commandSpec();
+    boolean isStrict = RUN_OTHERS_FILES.contains(command.userObject().getClass());
+    if (isStrict) {
+      System.setProperty(ProgramModel.ONLY_NAMED_JARS, command.name());
+    }
     try {
       return new CommandLine.RunLast().execute(parsed);
     } finally {
+      if (isStrict) {
+        System.clearProperty(ProgramModel.ONLY_NAMED_JARS);
+      }
       undo.run();
     }
   }

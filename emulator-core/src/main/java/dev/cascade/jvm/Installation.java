@@ -2,6 +2,7 @@ package dev.cascade.jvm;
 
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.cascade.jvm.classes.AgentHooks;
 import dev.cascade.jvm.classes.GeneratedClasses;
 import dev.cascade.jvm.classes.Loaders;
@@ -48,6 +49,7 @@ import dev.cascade.jvm.process.Statics;
 import dev.cascade.text.Wrapping;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.UnmodifiableClassException;
+import java.lang.management.ManagementFactory;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +59,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the hooks into the real JVM, once. */
+@SuppressWarnings("StaticAssignmentOfThrowable") // the cause of each later refusal
 public final class Installation implements ClassFileTransformer {
   private static final List<Class<?>> HOOKS =
       List.of(
@@ -116,11 +119,16 @@ public final class Installation implements ClassFileTransformer {
    *
    * @throws IllegalStateException if this JVM does not fit
    */
-  public static synchronized void require() {
+  public static void require() {
+    require(HOOKS);
+  }
+
+  /** The same with other hooks, which only tests have. */
+  static synchronized void require(List<Class<?>> hooks) {
     if (!isTried) {
       isTried = true;
       try {
-        install();
+        install(hooks);
       } catch (ReflectiveOperationException
           | UnmodifiableClassException
           | RuntimeException
@@ -131,26 +139,35 @@ public final class Installation implements ClassFileTransformer {
     }
     Throwable cause = failure;
     if (cause != null) {
-      throw new IllegalStateException(
-          String.join(
-              "\n",
-              Wrapping.ofLines(
-                  "JVM programs cannot run in this JVM (%s %s on %s): %s. Maybe a HotSpot JDK 17, 21 or 25 on Linux, with -XX:+EnableDynamicAgentLoading?"
-                      .formatted(
-                          System.getProperty("java.vm.name"),
-                          Runtime.version(),
-                          System.getProperty("os.name"),
-                          Objects.requireNonNullElse(cause.getMessage(), cause)))),
-          cause);
+      throw unfit(cause);
     }
   }
 
-  private static void install() throws ReflectiveOperationException, UnmodifiableClassException {
-    HookTable table = new HookTable(HOOKS);
+  /** Returns the refusal of this JVM. */
+  public static IllegalStateException unfit(Throwable cause) {
+    return new IllegalStateException(
+        String.join(
+            "\n",
+            Wrapping.ofLines(
+                "JVM programs cannot run in this JVM (%s %s on %s): %s. Maybe a HotSpot JDK 17, 21 or 25 on Linux, with -XX:+EnableDynamicAgentLoading?"
+                    .formatted(
+                        System.getProperty("java.vm.name"),
+                        Runtime.version(),
+                        System.getProperty("os.name"),
+                        Objects.requireNonNullElse(cause.getMessage(), cause)))),
+        cause);
+  }
+
+  private static void install(List<Class<?>> hooks)
+      throws ReflectiveOperationException, UnmodifiableClassException {
+    if (biasesLocks()) {
+      throw new LinkageError("It runs with -XX:+UseBiasedLocking");
+    }
+    HookTable table = new HookTable(hooks);
     if (!table.unmatched().isEmpty()) {
       throw new LinkageError("It lacks " + String.join(", ", table.unmatched()));
     }
-    HOOKS.forEach(UNSAFE::ensureClassInitialized);
+    hooks.forEach(UNSAFE::ensureClassInitialized);
     UNSAFE.ensureClassInitialized(GuestThread.class);
     Bridge.define(table);
     JdkRewriter.install(table);
@@ -161,6 +178,15 @@ public final class Installation implements ClassFileTransformer {
     for (loaded.addAll(unseen()); !loaded.isEmpty(); loaded = unseen()) {
       Internals.AGENT.retransformClasses(loaded.toArray(Class<?>[]::new));
     }
+  }
+
+  /** A biased lock keeps its thread in those bits of a header that get the identity hash. */
+  private static boolean biasesLocks() {
+    return Runtime.version().feature() == 17
+        && Boolean.parseBoolean(
+            ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                .getVMOption("UseBiasedLocking")
+                .getValue());
   }
 
   /** Loads what the transformer needs, as it does not see the classes that it loads itself. */

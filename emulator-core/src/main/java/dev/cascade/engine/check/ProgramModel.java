@@ -12,6 +12,12 @@ public interface ProgramModel<C> extends Model<C>, UsersWrites {
   String FOLDER = "relativeTo";
 
   /**
+   * A system property: the name of a command in which scenario files may name only the jars of
+   * --models.
+   */
+  String ONLY_NAMED_JARS = "cascade.onlyNamedJars";
+
+  /**
    * Readies this JVM, before each run.
    *
    * @throws IllegalStateException if it does not fit

@@ -1,5 +1,6 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.os.JarContents;
 import java.io.File;
@@ -24,16 +25,21 @@ final class Jars {
   private final List<Path> standard;
   private final List<Class<?>> mains;
 
-  private Jars(List<Path> standard, List<Class<?>> mains) {
+  /** The command that allows only the standard jars; null if any are allowed. */
+  private final @Nullable String strictCommand;
+
+  private Jars(List<Path> standard, List<Class<?>> mains, @Nullable String strictCommand) {
     this.standard = standard;
     this.mains = mains;
+    this.strictCommand = strictCommand;
   }
 
   /** For a scenario file, whose default is the jars of {@code --models}. */
   static Jars ofFile(ClassLoader loader) {
     return new Jars(
         loader.equals(Jars.class.getClassLoader()) ? List.of() : pathsOf(loader).toList(),
-        List.of());
+        List.of(),
+        System.getProperty(ProgramModel.ONLY_NAMED_JARS));
   }
 
   /**
@@ -53,7 +59,20 @@ final class Jars {
             .map(File::toPath);
     return new Jars(
         Stream.concat(own, system).filter(path -> Files.isDirectory(path) || isJar(path)).toList(),
-        mains);
+        mains,
+        null);
+  }
+
+  /** For a program that needs only the jar or folder of its main class. */
+  static Jars ofOnly(Class<?> main) {
+    return new Jars(locationOf(main), List.of(), null);
+  }
+
+  private static List<Path> locationOf(Class<?> type) {
+    CodeSource source = type.getProtectionDomain().getCodeSource();
+    return source == null || source.getLocation() == null
+        ? List.of()
+        : pathOf(source.getLocation()).toList();
   }
 
   private static Stream<Path> pathsOf(ClassLoader loader) {
@@ -76,11 +95,10 @@ final class Jars {
   ClassPath open(JvmConfig config, boolean isUpgraded) {
     List<String> named = isUpgraded ? config.upgradeTo() : config.jars();
     List<Path> paths = new ArrayList<>(named.isEmpty() ? standard : List.of());
-    named.forEach(one -> paths.addAll(expand(one, config.relativeTo())));
+    named.forEach(one -> paths.addAll(allowed(one, config.relativeTo())));
     for (Class<?> main : mains) {
-      CodeSource source = main.getProtectionDomain().getCodeSource();
-      if (source != null && source.getLocation() != null && !hasClass(paths, main.getName())) {
-        paths.addAll(0, pathOf(source.getLocation()).toList());
+      if (!hasClass(paths, main.getName())) {
+        paths.addAll(0, locationOf(main));
       }
     }
     return ClassPath.of(paths);
@@ -99,6 +117,17 @@ final class Jars {
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  private List<Path> allowed(String named, @Nullable String folder) {
+    List<Path> paths = expand(named, folder);
+    if (strictCommand != null
+        && !standard.stream().map(Path::normalize).toList().containsAll(paths)) {
+      throw new IllegalArgumentException(
+          "The command %s runs only code of --models, which lacks these jars (%s). Maybe add them there, if you trust them?"
+              .formatted(strictCommand, named));
+    }
+    return paths;
   }
 
   private static List<Path> expand(String named, @Nullable String folder) {
@@ -157,7 +186,7 @@ final class Jars {
     try {
       for (String named : isUpgraded ? config.upgradeTo() : config.jars()) {
         where = named;
-        var unused = expand(named, config.relativeTo());
+        var unused = allowed(named, config.relativeTo());
       }
       ClassPath path = open(config, isUpgraded);
       Stream.concat(Stream.of(config.main()), config.setUp().stream().limit(isUpgraded ? 0 : 1))

@@ -97,6 +97,7 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
   @Override
   public void prepare() {
     Installation.require();
+    SelfTest.require();
   }
 
   @Override
