@@ -4,6 +4,7 @@ import static dev.cascade.architecture.Ban.method;
 import static dev.cascade.architecture.Ban.on;
 import static dev.cascade.architecture.Ban.parameters;
 
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -33,7 +34,12 @@ final class Orders {
   static final List<Ban> BANS =
       List.of(
           new Ban("Map.of", SALTED, on(Map.class).and(a -> isOf(a.getName(), parameters(a), 2))),
-          new Ban("Set.of", SALTED, on(Set.class).and(a -> isOf(a.getName(), parameters(a), 1))),
+          new Ban(
+              "Set.of",
+              SALTED,
+              on(Set.class)
+                  .and(on(EnumSet.class).negate())
+                  .and(a -> isOf(a.getName(), parameters(a), 1))),
           method(Map.class, "ofEntries", SALTED),
           method(Map.class, "copyOf", SALTED),
           method(Set.class, "copyOf", SALTED),
@@ -68,6 +74,14 @@ final class Orders {
     EXCEPTIONS.put(
         "dev.cascade.engine.Machines", "hosts are sorted when they are walked, or summed");
     EXCEPTIONS.put("dev.cascade.engine.ParcelWriter", "answers for texts that were sent before");
+    EXCEPTIONS.put(
+        "dev.cascade.jvm.Launcher", "the JDK's map of shutdown hooks, with seeded hashes");
+    EXCEPTIONS.put("dev.cascade.jvm.classes.ClassPath", "remembers what was read");
+    EXCEPTIONS.put("dev.cascade.jvm.classes.GeneratedClasses", "answers for classes by name");
+    EXCEPTIONS.put("dev.cascade.jvm.classes.SharedClasses", "answers for classes by name");
+    EXCEPTIONS.put("dev.cascade.jvm.classes.LoadingHooks", "remembers what was looked up");
+    EXCEPTIONS.put("dev.cascade.jvm.hook.JdkClasses", "remembers what was read");
+    EXCEPTIONS.put("dev.cascade.jvm.hook.NativeCallers", "remembers what was generated");
     EXCEPTIONS.put("dev.cascade.metrics.MetricRegistry", "answers for instruments by name");
     EXCEPTIONS.put("dev.cascade.metrics.Readings", "remembers what was looked up");
     EXCEPTIONS.put("dev.cascade.network.Network", "answers for links by their ends");

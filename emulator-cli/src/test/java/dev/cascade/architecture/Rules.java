@@ -85,6 +85,7 @@ final class Rules {
           "dev.cascade.cluster",
           "dev.cascade.jvm",
           CODE,
+          PROGRAMS,
           NODES);
 
   /** Classes that may use clocks, entropy or threads, each with its reason. */
@@ -132,6 +133,15 @@ final class Rules {
           Map.entry(NODES + ".jvm.HeldLocks", "sees that a carrier's lock stops the run"),
           Map.entry(
               NODES + ".jvm.ThreadRedirects", "recognizes real threads and pools, to replace them"),
+          Map.entry("dev.cascade.jvm.Launcher", "a program's first Threads, which carriers run"),
+          Map.entry(
+              "dev.cascade.jvm.process.Carrier",
+              "keeps the stack of a program's thread; one runs at a time"),
+          Map.entry("dev.cascade.jvm.process.GuestThread", "adapts a task with Executors.callable"),
+          Map.entry(
+              "dev.cascade.jvm.jdk.ThreadHooks",
+              "really waits for a lock that a real thread holds"),
+          Map.entry(PROGRAMS + ".SelfTestProgram", "a program, whose calls are emulated"),
           Map.entry(CODE + ".CodeProcess", "a Random for users' code, seeded from the run's"),
           Map.entry("dev.cascade.cluster.ClusterKey", "secrets must be random"));
 

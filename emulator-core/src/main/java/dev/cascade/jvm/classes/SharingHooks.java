@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
 /** Lets reflection, enums and handles of shared classes see the calling process's static fields. */
+@SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class SharingHooks {
   private static final String CLASS = "java/lang/Class.";
   private static final String UNSAFE_CLASS = "sun/misc/Unsafe.";
@@ -148,7 +149,7 @@ public final class SharingHooks {
   @Hook(at = AFTER, of = "sun/reflect/annotation/AnnotationInvocationHandler.invoke")
   @SuppressWarnings("EnumOrdinal")
   public static Object ownConstant(Object value) throws ReflectiveOperationException {
-    if (value instanceof Enum<?> constant && isShared(constant.getClass())) {
+    if (value instanceof Enum<?> constant && isShared(value.getClass())) {
       return constants(constant.getDeclaringClass())[constant.ordinal()];
     } else if (value instanceof Enum<?>[] copy) {
       for (int i = 0; i < copy.length; i++) {

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 /**
  * The native methods of java.nio.file for the attributes of files and disks. The only user is root.
  */
+@SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class AttributeHooks {
   private static final String STAT = UNIX + "stat0(JLsun/nio/fs/UnixFileAttributes;)";
   private static final String ROOT = "root";

@@ -43,6 +43,7 @@ import java.nio.file.WatchService;
       "maxDirectTransferSize0",
       "normalizepath"
     })
+@SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class FileGuards {
   private FileGuards() {}
 

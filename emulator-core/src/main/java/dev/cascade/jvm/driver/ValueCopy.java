@@ -272,7 +272,7 @@ final class ValueCopy {
     return copy;
   }
 
-  @SuppressWarnings({"unchecked", "rawtypes"}) // it gets what the original held
+  @SuppressWarnings({"unchecked", "rawtypes", "JdkObsolete"}) // as the original is
   private Object map(Map<?, ?> value) throws NoCopyException, ReflectiveOperationException {
     Map copy;
     if (value instanceof EnumMap) {

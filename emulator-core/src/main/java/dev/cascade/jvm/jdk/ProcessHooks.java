@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A process's environment, streams, signals and exit. */
+@SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class ProcessHooks {
   private static final String RUNTIME = "java/lang/Runtime.";
   private static final String EXECUTED = "java/util/concurrent/ForkJoinTask$RunnableExecuteAction.";

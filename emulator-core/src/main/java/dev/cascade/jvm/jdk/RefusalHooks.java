@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
       "sun/security/smartcardio/PCSC"
     },
     harmless = "createLong")
+@SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class RefusalHooks {
   /** Properties that the JDK reads at first use, into state that all processes share. */
   private static final Pattern READ_ONCE =

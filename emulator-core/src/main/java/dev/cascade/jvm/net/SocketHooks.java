@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
       "canJoin6WithIPv4Group0",
       "canUseIPv6OptionsWithIPv4LocalAddress0"
     })
+@SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class SocketHooks {
   private static final String NET = "sun/nio/ch/Net.";
   private static final String WITH_FAMILY = "(Ljava/io/FileDescriptor;Ljava/net/ProtocolFamily;";

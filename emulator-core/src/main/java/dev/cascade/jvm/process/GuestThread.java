@@ -94,6 +94,7 @@ public final class GuestThread {
   }
 
   /** Runs on the carrier, from the thread's start to its end. */
+  @SuppressWarnings("DoNotCall") // the carrier stands in for the thread
   void live() {
     try {
       try {
