@@ -138,8 +138,43 @@ class JvmProgramIT {
 
   @Test
   void exploreKeepsTheLogOfAProgramThatNeverStarts() throws IOException {
-    assertThat(explore("one").err())
-        .contains("never starts", "NumberFormatException", "programs.log");
+    Cli.Said said = explore("one");
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.err()).contains("never starts", "NumberFormatException", "programs.log");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--shards", "--jvms"})
+  void runRejectsAProgramThatNeverStartsOnOneHost(String option) throws IOException {
+    // Only the last host's number overflows an int.
+    String file =
+        file(
+            text ->
+                text.replace("replicas: 3", "replicas: 2")
+                    .replace("ring-3", "ring-1")
+                    .replace("{number}", "{number}200000000"));
+    Cli.Said said = cli.keeping("run", file, "--no-report", option, "2");
+
+    assertThat(said.code()).as(said.err()).isEqualTo(2);
+    assertThat(said.err()).contains("never starts", "ring-2");
+  }
+
+  @Test
+  void auditAcceptsOnlyJarsOfModels() throws IOException {
+    String file = file(text -> text);
+    String refusal = "audit runs only code of --models";
+    Cli.Said said = cli.keeping("audit", file);
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.err()).containsIgnoringWhitespaces(refusal);
+    assertThat(cli.keeping("audit", file, "--baseline", file).err())
+        .containsIgnoringWhitespaces(refusal);
+    String upgraded =
+        file(text -> text.replace("jars: [lib/*]", "jars: [lib/*]\n        upgradeTo: [.]"));
+    assertThat(cli.keeping("audit", upgraded, "--models", folder + "/./lib").err())
+        .containsIgnoringWhitespaces("these jars (.)")
+        .doesNotContain("(lib/*)");
   }
 
   @ParameterizedTest

@@ -1,6 +1,7 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.census.Census;
+import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.host.CpuUse;
 import dev.cascade.engine.parallel.Prospect;
 import dev.cascade.engine.parallel.ThreadTime;
@@ -263,6 +264,14 @@ public final class Engine implements AutoCloseable {
       sum = sum.plus(part.work());
     }
     return sum;
+  }
+
+  /** The whole programs that are down now, or keep failing since a time. */
+  public List<ProgramLife.Outage> outages(long quietFromNanos) {
+    return team.all(new Order.FindOutages(quietFromNanos, nowNanos)).stream()
+        .flatMap(part -> part.programs().stream())
+        .sorted(Comparator.comparing(ProgramLife.Outage::process))
+        .toList();
   }
 
   /** Returns which kinds of message and event have caused which so far. */

@@ -121,7 +121,7 @@ public final class Inspection {
   }
 
   /** The whole programs that have run on this shard. */
-  public SortedMap<Address, ProgramLife> programs() {
+  SortedMap<Address, ProgramLife> programs() {
     return programs;
   }
 

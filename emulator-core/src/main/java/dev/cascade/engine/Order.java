@@ -1,6 +1,7 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.census.Census;
+import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.parallel.ThreadTime;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
@@ -159,6 +160,27 @@ public sealed interface Order<A extends Record> {
     @Override
     public Class<Teamwork.Member> answer() {
       return Teamwork.Member.class;
+    }
+  }
+
+  /** Whole programs that are down. */
+  record Outages(List<ProgramLife.Outage> programs) {}
+
+  /** Asks at the end of a run which programs are down. */
+  record FindOutages(long quietFromNanos, long endNanos) implements Order<Outages> {
+    @Override
+    public Outages perform(ShardGroup group) {
+      return new Outages(
+          group.shards().stream()
+              .flatMap(shard -> shard.inspection().programs().entrySet().stream())
+              .flatMap(
+                  life -> life.getValue().outage(life.getKey(), quietFromNanos, endNanos).stream())
+              .toList());
+    }
+
+    @Override
+    public Class<Outages> answer() {
+      return Outages.class;
     }
   }
 

@@ -61,6 +61,11 @@ public final class RemoteException extends Exception {
     setStackTrace(trace.frames().stream().map(Frame::element).toArray(StackTraceElement[]::new));
   }
 
+  /** Whether the original had exactly this class, and a message. */
+  public boolean isOf(Class<? extends Throwable> type) {
+    return text.startsWith(type.getName() + ":");
+  }
+
   @Override
   @SuppressWarnings("OverrideThrowableToString") // the text begins with the original class
   public String toString() {

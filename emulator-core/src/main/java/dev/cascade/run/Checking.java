@@ -1,12 +1,14 @@
 package dev.cascade.run;
 
 import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.engine.Engine;
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.check.BlindSpots;
 import dev.cascade.engine.check.InvariantWatch;
 import dev.cascade.engine.check.Invariants;
 import dev.cascade.engine.check.OperationLog;
+import dev.cascade.engine.check.ProgramLife.Outage;
 import dev.cascade.engine.check.Usage;
 import dev.cascade.engine.check.Usages;
 import dev.cascade.fault.FaultSpace;
@@ -49,11 +51,12 @@ final class Checking {
   private final Liveness liveness;
   private final long bytesHash;
   private final List<String> unwatchedCalls;
+  private final List<Outage> outages;
 
-  Checking(Scenario scenario, Inspection inspection, long quietFromNanos, long endNanos) {
+  Checking(Scenario scenario, Engine engine, long quietFromNanos, long endNanos) {
     Timing timing = scenario.timing();
     this.scenario = scenario;
-    this.inspection = inspection;
+    this.inspection = engine.inspection();
     this.invariants = inspection.invariants();
     this.operations = inspection.operations();
     this.bytesHash = inspection.bytesHash();
@@ -65,22 +68,23 @@ final class Checking {
                 .progressBound(timing.measured())
                 .toNanos(),
             endNanos);
+    this.outages =
+        Design.runsPrograms(scenario) ? engine.outages(liveness.quietFromNanos()) : List.of();
   }
 
-  /** Returns the failure of a search's run in which a program never started. That is no find. */
+  /** Returns the failure of a run in which a program never started. That is no find. */
   @Nullable RunFailure failedStart() {
-    if (scenario.faults() == null && scenario.timing().schedule() == null) {
-      return null;
-    }
-    return outages(false).entrySet().stream()
+    boolean isSearch = scenario.faults() != null || scenario.timing().schedule() != null;
+    return outages.stream()
+        .filter(outage -> !outage.hasRun() && (isSearch || outage.hasFailed()))
         .findFirst()
         .map(
             outage -> {
-              String message = "The program never starts. " + outage.getValue();
+              String message = "The program never starts. " + outage.reason();
               return new RunFailure(
                   RunFailure.Kind.MODEL,
                   liveness.endNanos(),
-                  outage.getKey().toString(),
+                  outage.process().toString(),
                   message,
                   List.of(),
                   new CannotEmulateException(new IllegalStateException(message)));
@@ -88,30 +92,29 @@ final class Checking {
         .orElse(null);
   }
 
-  private Map<Address, String> outages(boolean haveRun) {
-    Map<Address, String> all = new TreeMap<>();
-    inspection
-        .programs()
-        .forEach(
-            (process, life) -> {
-              if (life.hasRun() == haveRun) {
-                life.outage(liveness.quietFromNanos(), liveness.endNanos())
-                    .ifPresent(why -> all.put(process, why));
-              }
-            });
-    return all;
+  /** Without faults to survive, no check asks for recovery. */
+  private Stream<String> uncheckedOutages() {
+    return outages.stream()
+        .filter(outage -> scenario.faults() == null && outage.hasFailed())
+        .map(
+            outage ->
+                "The program on %s is down at the end, or keeps failing. Maybe read its log?"
+                    .formatted(outage.process().host()));
   }
 
   /**
    * Without a demand for progress, or the time for it, a program that stays down is only a doubt.
    */
   private void addRecovery(FaultSpace faults, List<Check> all) {
-    outages(true)
+    outages.stream()
+        .filter(Outage::hasRun)
         .forEach(
-            (process, why) -> {
-              String words = process.host() + " does not come back after the last fault.";
+            outage -> {
+              String words = outage.process().host() + " does not come back after the last fault.";
               if (faults.progress() && !liveness.isTooShort()) {
-                all.add(Check.violated(Checks.RECOVERY, liveness.endNanos(), words + "\n" + why));
+                all.add(
+                    Check.violated(
+                        Checks.RECOVERY, liveness.endNanos(), words + "\n" + outage.reason()));
               } else {
                 usages.add(Usage.doubt(Checks.RECOVERY, words));
               }
@@ -155,7 +158,9 @@ final class Checking {
       }
     }
     uses.values().removeIf(count -> count > 0);
-    return Stream.concat(unwatchedCalls.stream(), uses.keySet().stream()).toList();
+    return Stream.of(unwatchedCalls.stream(), uncheckedOutages(), uses.keySet().stream())
+        .flatMap(warnings -> warnings)
+        .toList();
   }
 
   /** The failure of a run with these results: its first violation, or else the given one. */
@@ -185,7 +190,7 @@ final class Checking {
       name = watch == null ? Checks.ASSERTIONS : watch.invariant().name();
     } else if (failure.kind() == RunFailure.Kind.MODEL
         && failure.cause() != null
-        && !(failure.cause() instanceof CannotEmulateException)
+        && !CannotEmulateException.caused(failure)
         && scenario.faults() != null) {
       name = Checks.EXCEPTIONS;
     } else {

@@ -482,7 +482,7 @@ public final class Run implements AutoCloseable {
     } else if (failure == null && work.isOverdrawn()) {
       failure = overdrawn(now, work);
     }
-    Checking checking = new Checking(scenario, engine.inspection(), method.quietFromNanos(), now);
+    Checking checking = new Checking(scenario, engine, method.quietFromNanos(), now);
     if (failure == null && ending == Ending.COMPLETED) {
       failure = checking.failedStart();
     }

@@ -241,6 +241,10 @@ public final class ExperimentRuns {
         };
     return output
         .paint()
-        .of(code == ExitCode.INTERNAL ? Match.DEVIATED : match(code.verdict()), words);
+        .of(
+            code == ExitCode.USAGE || code == ExitCode.INTERNAL
+                ? Match.DEVIATED
+                : match(code.verdict()),
+            words);
   }
 }

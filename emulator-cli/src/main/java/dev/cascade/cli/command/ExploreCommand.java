@@ -319,7 +319,10 @@ public final class ExploreCommand implements Callable<Integer> {
   private static ExitCode code(SearchAnswer answer) {
     Search.End end = answer.end();
     if (end == Search.End.FAILED) {
-      return ExitCode.INTERNAL;
+      Look look = answer.tally().failed();
+      return look == null || look.failed() == null
+          ? ExitCode.INTERNAL
+          : ExitCode.ofFailed(look.failed());
     }
     if (!answer.tally().hits().isEmpty()) {
       return ExitCode.DEVIATED;

@@ -1,5 +1,7 @@
 package dev.cascade.cli.process;
 
+import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.run.Design;
 import dev.cascade.run.Ending;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
@@ -30,11 +32,19 @@ public enum ExitCode {
   public static ExitCode of(RunResult result) {
     Ending ending = result.end().ending();
     return switch (ending) {
-      case FAILED -> result.verdict() == Verdict.FAIL ? DEVIATED : INTERNAL;
+      case FAILED -> result.verdict() == Verdict.FAIL ? DEVIATED : ofFailed(result);
       case STOPPED -> INTERRUPTED;
       case TIME_LIMIT -> TIME_LIMIT;
       default -> of(result.verdict());
     };
+  }
+
+  /** The code for a failed run. A program that cannot start, or is refused, is the user's input. */
+  public static ExitCode ofFailed(RunResult result) {
+    return Design.runsPrograms(result.scenario())
+            && CannotEmulateException.caused(result.end().failure())
+        ? USAGE
+        : INTERNAL;
   }
 
   public static ExitCode of(Verdict verdict) {

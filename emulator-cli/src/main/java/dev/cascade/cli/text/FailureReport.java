@@ -22,7 +22,7 @@ public final class FailureReport {
         .with(Checks.Outcome.VIOLATED)
         .forEach(check -> err.println("  check     " + check.name()));
     String what = "  what      " + failure.message().replace("\n", "\n  ");
-    if (failure.cause() instanceof CannotEmulateException) {
+    if (CannotEmulateException.caused(failure)) {
       what.lines().forEach(line -> Wrapping.of(line, 12).forEach(err::println));
     } else {
       err.println(what);
@@ -48,7 +48,7 @@ public final class FailureReport {
   private static String kind(RunFailure failure) {
     return switch (failure.kind()) {
       case MODEL ->
-          failure.cause() instanceof CannotEmulateException
+          CannotEmulateException.caused(failure)
               ? "code cannot be emulated"
               : "an unsupervised exception";
       case CONTACT -> "hosts interacted outside the emulated network";

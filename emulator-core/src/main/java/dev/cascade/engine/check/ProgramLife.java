@@ -1,5 +1,6 @@
 package dev.cascade.engine.check;
 
+import dev.cascade.node.Address;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -21,9 +22,18 @@ public final class ProgramLife {
   private boolean isDown;
   private boolean hasRun;
 
-  private record Failure(long startNanos, long lifeNanos, Supplier<String> words) {}
+  private record Failure(
+      long startNanos, long lifeNanos, boolean isError, Supplier<String> words) {}
 
-  /** Names the process that runs the program now. While that is halted, nothing is expected. */
+  /**
+   * A program that is down at the end of a run, or is likely to fail again.
+   *
+   * @param hasRun whether any of its starts has succeeded
+   * @param hasFailed false if it has exited with status 0
+   */
+  public record Outage(Address process, boolean hasRun, boolean hasFailed, String reason) {}
+
+  /** Names the process that runs the program now. */
   public void runBy(BooleanSupplier halted) {
     isHalted = halted;
   }
@@ -35,26 +45,23 @@ public final class ProgramLife {
   }
 
   /** Notes that the program does not serve until its next start, and why. */
-  public void down(long nowNanos, Supplier<String> words) {
-    last = new Failure(startNanos, startNanos < 0 ? 0 : nowNanos - startNanos, words);
+  public void down(long nowNanos, boolean isError, Supplier<String> words) {
+    last = new Failure(startNanos, startNanos < 0 ? 0 : nowNanos - startNanos, isError, words);
     hasRun |= last.lifeNanos() >= STARTED_NANOS;
     isDown = true;
   }
 
-  /** Whether any start before the present one has succeeded. */
-  public boolean hasRun() {
-    return hasRun;
-  }
-
-  /** Says why the program is down at the end of a run, or is likely to fail again. */
-  public Optional<String> outage(long quietFromNanos, long endNanos) {
+  public Optional<Outage> outage(Address process, long quietFromNanos, long endNanos) {
     Failure failure = last;
-    if (failure == null || isHalted.getAsBoolean()) {
+    // A halted program is excused, unless it has only ever failed.
+    if (failure == null || (isHalted.getAsBoolean() && (hasRun || !isDown || startNanos < 0))) {
       return Optional.empty();
     }
     boolean isLooping =
         failure.startNanos() >= (hasRun ? quietFromNanos : 0)
             && endNanos - startNanos <= 2 * failure.lifeNanos() + MARGIN_NANOS;
-    return isDown || isLooping ? Optional.of(failure.words().get()) : Optional.empty();
+    return isDown || isLooping
+        ? Optional.of(new Outage(process, hasRun, failure.isError(), failure.words().get()))
+        : Optional.empty();
   }
 }

@@ -85,6 +85,9 @@ final class JvmProcess implements GuestJvm.Observer {
     return ProcessSpec.of(
         env -> {
           JvmProcess process = new JvmProcess(env, config, model);
+          if (env.monotonicNanos() == 0) {
+            process.down("A JVM starts within a second. Maybe the run is too short?");
+          }
           process.startAfter(Duration.ZERO);
           return Behaviors.receive(
               (context, message) -> {
@@ -226,7 +229,7 @@ final class JvmProcess implements GuestJvm.Observer {
   }
 
   private void down(String reason) {
-    life.down(env.monotonicNanos(), reports.withLastLines(reason));
+    life.down(env.monotonicNanos(), true, reports.withLastLines(reason));
   }
 
   @Override
@@ -291,7 +294,11 @@ final class JvmProcess implements GuestJvm.Observer {
       startAfter(config.restartAfter());
     } else {
       if (ended.part(ProcessSockets.class).isServer() && !env.isEnding()) {
-        down("It had opened a port, but exited with status 0, which no start follows.");
+        life.down(
+            env.monotonicNanos(),
+            false,
+            reports.withLastLines(
+                "It had opened a port, but exited with status 0, which no start follows."));
       }
       recovered(Phase.DONE);
     }

@@ -55,6 +55,10 @@ class LifecycleScenarioTest {
       System.exit(3);
     }
 
+    static void cannotStart() {
+      throw new IllegalStateException("no configuration");
+    }
+
     static void hooks() throws InterruptedException {
       Runtime.getRuntime()
           .addShutdownHook(
@@ -242,6 +246,29 @@ class LifecycleScenarioTest {
         .contains("exited with status 3");
     assertThat(Programs.failureOf(() -> holdsWithAKill(afterSetUp("serves"))))
         .contains("set-up has not ended");
+  }
+
+  @Test
+  void plainRunFailsIfAProgramNeverStarts() {
+    JvmProgram broken = app(1, "cannotStart");
+    for (Emulation emulation :
+        List.of(
+            Programs.emulation(broken),
+            Programs.emulation(broken, "{at: 30s, action: crash, target: app}"),
+            Emulation.of(
+                Scenario.named("brief")
+                    .sampling(Duration.ofMillis(1))
+                    .duration(Duration.ofMillis(1))
+                    .entry(app(1, "serves").entry())))) {
+      assertThat(emulation.run().end().failure()).asString().contains("never starts");
+    }
+  }
+
+  @Test
+  void plainRunWarnsOfAProgramThatKeepsFailing() {
+    assertThat(Programs.emulation(app(1, "fails")).run().findings().checks())
+        .asString()
+        .contains("app-1 is down at the end");
   }
 
   @Test
