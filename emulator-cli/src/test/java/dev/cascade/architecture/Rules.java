@@ -135,8 +135,9 @@ final class Rules {
               NODES + ".jvm.ThreadRedirects", "recognizes real threads and pools, to replace them"),
           Map.entry("dev.cascade.jvm.Launcher", "a program's first Threads, which carriers run"),
           Map.entry(
-              "dev.cascade.jvm.process.Carrier",
+              "dev.cascade.jvm.process.PlatformCarrier",
               "keeps the stack of a program's thread; one runs at a time"),
+          Map.entry("dev.cascade.jvm.process.VirtualCarrier", "the same with a virtual thread"),
           Map.entry("dev.cascade.jvm.process.GuestThread", "adapts a task with Executors.callable"),
           Map.entry(
               "dev.cascade.jvm.jdk.ThreadHooks",

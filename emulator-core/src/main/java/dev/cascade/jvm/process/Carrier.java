@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the stack of an emulated thread. It runs only while the engine's thread waits for it. */
+@SuppressWarnings("ClassInitializationDeadlock") // the installation initializes it first, alone
 abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler {
   /** From Java 24 on a virtual thread can wait with a monitor (JEP 491); we test with 25. */
   private static final @Nullable Class<?> VIRTUAL =
