@@ -45,6 +45,7 @@ public final class ClassPath {
   private final Map<String, Optional<ClassFile>> classes = new ConcurrentHashMap<>();
   private final Map<String, List<URL>> resources = new ConcurrentHashMap<>();
   private final URLClassLoader finder;
+  private final List<Long> stamps;
   private @Nullable SharedClasses shared;
 
   /**
@@ -89,6 +90,7 @@ public final class ClassPath {
 
   private ClassPath(List<Path> paths) {
     paths.forEach(this::add);
+    stamps = stampsOfJars();
     finder =
         new URLClassLoader(
             sources.values().stream().map(Source::url).toArray(URL[]::new),
@@ -102,12 +104,23 @@ public final class ClassPath {
    */
   public static synchronized ClassPath of(List<Path> paths) {
     ClassPath found =
-        KEPT.computeIfAbsent(
-            paths.stream().map(path -> path.toAbsolutePath().normalize()).toList(), ClassPath::new);
+        KEPT.compute(
+            paths.stream().map(path -> path.toAbsolutePath().normalize()).toList(),
+            (all, old) ->
+                old != null && old.stamps.equals(old.stampsOfJars()) ? old : new ClassPath(all));
     if (KEPT.size() > KEPT_MAX) {
       KEPT.remove(KEPT.keySet().iterator().next());
     }
     return found;
+  }
+
+  /** Their sizes and times, as a build may replace a jar while this JVM lives. */
+  private List<Long> stampsOfJars() {
+    return sources.values().stream()
+        .filter(source -> source.jar() != null)
+        .map(source -> source.path().toFile())
+        .flatMap(jar -> Stream.of(jar.length(), jar.lastModified()))
+        .toList();
   }
 
   private void add(Path path) {

@@ -217,6 +217,19 @@ class LifecycleScenarioTest {
         .contains("rolling-restart");
   }
 
+  @Test
+  void rebuiltJarIsReadAnew() throws IOException {
+    String jar = folder.resolve("library.jar").toString();
+    for (String version : List.of("old", "rebuilt")) {
+      java.util.spi.ToolProvider.findFirst("jar")
+          .orElseThrow()
+          .run(System.out, System.err, "cf", jar, "-C", library(version), "com");
+
+      assertThat(Programs.log(Programs.of(1, Publisher.class, "version").jars(jar)))
+          .contains("app-1 " + version);
+    }
+  }
+
   private static JvmProgram afterSetUp(String method) {
     return app(1, "readsId")
         .file("/etc/{host}", "{number}")
