@@ -120,7 +120,11 @@ public final class Installation implements ClassFileTransformer {
    * @throws IllegalStateException if this JVM does not fit
    */
   public static void require() {
-    require(HOOKS);
+    List<Class<?>> hooks = new ArrayList<>(HOOKS);
+    if (IdentityHashes.Debugged.IS_NEEDED) {
+      hooks.add(IdentityHashes.Debugged.class);
+    }
+    require(hooks);
   }
 
   /** The same with other hooks, which only tests have. */

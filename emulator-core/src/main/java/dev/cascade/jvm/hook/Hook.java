@@ -10,8 +10,7 @@ import java.lang.annotation.Target;
  * get the original.
  *
  * <p>Its parameters are the first few of the target's receiver and arguments. Object stands for a
- * type that is not accessible, and long for int. A target whose types do not fit is not meant. A
- * hook that linking can reach, as those of monitors and hashes, must use no lambda.
+ * type that is not accessible, and long for int. A target whose types do not fit is not meant.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

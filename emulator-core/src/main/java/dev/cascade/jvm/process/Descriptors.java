@@ -5,8 +5,8 @@ import static dev.cascade.jvm.hook.Internals.UNSAFE;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +25,7 @@ public final class Descriptors {
 
   private final int first = FIRST | ((PROCESSES.getAndIncrement() * OPEN_MAX) & (FIRST - 1));
   private final List<@Nullable Descriptor> open = new ArrayList<>();
+  private final BitSet free = new BitSet();
   private final GuestJvm jvm;
 
   Descriptors(GuestJvm jvm) {
@@ -46,13 +47,14 @@ public final class Descriptors {
 
   /** The number of open ones, with the three standard streams. */
   public long count() {
-    return 3 + open.stream().filter(Objects::nonNull).count();
+    return 3 + (long) open.size() - free.cardinality();
   }
 
   /** Returns the lowest free number. */
   public int add(Descriptor descriptor) throws IOException {
-    int index = open.indexOf(null);
+    int index = free.nextSetBit(0);
     if (index >= 0) {
+      free.clear(index);
       open.set(index, descriptor);
       return first + index;
     } else if (open.size() == OPEN_MAX) {
@@ -81,6 +83,7 @@ public final class Descriptors {
     Descriptor closed = get(number);
     if (number >= FIRST) {
       open.set(number - first, null);
+      free.set(number - first);
     }
     closed.close();
   }

@@ -1,5 +1,6 @@
 package dev.cascade.jvm.process;
 
+import static dev.cascade.jvm.hook.Hook.At.AFTER;
 import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
@@ -23,6 +24,28 @@ public final class IdentityHashes {
   private static final boolean LOCK_DISPLACES = isDisplaced(false);
 
   private static final boolean MONITOR_DISPLACES = isDisplaced(true);
+
+  /** Stands for no hash under a debugger. */
+  private static final long PLACEHOLDER = 1;
+
+  /**
+   * The hook for a JVM with a debugger, which after Java 17 takes the hash of each object that it
+   * shows.
+   */
+  public static final class Debugged {
+    public static final boolean IS_NEEDED = Hangs.IS_DEBUGGED;
+
+    private Debugged() {}
+
+    @Hook(at = AFTER, of = "java/lang/Object.<init>")
+    public static void created(Object object) {
+      long header = UNSAFE.getLong(object, 0);
+      if (hashIn(header) == 0
+          && !UNSAFE.compareAndSetLong(object, 0, header, header | (PLACEHOLDER << SHIFT))) {
+        created(object);
+      }
+    }
+  }
 
   private IdentityHashes() {}
 
@@ -80,7 +103,7 @@ public final class IdentityHashes {
     long header = UNSAFE.getLong(object, 0);
     long lock = header & LOCK_BITS;
     if (lock == UNLOCKED || !(lock == INFLATED ? MONITOR_DISPLACES : LOCK_DISPLACES)) {
-      if (hashIn(header) == 0) {
+      if (hashIn(header) <= PLACEHOLDER) {
         write(object, 0, header, valueFor(carrier.inside, object, purpose));
       }
     } else if (carrier.inside != null
@@ -88,7 +111,7 @@ public final class IdentityHashes {
             || Thread.holdsLock(object)
             || carrier.inside.jvm().monitors().ownerOf(object) != null)) {
       long displaced = UNSAFE.getLong(null, header - lock);
-      if ((displaced & LOCK_BITS) == UNLOCKED && hashIn(displaced) == 0) {
+      if ((displaced & LOCK_BITS) == UNLOCKED && hashIn(displaced) <= PLACEHOLDER) {
         long value = valueFor(carrier.inside, object, purpose);
         if (UNSAFE.getLong(object, 0) == header) {
           write(null, header - lock, displaced, value);
@@ -126,15 +149,16 @@ public final class IdentityHashes {
   /** Gives a hash to a new object that is not locked. */
   public static void stampWith(Object object, long value) {
     long header = UNSAFE.getLong(object, 0);
-    if ((header & LOCK_BITS) == UNLOCKED && hashIn(header) == 0) {
+    if ((header & LOCK_BITS) == UNLOCKED && hashIn(header) <= PLACEHOLDER) {
       write(object, 0, header, value);
     }
   }
 
   private static void write(@Nullable Object base, long offset, long header, long value) {
-    long hash = Math.max(1, Hash64.mix(value) & HASH_BITS);
-    if (value != 0
-        && !UNSAFE.compareAndSetLong(base, offset, header, header | (hash << SHIFT))
+    long hash = value == 0 ? 0 : Math.max(PLACEHOLDER + 1, Hash64.mix(value) & HASH_BITS);
+    if (hash != hashIn(header)
+        && !UNSAFE.compareAndSetLong(
+            base, offset, header, (header & ~(HASH_BITS << SHIFT)) | (hash << SHIFT))
         && base != null) {
       stampWith(base, value); // a collection has changed its age
     }

@@ -29,8 +29,6 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 /** A run that stops at a breakpoint, and has its variables read, stays the same. */
 @OnLinux
@@ -43,9 +41,7 @@ class DebuggerIT {
       DatagramSocket socket = new DatagramSocket(7000);
       for (String name : List.of("a", "b")) {
         Object token = new Object();
-        if (Boolean.getBoolean("hashesFirst")) {
-          System.out.println(token.hashCode() + " " + socket.hashCode());
-        }
+
         new Thread(() -> send(socket, name, token), name).start();
       }
       DatagramPacket got = new DatagramPacket(new byte[200], 200);
@@ -80,10 +76,8 @@ class DebuggerIT {
   static final class Child {
     public static void main(String[] arguments) {
       RunResult run =
-          Probes.run(
-              Programs.of(2, Program.class, "talk")
-                  .property("hashesFirst", arguments[0])
-                  .logging(System.out::println));
+          Probes.run(Programs.of(2, Program.class, "talk").logging(System.out::println));
+
       assertThat(run.end().failure()).isNull();
       System.out.println("hash " + run.recording().traceHash());
     }
@@ -92,29 +86,18 @@ class DebuggerIT {
   @Tag("incident")
   @Test
   void breakpointChangesNothing() throws Exception {
-    assertUnchanged(EventRequest.SUSPEND_ALL, Duration.ofSeconds(1), true);
-  }
-
-  @Tag("long")
-  @Test
-  @EnabledForJreRange(
-      max = JRE.JAVA_17,
-      disabledReason =
-          "A known defect: later JVMs give a real identity hash to each object that a debugger reads.")
-  void objectThatIsReadBeforeItsFirstHashGetsTheSameOne() throws Exception {
-    assertUnchanged(EventRequest.SUSPEND_ALL, Duration.ZERO, false);
+    assertUnchanged(EventRequest.SUSPEND_ALL, Duration.ofSeconds(1));
   }
 
   @Tag("long")
   @Test
   void oneThreadMayStopBeyondTheWatchdogsPatience() throws Exception {
     assertUnchanged(
-        EventRequest.SUSPEND_EVENT_THREAD, Watchdog.PATIENCE.multipliedBy(2).plusSeconds(5), true);
+        EventRequest.SUSPEND_EVENT_THREAD, Watchdog.PATIENCE.multipliedBy(2).plusSeconds(5));
   }
 
-  private static void assertUnchanged(int policy, Duration firstStop, boolean hashesFirst)
-      throws Exception {
-    List<String> plain = RealJvm.run(OPTIONS, Child.class, Boolean.toString(hashesFirst));
+  private static void assertUnchanged(int policy, Duration firstStop) throws Exception {
+    List<String> plain = RealJvm.run(OPTIONS, Child.class);
     assertThat(plain).filteredOn(line -> line.contains("got [")).hasSize(4);
     ListeningConnector connector =
         Bootstrap.virtualMachineManager().listeningConnectors().stream()
@@ -127,9 +110,7 @@ class DebuggerIT {
     String port = connector.startListening(settings).replaceAll(".*:", "");
     Process child =
         RealJvm.start(
-            OPTIONS + " -agentlib:jdwp=transport=dt_socket,address=127.0.0.1:" + port,
-            Child.class,
-            Boolean.toString(hashesFirst));
+            OPTIONS + " -agentlib:jdwp=transport=dt_socket,address=127.0.0.1:" + port, Child.class);
     try {
       assertThat(debug(connector.accept(settings), policy, firstStop))
           .containsExactlyInAnyOrder(
