@@ -44,6 +44,10 @@ public final class ClassPath {
   private final List<Source> folders = new ArrayList<>();
   private final Map<String, Optional<ClassFile>> classes = new ConcurrentHashMap<>();
   private final Map<String, List<URL>> resources = new ConcurrentHashMap<>();
+
+  /** The times of the class files that were read from folders. */
+  private final Map<File, Long> times = new ConcurrentHashMap<>();
+
   private final URLClassLoader finder;
   private final List<Long> stamps;
   private @Nullable SharedClasses shared;
@@ -106,12 +110,16 @@ public final class ClassPath {
     ClassPath found =
         KEPT.compute(
             paths.stream().map(path -> path.toAbsolutePath().normalize()).toList(),
-            (all, old) ->
-                old != null && old.stamps.equals(old.stampsOfJars()) ? old : new ClassPath(all));
+            (all, old) -> old != null && old.isCurrent() ? old : new ClassPath(all));
     if (KEPT.size() > KEPT_MAX) {
       KEPT.remove(KEPT.keySet().iterator().next());
     }
     return found;
+  }
+
+  private boolean isCurrent() {
+    return stamps.equals(stampsOfJars())
+        && times.entrySet().stream().allMatch(one -> one.getKey().lastModified() == one.getValue());
   }
 
   /** Their sizes and times, as a build may replace a jar while this JVM lives. */
@@ -211,12 +219,32 @@ public final class ClassPath {
       for (Source source : byFolder.getOrDefault(JdkClasses.packageOf(name), folders)) {
         byte[] bytes = source.read(name + ".class");
         if (bytes != null) {
+          if (source.jar() == null) {
+            times.computeIfAbsent(
+                new File(source.path().toFile(), name + ".class"), File::lastModified);
+          }
           return Optional.of(new ClassFile(source, bytes));
         }
       }
       return Optional.empty();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Reads a resource that it has found. The JDK's cache of jars would outlast a rebuild. */
+  byte[] read(String name, URL found) throws IOException {
+    for (Source source : byFolder.getOrDefault(JdkClasses.packageOf(name), List.of())) {
+      byte[] bytes =
+          source.jar() != null && found.getPath().startsWith(source.url() + "!/")
+              ? source.read(name)
+              : null;
+      if (bytes != null) {
+        return bytes;
+      }
+    }
+    try (InputStream in = found.openStream()) {
+      return in.readAllBytes();
     }
   }
 

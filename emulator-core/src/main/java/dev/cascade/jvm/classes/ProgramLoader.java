@@ -114,14 +114,6 @@ final class ProgramLoader extends SecureClassLoader implements Origins.Isolated 
   @Override
   public @Nullable InputStream getResourceAsStream(String name) {
     URL url = getResource(name);
-    return url == null
-        ? null
-        : new ByteArrayInputStream(
-            Outside.get(
-                () -> {
-                  try (InputStream in = url.openStream()) {
-                    return in.readAllBytes();
-                  }
-                }));
+    return url == null ? null : new ByteArrayInputStream(Outside.get(() -> path.read(name, url)));
   }
 }

@@ -1,15 +1,44 @@
 package dev.cascade.jvm.classes;
 
 import static dev.cascade.jvm.hook.Hook.At.AFTER;
+import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
 import dev.cascade.jvm.hook.Hook;
+import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.process.Stacks;
+import dev.cascade.random.Hash64;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 
-/** Programs print and send stack traces, so these must not show how the emulation runs them. */
+/**
+ * Programs print and send stack traces and the names of classes, so these must not show how the
+ * emulation runs them.
+ */
 public final class TraceHooks {
 
+  private static final String LAMBDA = "$$Lambda";
+  private static final long NAME = UNSAFE.objectFieldOffset(Class.class, "name");
+  private static final long BODY =
+      UNSAFE.objectFieldOffset(
+          Internals.type("java/lang/invoke/AbstractValidatingLambdaMetafactory"), "implInfo");
+
   private TraceHooks() {}
+
+  /** Names the class of a program's lambda by its body, in place of its address. */
+  @Hook(at = AFTER, of = "java/lang/invoke/InnerClassLambdaMetafactory.spinInnerClass")
+  public static Class<?> named(Class<?> type, Object factory) {
+    if (!JdkClasses.contains(type.getModule())) {
+      String host = type.getName().substring(0, type.getName().lastIndexOf(LAMBDA));
+      long number =
+          Hash64.of(
+              UNSAFE.getReference(factory, BODY) + " " + Arrays.toString(type.getInterfaces()));
+      UNSAFE.putReference(
+          type, NAME, (host + LAMBDA + "/0x" + HexFormat.of().toHexDigits(number)).intern());
+    }
+    return type;
+  }
 
   @Hook(at = AFTER, of = "java/lang/StackTraceElement.of")
   public static Object withoutEmulation(Object trace) {

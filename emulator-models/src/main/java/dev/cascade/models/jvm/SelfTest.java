@@ -46,7 +46,7 @@ final class SelfTest {
   private static @Nullable String findProblem() {
     List<List<String>> logs = new ArrayList<>();
     while (logs.size() < 2) {
-      RunResult run = run();
+      RunResult run = run(logs.isEmpty() ? JvmConfig.Classes.FRESH : JvmConfig.Classes.SHARED);
       if (run.end().failure() != null) {
         return run.end().failure().message().lines().findFirst().orElse("");
       }
@@ -60,10 +60,11 @@ final class SelfTest {
         : "clocks, identity hashes or ports differ between two runs";
   }
 
-  private static RunResult run() {
+  private static RunResult run(JvmConfig.Classes classes) {
     JvmConfig config =
         JvmProgram.of("self-test", 1)
             .main(SelfTestProgram.class)
+            .classes(classes)
             .file(SelfTestProgram.FILE, "given")
             .entry()
             .config();

@@ -230,6 +230,18 @@ class LifecycleScenarioTest {
     }
   }
 
+  @Test
+  void rebuiltFolderIsReadAnew() throws IOException {
+    Path classes = folder.resolve("classes");
+    for (String version : List.of("old", "rebuilt")) {
+      Files.move(Path.of(library(version)), classes);
+
+      assertThat(Programs.log(Programs.of(1, Publisher.class, "version").jars(classes.toString())))
+          .contains("app-1 " + version);
+      Files.move(classes, folder.resolve("used-" + version));
+    }
+  }
+
   private static JvmProgram afterSetUp(String method) {
     return app(1, "readsId")
         .file("/etc/{host}", "{number}")

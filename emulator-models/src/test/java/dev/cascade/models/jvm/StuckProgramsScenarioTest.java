@@ -5,6 +5,7 @@ import static dev.cascade.models.jvm.ConcurrencyProbes.nap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Hashtable;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -104,6 +105,11 @@ class StuckProgramsScenarioTest {
       return "done";
     }
 
+    public static Object lambdaAndTrace() {
+      Runnable lambda = () -> {};
+      return lambda + " " + List.of(new Throwable().getStackTrace());
+    }
+
     public static Object race() throws InterruptedException {
       StringBuffer order = new StringBuffer();
       IntStream.range(0, 8).forEach(number -> go(() -> order.append(number)));
@@ -148,6 +154,15 @@ class StuckProgramsScenarioTest {
                 .flatMap(Stream::of)
                 .map(StackTraceElement::getMethodName))
         .noneMatch(name -> name.contains("catchesEverything"));
+  }
+
+  @Test
+  void namesAndTracesAreTheSameInEachProcess() {
+    String first =
+        Probes.results(Probes.program("app", 1, Programs.class, "lambdaAndTrace")).get(0);
+
+    assertThat(first).contains("$$Lambda/0x").doesNotContain("Carrier");
+    Probes.assertGives(Programs.class, "lambdaAndTrace", first);
   }
 
   @Test
