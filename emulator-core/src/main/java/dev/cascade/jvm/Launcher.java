@@ -4,7 +4,6 @@ import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.disk.ProcessFiles;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkStatics;
-import dev.cascade.jvm.jdk.ClockHooks;
 import dev.cascade.jvm.jdk.CollectorHooks;
 import dev.cascade.jvm.jdk.ManagementHooks;
 import dev.cascade.jvm.jdk.ProcessHooks;
@@ -56,7 +55,6 @@ public final class Launcher {
   public Launcher(Env<Object> env, Launch launch, Loaders loaders, GuestJvm.Observer observer) {
     this.loaders = loaders;
     this.jvm = new GuestJvm(env, launch, loaders::layout, loaders.areShared(), observer);
-    jvm.add(new ClockHooks());
     jvm.add(new CollectorHooks(jvm));
     jvm.add(loaders);
     jvm.add(new ProcessSockets(jvm));

@@ -34,7 +34,12 @@ public final class SharingHooks {
     return SharedClasses.of(type) != null;
   }
 
-  @Hook(at = AFTER, of = CLASS + "forName(Ljava/lang/String;)")
+  @Hook(
+      at = AFTER,
+      of = {
+        CLASS + "forName(Ljava/lang/String;)",
+        CLASS + "forName(Ljava/lang/String;Ljava/lang/Class;)"
+      })
   public static Class<?> initialized(Class<?> type) throws ClassNotFoundException {
     StaticLayout layout = SharedClasses.layoutOf(GeneratedClasses.visible(type));
     if (layout != null) {
@@ -52,6 +57,15 @@ public final class SharingHooks {
   @Hook(at = AFTER, of = LOOKUP + "ensureInitialized")
   public static Class<?> ensured(Class<?> type) throws ClassNotFoundException {
     return initialized(type);
+  }
+
+  /** These run no constructor of the class. */
+  @Hook(
+      at = AFTER,
+      of = {UNSAFE_CLASS + "allocateInstance", "java/io/ObjectStreamClass.newInstance"})
+  public static Object allocated(Object instance) throws ClassNotFoundException {
+    var unused = initialized(instance.getClass());
+    return instance;
   }
 
   /** The access check has passed by then. */

@@ -141,6 +141,7 @@ public final class ProgramRewriter {
       moveToProcess(body, field);
     } else if (opcode == NEW) {
       awaitInitializer(body, node, ((TypeInsnNode) node).desc);
+      initializeBeforeArguments(body, (TypeInsnNode) node);
     } else if (opcode == MONITORENTER) {
       body.replace(node, Code.of(Entry.ENTER.call()));
     } else if (opcode == MONITOREXIT) {
@@ -155,6 +156,16 @@ public final class ProgramRewriter {
         && !JdkClasses.hasPackageOf(owner)
         && !tooLarge.contains(body.method.name)) {
       body.before(use, Code.of(Code.classOf(owner), Entry.AWAIT_INITIALIZER.call()));
+    }
+  }
+
+  /** The constructor would initialize a shared class only after its arguments are computed. */
+  private void initializeBeforeArguments(Body body, TypeInsnNode creation) {
+    if (isShared && !creation.desc.equals(type.name) && !tooLarge.contains(body.method.name)) {
+      StaticLayout layout = Objects.requireNonNull(sharing).layout(creation.desc);
+      if (layout != null) {
+        body.before(creation, Code.of(new LdcInsnNode(layout.id()), Entry.INITIALIZE.call()));
+      }
     }
   }
 

@@ -16,23 +16,21 @@ public final class ClockHooks {
 
   static final long START_NANOS = TimeUnit.SECONDS.toNanos(Sentry.Emulator.START.getEpochSecond());
 
-  /** The time up to which the program's readings have moved nanoTime, ahead of the engine. */
-  private long readNanos;
+  private ClockHooks() {}
 
   /** Precedes the program's own readings. Those of the JDK may happen only in a first run. */
   @Hook(at = ENTRY)
   public static void readsClock() {
     GuestThread thread = GuestThread.current();
     thread.spin();
-    ClockHooks clock = thread.jvm().part(ClockHooks.class);
-    clock.readNanos = Math.max(clock.readNanos + READING_NANOS, thread.jvm().nowNanos());
+    thread.jvm().countClockReading(READING_NANOS);
   }
 
   /** Its origin differs between processes, by up to 13 days. */
   @Hook(at = INSTEAD, of = "java/lang/System.nanoTime")
   public static long nanoTime() {
     GuestJvm jvm = GuestJvm.current();
-    return (jvm.seed() >>> 14) + Math.max(jvm.nowNanos(), jvm.part(ClockHooks.class).readNanos);
+    return (jvm.seed() >>> 14) + jvm.shownNanos();
   }
 
   @Hook(at = INSTEAD, of = "java/lang/System.currentTimeMillis")

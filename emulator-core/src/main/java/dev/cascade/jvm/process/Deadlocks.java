@@ -13,6 +13,14 @@ public final class Deadlocks {
   private static final long OWNER =
       UNSAFE.objectFieldOffset(AbstractOwnableSynchronizer.class, "exclusiveOwnerThread");
 
+  /** The methods of the JDK's synchronizers that an interrupt ends. */
+  private static final List<String> INTERRUPTIBLE =
+      List.of(
+          "acquireInterruptibly",
+          "acquireSharedInterruptibly",
+          "tryAcquireNanos",
+          "tryAcquireSharedNanos");
+
   private Deadlocks() {}
 
   /** Returns the thread that holds a lock of java.util.concurrent, or null. */
@@ -37,7 +45,7 @@ public final class Deadlocks {
         && cycle.size() > 1
         && cycle.stream()
             .flatMap(one -> one.stack().stream())
-            .noneMatch(frame -> frame.getMethodName().equals("acquireInterruptibly"))) {
+            .noneMatch(frame -> INTERRUPTIBLE.contains(frame.getMethodName()))) {
       last.jvm()
           .fail(
               new IllegalStateException(

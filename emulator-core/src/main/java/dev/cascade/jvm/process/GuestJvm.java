@@ -31,6 +31,7 @@ public final class GuestJvm {
   private final List<Runnable> endings = new ArrayList<>();
   private @Nullable Throwable failure;
   private @Nullable Integer status;
+  private long readNanos;
   private boolean isDead;
   private boolean isKilled;
 
@@ -109,6 +110,15 @@ public final class GuestJvm {
   /** The time since the start of the run. */
   public long nowNanos() {
     return env.monotonicNanos();
+  }
+
+  /** The same for nanoTime, which the program's readings move ahead of the engine. */
+  public long shownNanos() {
+    return Math.max(nowNanos(), readNanos);
+  }
+
+  public void countClockReading(long nanos) {
+    readNanos = Math.max(readNanos + nanos, nowNanos());
   }
 
   public long startNanos() {

@@ -104,6 +104,9 @@ public final class GuestThread {
         thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
       } finally {
         EXIT.invokeExact(thread);
+        // HotSpot needs this monitor to end the thread and tell those that join it.
+        jvm.monitors().enter(this, thread, Monitors.Kind.PROGRAM);
+        jvm.monitors().exit(this);
       }
     } catch (Throwable ofHandler) {
       if (!jvm.isDead()) {
@@ -138,7 +141,9 @@ public final class GuestThread {
 
   /** The monotonic time after a wait; {@link #NEVER} if that lies beyond any run. */
   public long deadlineAfter(long nanos) {
-    return nanos > NEVER / 4 ? NEVER : jvm.nowNanos() + nanos;
+    // No wait may look too short by nanoTime; the wake-up covers a small lead of that clock.
+    long start = Math.max(jvm.nowNanos(), jvm.shownNanos() - Threads.LATENCY_NANOS_MIN);
+    return nanos > NEVER / 4 ? NEVER : start + nanos;
   }
 
   /**

@@ -132,11 +132,17 @@ public final class Monitors {
     }
   }
 
+  /** After a timeout or an interrupt it only needs the monitor back, and takes no signal. */
+  private boolean hasStoppedWaiting(GuestThread thread) {
+    return (thread.isInterrupted() || thread.jvm().nowNanos() >= thread.deadlineNanos)
+        && isEntering(thread);
+  }
+
   /** Wakes all waiting threads, or as HotSpot does the first. */
   public void signal(Object monitor, boolean isForAll) {
     for (Iterator<GuestThread> all = waiting.iterator(); all.hasNext(); ) {
       GuestThread one = all.next();
-      if (one.wanted == monitor) {
+      if (one.wanted == monitor && !hasStoppedWaiting(one)) {
         all.remove();
         one.wake();
         if (!isForAll) {

@@ -20,7 +20,7 @@ public final class Threads {
   public static final long FIRST_ID = 1_000_000;
 
   /** The time from a wake-up until the thread has a core; a guess for an idle Linux. */
-  private static final long LATENCY_NANOS_MIN = 5_000;
+  static final long LATENCY_NANOS_MIN = 5_000;
 
   private static final long LATENCY_NANOS_MAX = 50_000;
 

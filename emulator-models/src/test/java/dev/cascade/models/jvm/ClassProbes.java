@@ -4,6 +4,7 @@ import java.io.ObjectStreamClass;
 import java.io.Serializable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -107,5 +108,49 @@ final class ClassProbes {
   @Gives("4212406500537954573")
   public static Object defaultSerialVersion() {
     return ObjectStreamClass.lookup(Wall.class).getSerialVersionUID();
+  }
+
+  private static int setting;
+
+  record Configured(int value) {
+    static {
+      setting = 7;
+    }
+  }
+
+  @Gives("7")
+  public static Object initializesBeforeArguments() {
+    return new Configured(setting > 0 ? setting : -1).value();
+  }
+
+  private static boolean isRegistered;
+
+  static class Plugin {
+    static {
+      isRegistered = true;
+    }
+  }
+
+  @Gives("true")
+  public static Object initializesByReflectedForName() throws Exception {
+    Class.class.getMethod("forName", String.class).invoke(null, Plugin.class.getName());
+    return isRegistered;
+  }
+
+  private static boolean isPrepared;
+
+  static class Bare {
+    static {
+      isPrepared = true;
+    }
+  }
+
+  @Gives("true")
+  public static Object initializesWithoutConstructor() throws Exception {
+    Class<?> unsafe = Class.forName("sun.misc.Unsafe");
+    Field instance = unsafe.getDeclaredField("theUnsafe");
+    instance.setAccessible(true);
+    unsafe.getMethod("allocateInstance", Class.class).invoke(instance.get(null), Bare.class);
+    return isPrepared;
   }
 }

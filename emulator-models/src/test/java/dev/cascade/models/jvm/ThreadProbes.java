@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -193,5 +194,86 @@ final class ThreadProbes {
       seen.add(one.get());
     }
     return seen;
+  }
+
+  @SuppressWarnings("WaitNotInLoop") // each return counts
+  private static void waitOnce(Object lock, long millis) {
+    synchronized (lock) {
+      try {
+        lock.wait(millis);
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  @Gives("TERMINATED")
+  public static Object notifySkipsEndedWaits() throws Exception {
+    Object lock = new Object();
+    Thread timed = new Thread(() -> waitOnce(lock, 300));
+    Thread interrupted = new Thread(() -> waitOnce(lock, 0));
+    Thread patient = new Thread(() -> waitOnce(lock, 0));
+    for (Thread one : List.of(timed, interrupted, patient)) {
+      one.start();
+      Thread.sleep(30);
+    }
+    synchronized (lock) {
+      interrupted.interrupt();
+      Thread.sleep(400);
+      lock.notify();
+    }
+    patient.join(1000);
+    return patient.getState();
+  }
+
+  @Gives("interrupted")
+  @SuppressWarnings("LockNotBeforeTry") // the locks end with the probe
+  public static Object interruptOpensCycleOfReadLocks() throws Exception {
+    ReentrantReadWriteLock first = new ReentrantReadWriteLock();
+    ReentrantReadWriteLock second = new ReentrantReadWriteLock();
+    first.writeLock().lock();
+    new Thread(
+            () -> {
+              second.writeLock().lock();
+              first.readLock().lock();
+            })
+        .start();
+    Thread.sleep(100);
+    CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
+        .execute(Thread.currentThread()::interrupt);
+    try {
+      second.readLock().lockInterruptibly();
+      return "locked";
+    } catch (InterruptedException opened) {
+      return "interrupted";
+    } finally {
+      first.writeLock().unlock();
+    }
+  }
+
+  @Gives("0")
+  public static Object sleepsInFullAfterManyReadings() throws Exception {
+    int tooShort = 0;
+    for (int round = 0; round < 20; round++) {
+      long start = 0;
+      for (int i = 0; i < 1500; i++) {
+        start = System.nanoTime();
+      }
+      Thread.sleep(1);
+      tooShort += System.nanoTime() - start < 1_000_000 ? 1 : 0;
+    }
+    return tooShort;
+  }
+
+  @Gives("[true, false]")
+  public static Object endNeedsOwnMonitor() throws Exception {
+    Thread other = new Thread(() -> {});
+    synchronized (other) {
+      other.start();
+      Thread.sleep(100);
+      boolean wasAlive = other.isAlive();
+      other.join();
+      return List.of(wasAlive, other.isAlive());
+    }
   }
 }
