@@ -50,7 +50,7 @@ public final class ClassPath {
 
   private final URLClassLoader finder;
   private final List<Long> stamps;
-  private @Nullable SharedClasses shared;
+  private final Map<List<String>, SharedClasses> shared = new LinkedHashMap<>();
 
   /**
    * One element of the class path.
@@ -258,10 +258,9 @@ public final class ClassPath {
     return found;
   }
 
-  synchronized SharedClasses shared(Function<SharedClasses, ProgramLoader> loader) {
-    if (shared == null) {
-      shared = new SharedClasses(this, loader);
-    }
-    return shared;
+  /** A package stays open to a loader, so each list of those has its own. */
+  synchronized SharedClasses shared(
+      List<String> opens, Function<SharedClasses, ProgramLoader> loader) {
+    return shared.computeIfAbsent(opens, any -> new SharedClasses(this, loader));
   }
 }

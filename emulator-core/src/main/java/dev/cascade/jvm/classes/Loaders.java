@@ -44,7 +44,7 @@ public final class Loaders {
   public Loaders(ClassPath path, boolean isShared, Class<?> api, List<String> opens) {
     this.system =
         isShared
-            ? path.shared(shared -> new ProgramLoader(path, shared, api)).loader
+            ? path.shared(opens, shared -> new ProgramLoader(path, shared, api)).loader
             : new ProgramLoader(path, null, api);
     this.opens = opens;
     open(system);

@@ -6,8 +6,10 @@ import static dev.cascade.jvm.hook.Internals.UNSAFE;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkClasses;
+import dev.cascade.jvm.process.IdentityHashes;
 import dev.cascade.jvm.process.Stacks;
 import dev.cascade.random.Hash64;
+import java.lang.invoke.CallSite;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -38,6 +40,18 @@ public final class TraceHooks {
           type, NAME, (host + LAMBDA + "/0x" + HexFormat.of().toHexDigits(number)).intern());
     }
     return type;
+  }
+
+  /**
+   * A lambda that captures nothing has one instance, which outlives a process with shared classes.
+   */
+  @Hook(at = AFTER, of = "java/lang/invoke/InnerClassLambdaMetafactory.buildCallSite")
+  public static CallSite hashed(CallSite site) throws Throwable {
+    Object only = site.type().parameterCount() == 0 ? site.getTarget().invoke() : null;
+    if (only != null && !only.getClass().getModule().isNamed()) {
+      IdentityHashes.stampWith(only, Hash64.of(only.getClass().getName()));
+    }
+    return site;
   }
 
   @Hook(at = AFTER, of = "java/lang/StackTraceElement.of")

@@ -198,6 +198,11 @@ final class ValueCopy {
       return object(value);
     } else if (value.getClass().isArray()) {
       return array(value);
+    } else if (!JdkClasses.contains(value.getClass().getModule())
+        && Outside.callProgram(() -> isMoreThanItsElements(value))) {
+      throw new NoCopyException(
+          value.getClass(),
+          "it is a collection that compares more than its elements. Maybe a record that holds a collection?");
     } else if (value instanceof Collection<?> elements) {
       return collection(elements);
     } else if (value instanceof Map<?, ?> map) {
@@ -209,6 +214,12 @@ final class ValueCopy {
       return Optional.ofNullable(part(optional.orElse(null)));
     }
     return object(value);
+  }
+
+  private static boolean isMoreThanItsElements(Object value) {
+    return (value instanceof List<?> list && !value.equals(new ArrayList<>(list)))
+        || (value instanceof Set<?> set && !value.equals(new LinkedHashSet<>(set)))
+        || (value instanceof Map<?, ?> map && !value.equals(new LinkedHashMap<>(map)));
   }
 
   private Class<?> inTest(Class<?> type) throws NoCopyException {

@@ -1,5 +1,6 @@
 package dev.cascade.jvm.hook;
 
+import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.GOTO;
 import static org.objectweb.asm.Opcodes.IINC;
 import static org.objectweb.asm.Opcodes.ISTORE;
@@ -75,7 +76,9 @@ final class Polls {
     boolean hasExit = jump.getOpcode() != GOTO;
     for (AbstractInsnNode node = jump.label; !node.equals(jump); node = node.getNext()) {
       int opcode = node.getOpcode();
-      if ((opcode >= ISTORE && opcode <= POP2)
+      if ((opcode >= ISTORE
+              && opcode <= POP2
+              && node.getPrevious().getOpcode() != DUP) // unless it is tested too
           || opcode == IINC
           || opcode == PUTFIELD
           || opcode == PUTSTATIC

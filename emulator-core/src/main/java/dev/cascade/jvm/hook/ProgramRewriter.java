@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Handle;
@@ -113,7 +114,11 @@ public final class ProgramRewriter {
     if (method.name.equals("finalize") && method.desc.equals("()V")) { // not for the collector
       InsnList isReal =
           Code.of(Entry.IS_EMULATED.call(), new InsnNode(ICONST_1), new InsnNode(Opcodes.IXOR));
-      if (original.length > 4) { // HotSpot ignores an empty one
+      if (Stream.of(original)
+          .anyMatch(
+              one ->
+                  one.getOpcode() >= 0
+                      && one.getOpcode() != RETURN)) { // HotSpot ignores an empty one
         body.code.insert(body.when(isReal, Code.of(new InsnNode(RETURN))));
       }
     }
@@ -245,7 +250,8 @@ public final class ProgramRewriter {
       }
     } else if (method.name.equals("<init>")
         || (Code.isStatic(method.access)
-            && (method.access & (ACC_PRIVATE | ACC_SYNTHETIC)) != (ACC_PRIVATE | ACC_SYNTHETIC))) {
+            && ((method.access & ACC_PRIVATE) == 0
+                || !method.name.startsWith("$")))) { // not for helpers of tools
       body.code.insert(Code.of(new LdcInsnNode(layout.id()), Entry.INITIALIZE.call()));
     }
   }

@@ -13,6 +13,7 @@ import dev.cascade.jvm.process.ThreadStatus;
 import dev.cascade.jvm.process.Threads;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -203,6 +204,11 @@ public final class ThreadHooks {
     Object blocker = LockSupport.getBlocker(thread);
     if (guest != null) {
       guest.unpark();
+      if (blocker instanceof AbstractOwnableSynchronizer
+          && !guest.jvm().isDead()
+          && guest.winsRace()) {
+        GuestThread.current().standBack();
+      }
     } else if (blocker == null || isPlainLock(blocker) || own(thread) == null) {
       Outside.run(() -> LockSupport.unpark(thread));
     }

@@ -29,6 +29,9 @@ public final class GuestThread {
 
   private static final long SPIN_NANOS_MAX = 1_000_000;
 
+  /** A woken thread wins one of this many races for a lock; a guess. */
+  private static final int RACES = 8;
+
   private static final long INTERRUPTED = UNSAFE.objectFieldOffset(Thread.class, "interrupted");
   private static final MethodHandle EXIT = Internals.method("java/lang/Thread", "exit");
 
@@ -55,6 +58,7 @@ public final class GuestThread {
   private Thread.State state = Thread.State.RUNNABLE;
   private boolean hasPermit;
   private boolean isParked;
+  private int lostRaces;
   private int spins;
   private long spinNanos = SPIN_NANOS_MIN;
 
@@ -87,7 +91,10 @@ public final class GuestThread {
   }
 
   public Thread.State state() {
-    if (wanted != null && isWoken && jvm.monitors().ownerOf(wanted) != null) {
+    if (wanted != null
+        && isWoken
+        && (jvm.monitors().ownerOf(wanted) != null
+            || (Outside.isEmulated() && current().held.contains(wanted)))) {
       return Thread.State.BLOCKED;
     }
     return isDone ? Thread.State.TERMINATED : state;
@@ -219,6 +226,19 @@ public final class GuestThread {
     long nanos = spinNanos;
     await(deadlineAfter(nanos), Thread.State.RUNNABLE);
     spinNanos = Math.min(2 * nanos, SPIN_NANOS_MAX);
+  }
+
+  /**
+   * Counts that it is woken for an unfair lock, and returns whether the releasing thread should let
+   * it win. That one is never preempted, and else would always take the lock again first.
+   */
+  public boolean winsRace() {
+    return ++lostRaces % RACES == 0;
+  }
+
+  /** Waits until each woken thread has had its turn. */
+  public void standBack() {
+    await(deadlineAfter(Threads.LATENCY_NANOS_MAX), Thread.State.RUNNABLE);
   }
 
   public void park(long untilNanos) {

@@ -136,7 +136,9 @@ public final class IdentityHashes {
     } else if (object instanceof String || object instanceof Integer || object instanceof Long) {
       return object.hashCode() | Long.MIN_VALUE;
     }
-    return type.isHidden() ? 1 : thread.jvm().draw(keyOf(type) ^ purpose);
+    return type.isHidden() && type.getModule().isNamed()
+        ? 1
+        : thread.jvm().draw(keyOf(type) ^ purpose);
   }
 
   /** The names of lambdas and proxies differ between real JVMs. */

@@ -18,6 +18,9 @@ public final class Monitors {
 
   private final List<GuestThread> holders = new ArrayList<>();
 
+  /** A free monitor that a woken thread gets first. */
+  private @Nullable Object promised;
+
   private final List<GuestThread> entering = new ArrayList<>();
   private final List<GuestThread> waiting = new ArrayList<>();
 
@@ -43,6 +46,7 @@ public final class Monitors {
 
   /** Returns false, and queues the thread, if its monitor is taken. */
   boolean admit(GuestThread thread) {
+    promised = thread.wanted == promised ? null : promised;
     if (thread.wanted != null && ownerOf(thread.wanted) != null) {
       entering.add(thread);
       return false;
@@ -74,6 +78,12 @@ public final class Monitors {
   }
 
   public void enter(GuestThread thread, Object monitor, Kind kind) {
+    if (monitor == promised && !thread.jvm().isDead()) {
+      promised = null;
+      thread.wanted = monitor;
+      thread.standBack();
+      thread.wanted = null;
+    }
     if (!holders.isEmpty() && !thread.jvm().isDead() && ownerOf(monitor) != null) {
       thread.wanted = monitor;
       thread.isWoken = true; // only the monitor's release ends this wait
@@ -95,6 +105,7 @@ public final class Monitors {
     for (int i = entering.size() - 1; i >= 0; i--) {
       if (entering.get(i).wanted == monitor) {
         GuestThread next = entering.remove(i);
+        promised = next.winsRace() ? monitor : promised;
         next.isWoken = false;
         next.wake();
       }

@@ -22,7 +22,7 @@ public final class Threads {
   /** The time from a wake-up until the thread has a core; a guess for an idle Linux. */
   static final long LATENCY_NANOS_MIN = 5_000;
 
-  private static final long LATENCY_NANOS_MAX = 50_000;
+  static final long LATENCY_NANOS_MAX = 50_000;
 
   /** Each living thread needs a real one, of which Linux allows 32,768 by default (pid_max). */
   private static final int LIVING_MAX = 12_000;

@@ -147,6 +147,22 @@ class DriverScenarioTest {
       Driver.publish(list);
     }
 
+    static void versionedList() {
+      Driver.publish(
+          List.of(
+              new ArrayList<String>() {
+                @Override
+                public boolean equals(Object other) {
+                  return getClass().isInstance(other) && super.equals(other);
+                }
+
+                @Override
+                public int hashCode() {
+                  return size();
+                }
+              }));
+    }
+
     static void identity() {
       Driver.publish(new Box(new OwnException()));
     }
@@ -268,6 +284,7 @@ class DriverScenarioTest {
   @CsvSource({
     "lambda, A value (a lambda) cannot be passed",
     "cycle, it has a cycle",
+    "versionedList, compares more than its elements",
     "identity, it lacks equals",
     "storedHash, the hash code of an enum",
     "ownCollection, would lose its class",

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Real programs repeat their history, and leave nothing behind. */
 @OnLinux
 class RealSystemsIT {
-  /** The JDK's caches of reflection and handles still fill; one kept ensemble has 10 MB. */
+  /** The JDK's caches of reflection and handles still fill; a guess. */
   private static final long GROWTH_BYTES_MAX = 8 << 20;
 
   private static final String OPTIONS = "-XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmn300m";

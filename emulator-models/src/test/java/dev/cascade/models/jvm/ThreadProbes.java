@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.Timer;
 import java.util.TimerTask;
@@ -18,13 +19,17 @@ import java.util.Vector;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Threads and monitors, of the program and inside the JDK. */
 final class ThreadProbes {
@@ -55,6 +60,53 @@ final class ThreadProbes {
     other.join();
     seen.add(other.getState());
     return seen;
+  }
+
+  @Gives("[monitor, lock]")
+  public static Object busyOwnerStarvesNobody() {
+    List<Object> winners = log();
+    Object monitor = new Object();
+    ReentrantLock lock = new ReentrantLock();
+    go(
+        () -> {
+          nap(20);
+          synchronized (monitor) {
+            winners.add("monitor");
+          }
+          nap(20);
+          lock.lock();
+          winners.add("lock");
+          lock.unlock();
+        });
+    while (winners.isEmpty()) {
+      synchronized (monitor) {
+        nap(1);
+      }
+    }
+    while (winners.size() < 2) {
+      lock.lock();
+      nap(1);
+      lock.unlock();
+    }
+    return winners;
+  }
+
+  @Gives("7")
+  public static Object pollsAQueue() {
+    Queue<Integer> queue = new ConcurrentLinkedQueue<>();
+    go(() -> queue.add(7));
+    Integer taken;
+    while ((taken = queue.poll()) == null) {}
+    return taken;
+  }
+
+  @Gives("5")
+  public static Object lambdasHaveTheirOwnHashes() {
+    return Stream.<IntSupplier>concat(
+            IntStream.range(0, 3).mapToObj(number -> () -> number), Stream.of(() -> 3, () -> 4))
+        .map(Object::hashCode)
+        .distinct()
+        .count();
   }
 
   @Gives("5000")
