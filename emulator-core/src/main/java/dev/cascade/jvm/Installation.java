@@ -21,6 +21,7 @@ import dev.cascade.jvm.hook.HookTable;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.hook.JdkRewriter;
+import dev.cascade.jvm.hook.MethodReferences;
 import dev.cascade.jvm.jdk.ChanceHooks;
 import dev.cascade.jvm.jdk.ClockHooks;
 import dev.cascade.jvm.jdk.CollectorHooks;
@@ -73,6 +74,7 @@ public final class Installation implements ClassFileTransformer {
           GeneratedClasses.class,
           AgentHooks.class,
           TraceHooks.class,
+          MethodReferences.class,
           // Network
           SocketHooks.class,
           DatagramHooks.class,

@@ -191,7 +191,7 @@ final class Checking {
     } else if (failure.kind() == RunFailure.Kind.MODEL
         && failure.cause() != null
         && !CannotEmulateException.caused(failure)
-        && scenario.faults() != null) {
+        && (scenario.faults() != null || Design.runsPrograms(scenario))) {
       name = Checks.EXCEPTIONS;
     } else {
       return List.of();

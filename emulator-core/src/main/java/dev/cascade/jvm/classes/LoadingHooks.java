@@ -17,6 +17,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Map;
@@ -34,6 +36,10 @@ public final class LoadingHooks {
   private static final String LOADER = "java/lang/ClassLoader.";
   private static final String BUILT_IN = "jdk/internal/loader/BuiltinClassLoader.";
   private static final String LINKER = "java/lang/invoke/MethodHandleNatives.";
+  private static final long DEFAULT =
+      Internals.UNSAFE.objectFieldOffset(Method.class, "annotationDefault");
+  private static final long MODIFIERS =
+      Internals.UNSAFE.objectFieldOffset(Method.class, "modifiers");
   private static final ClassLoader CASCADE = LoadingHooks.class.getClassLoader();
 
   private static final Comparator<Executable> ORDER =
@@ -125,6 +131,19 @@ public final class LoadingHooks {
     } finally {
       Outside.endOutside();
     }
+  }
+
+  /** Gives back the modifier that rewriting has replaced by a mark. */
+  @Hook(at = AFTER, of = "jdk/internal/reflect/Reflection.filterMethods", onEveryThread = true)
+  public static Method[] withSynchronized(Method[] methods) {
+    for (Method one : methods) {
+      if ((one.getModifiers() & Modifier.ABSTRACT) == 0
+          && Internals.UNSAFE.getReference(one, DEFAULT) != null) {
+        Internals.UNSAFE.putReference(one, DEFAULT, null);
+        Internals.UNSAFE.putInt(one, MODIFIERS, one.getModifiers() | Modifier.SYNCHRONIZED);
+      }
+    }
+    return methods;
   }
 
   /** HotSpot orders members by the addresses of their names. */

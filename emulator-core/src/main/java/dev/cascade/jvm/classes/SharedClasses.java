@@ -97,6 +97,7 @@ final class SharedClasses implements ProgramRewriter.Sharing {
     }
     ClassNode type = new ClassNode();
     new ClassReader(file).accept(type, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
+    StaticLayout.assignFirstValues(type);
     boolean isInterface = (type.access & ACC_INTERFACE) != 0;
     List<StaticLayout> parents =
         Stream.concat(Stream.of(type.superName), type.interfaces.stream())

@@ -28,6 +28,16 @@ public final class TraceHooks {
 
   private TraceHooks() {}
 
+  /** Real threads share the JDK's own lambdas, so only a program's view loses the address. */
+  @Hook(
+      at = AFTER,
+      of = {"java/lang/Class.getName", "java/lang/Class.getSimpleName"})
+  public static String withoutAddress(String name, Class<?> type) {
+    int end =
+        type.isHidden() && JdkClasses.contains(type.getModule()) ? name.lastIndexOf(LAMBDA) : -1;
+    return end < 0 ? name : name.substring(0, end).concat(LAMBDA + "/0x0000000000000000");
+  }
+
   /** Names the class of a program's lambda by its body, in place of its address. */
   @Hook(at = AFTER, of = "java/lang/invoke/InnerClassLambdaMetafactory.spinInnerClass")
   public static Class<?> named(Class<?> type, Object factory) {

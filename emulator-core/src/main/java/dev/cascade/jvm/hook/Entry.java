@@ -20,6 +20,7 @@ enum Entry {
   LOOP("loop", "()V"),
   SPIN("spin", "()V"),
   READS_CLOCK("readsClock", "()V"),
+  CREATED("createdWithoutConstructor", "(Ljava/lang/Object;)V"),
   STAMP("stamp", "(Ljava/lang/Object;)V"),
   STAMP_IDENTITY("stampIdentity", "(Ljava/lang/Object;)V"),
   BEGIN_INITIALIZER("beginInitializer", "(Ljava/lang/Class;)V"),

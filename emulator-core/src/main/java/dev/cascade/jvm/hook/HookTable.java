@@ -215,6 +215,10 @@ public final class HookTable {
     return bodies.getOrDefault(owner, Collections.emptyMap());
   }
 
+  boolean has(Entry entry) {
+    return callees.containsKey(entry.call().name + entry.call().desc);
+  }
+
   boolean hasNative(String name) {
     return nativesByName.containsKey(name);
   }

@@ -6,11 +6,8 @@ import static org.objectweb.asm.Opcodes.ACC_STATIC;
 import static org.objectweb.asm.Opcodes.ACC_SYNCHRONIZED;
 import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
 import static org.objectweb.asm.Opcodes.GETSTATIC;
-import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
 import static org.objectweb.asm.Opcodes.ICONST_1;
-import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
-import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
 import static org.objectweb.asm.Opcodes.MONITORENTER;
 import static org.objectweb.asm.Opcodes.MONITOREXIT;
 import static org.objectweb.asm.Opcodes.NEW;
@@ -27,11 +24,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.Handle;
 import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
-import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -49,6 +44,7 @@ public final class ProgramRewriter {
   private final ClassNode type;
   private final @Nullable Sharing sharing;
   private final boolean isShared;
+  private final boolean isDebugged = table.has(Entry.CREATED);
   private final Set<String> tooLarge;
 
   /** Describes the classes that processes share, each with its own static fields. */
@@ -82,6 +78,9 @@ public final class ProgramRewriter {
     Set<String> tooLarge = new LinkedHashSet<>();
     while (true) {
       ClassNode type = Body.read(reader);
+      if (isShared) {
+        StaticLayout.assignFirstValues(type);
+      }
       ProgramRewriter rewriter = new ProgramRewriter(type, sharing, isShared, tooLarge);
       List<Body> bodies = new ArrayList<>();
       for (int i = 0; i < type.methods.size(); i++) { // it may add some
@@ -109,6 +108,7 @@ public final class ProgramRewriter {
     }
     if ((method.access & ACC_SYNCHRONIZED) != 0) {
       method.access &= ~ACC_SYNCHRONIZED;
+      method.annotationDefault = true; // marks it for reflection; only abstract methods have one
       body.surround(Code.of(body.lock(), Entry.ENTER.call()), Entry.EXIT);
     }
     if (method.name.equals("finalize") && method.desc.equals("()V")) { // not for the collector
@@ -133,13 +133,16 @@ public final class ProgramRewriter {
 
   private void rewrite(Body body, AbstractInsnNode node) {
     int opcode = node.getOpcode();
+    if (isDebugged && bypassesConstructor(node) && !tooLarge.contains(body.method.name)) {
+      body.code.insert(node, Code.of(new InsnNode(Opcodes.DUP), Entry.CREATED.call()));
+    }
     if (node instanceof MethodInsnNode call) {
       if (opcode == INVOKESTATIC) {
         awaitInitializer(body, node, call.owner);
       }
       Calls.rewrite(table, body, call, false);
     } else if (node instanceof InvokeDynamicInsnNode site) {
-      wrapMethodReference(site);
+      MethodReferences.wrap(table, type, site);
     } else if (node instanceof FieldInsnNode field
         && (opcode == GETSTATIC || opcode == PUTSTATIC)) {
       awaitInitializer(body, node, field.owner);
@@ -152,6 +155,18 @@ public final class ProgramRewriter {
     } else if (opcode == MONITOREXIT) {
       body.replace(node, Code.of(new InsnNode(POP), Entry.EXIT.call()));
     }
+  }
+
+  /** Whether an instruction may give a new array or a clone. */
+  private static boolean bypassesConstructor(AbstractInsnNode node) {
+    if (node instanceof MethodInsnNode call) {
+      int result = Type.getReturnType(call.desc).getSort();
+      return result == Type.ARRAY || (result == Type.OBJECT && call.name.equals("clone"));
+    }
+    int opcode = node.getOpcode();
+    return opcode == Opcodes.NEWARRAY
+        || opcode == Opcodes.ANEWARRAY
+        || opcode == Opcodes.MULTIANEWARRAY;
   }
 
   /** The JVM would stop the real thread while another emulated one waits in that initializer. */
@@ -192,48 +207,6 @@ public final class ProgramRewriter {
     } else { // its loader may have a class of that name too
       body.replaceIf(field, Code.of(Code.classOf(field.owner), Entry.IS_SHARED.call()), access);
     }
-  }
-
-  /** Turns {@code System::nanoTime} into a lambda, whose call is rewritten like any other. */
-  private void wrapMethodReference(InvokeDynamicInsnNode site) {
-    if (!site.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
-        || !(site.bsmArgs[1] instanceof Handle target)) {
-      return;
-    }
-    boolean isStatic = target.getTag() == H_INVOKESTATIC;
-    if (table.target(target.getOwner(), target.getName(), target.getDesc(), isStatic) == null
-        && Calls.stampFor(target.getOwner(), target.getName(), target.getDesc()) == null) {
-      return;
-    }
-    Type[] operands =
-        Code.operands(target.getOwner(), isStatic, target.getDesc()).toArray(new Type[0]);
-    Type[] captured = Type.getArgumentTypes(site.desc);
-    System.arraycopy(captured, 0, operands, 0, captured.length);
-    MethodNode lambda =
-        new MethodNode(
-            ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC,
-            "lambda$hooked$" + type.methods.size(),
-            Type.getMethodDescriptor(Type.getReturnType(target.getDesc()), operands),
-            null,
-            null);
-    GeneratorAdapter code = new GeneratorAdapter(lambda, lambda.access, lambda.name, lambda.desc);
-    code.loadArgs();
-    code.visitMethodInsn(
-        isStatic ? INVOKESTATIC : target.isInterface() ? INVOKEINTERFACE : INVOKEVIRTUAL,
-        target.getOwner(),
-        target.getName(),
-        target.getDesc(),
-        target.isInterface());
-    code.returnValue();
-    lambda.maxLocals = 2 * operands.length;
-    type.methods.add(lambda);
-    site.bsmArgs[1] =
-        new Handle(
-            H_INVOKESTATIC,
-            type.name,
-            lambda.name,
-            lambda.desc,
-            (type.access & ACC_INTERFACE) != 0);
   }
 
   private void initializeInEachProcess(Body body) {

@@ -15,14 +15,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 
 /** The static fields of a class of which each process has its own, and how it initializes them. */
@@ -68,6 +71,35 @@ public final class StaticLayout {
   /** Whether a field is static, and no constant of the compiler. */
   public static boolean isVariable(FieldNode field) {
     return Code.isStatic(field.access) && field.value == null;
+  }
+
+  /** Moves the constant first value of each variable into the initializer, as javac does. */
+  public static void assignFirstValues(ClassNode type) {
+    for (FieldNode field : type.fields) {
+      if (field.value != null
+          && Code.isStatic(field.access)
+          && (field.access & Opcodes.ACC_FINAL) == 0) {
+        initializerOf(type)
+            .instructions
+            .insert(
+                Code.of(
+                    new LdcInsnNode(field.value),
+                    new FieldInsnNode(Opcodes.PUTSTATIC, type.name, field.name, field.desc)));
+        field.value = null;
+      }
+    }
+  }
+
+  private static MethodNode initializerOf(ClassNode type) {
+    for (MethodNode method : type.methods) {
+      if (method.name.equals(Code.INITIALIZER)) {
+        return method;
+      }
+    }
+    MethodNode empty = new MethodNode(Opcodes.ACC_STATIC, Code.INITIALIZER, "()V", null, null);
+    empty.visitInsn(Opcodes.RETURN);
+    type.methods.add(empty);
+    return empty;
   }
 
   public static int indexOf(int slot) {

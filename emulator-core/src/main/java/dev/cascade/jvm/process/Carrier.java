@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the stack of an emulated thread. It runs only while the engine's thread waits for it. */
 @SuppressWarnings("ClassInitializationDeadlock") // the installation initializes it first, alone
 abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler {
-  /** From Java 24 on a virtual thread can wait with a monitor (JEP 491); we test with 25. */
+  /** A virtual thread can wait with a monitor since Java 24 (JEP 491); we test with 25. */
   private static final @Nullable Class<?> VIRTUAL =
       Runtime.version().feature() >= 25 && !Hangs.IS_DEBUGGED
           ? Internals.type("java/lang/VirtualThread")

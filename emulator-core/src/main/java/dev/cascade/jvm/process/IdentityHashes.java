@@ -37,6 +37,13 @@ public final class IdentityHashes {
 
     private Debugged() {}
 
+    @Hook(at = ENTRY)
+    public static void createdWithoutConstructor(@Nullable Object object) {
+      if (object != null && (UNSAFE.getLong(object, 0) & LOCK_BITS) == UNLOCKED) {
+        created(object);
+      }
+    }
+
     @Hook(at = AFTER, of = "java/lang/Object.<init>")
     public static void created(Object object) {
       long header = UNSAFE.getLong(object, 0);

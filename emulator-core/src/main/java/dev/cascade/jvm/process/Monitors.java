@@ -143,7 +143,7 @@ public final class Monitors {
     }
   }
 
-  /** After a timeout or an interrupt it only needs the monitor back, and takes no signal. */
+  /** A thread that timed out or was interrupted takes no signal, and only needs the monitor. */
   private boolean hasStoppedWaiting(GuestThread thread) {
     return (thread.isInterrupted() || thread.jvm().nowNanos() >= thread.deadlineNanos)
         && isEntering(thread);

@@ -156,7 +156,7 @@ public final class Socket {
     }
   }
 
-  /** After a timeout the window is one segment, so new data waits for the next retransmission. */
+  /** A timeout leaves a window of one segment, so new data waits for the next retransmission. */
   private void transmit() {
     while (nextPiece == null && maySend()) {
       if (sendNext().part() == Part.PIECE) {

@@ -10,6 +10,7 @@ import java.text.NumberFormat;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.List;
@@ -86,6 +87,7 @@ final class BroadProgram {
     print(
         new Object(),
         Set.of("a", "b", "c", "d", "e"),
+        Comparator.comparing(String::length),
         new HashSet<>(List.of(new Object(), new Object(), BroadProgram.class, TlsPair.class)),
         Object.class.getMethod("hashCode").invoke(new Object()));
     print(

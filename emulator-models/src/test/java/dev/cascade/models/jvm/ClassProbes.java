@@ -1,11 +1,18 @@
 package dev.cascade.models.jvm;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 
@@ -108,6 +115,28 @@ final class ClassProbes {
   @Gives("4212406500537954573")
   public static Object defaultSerialVersion() {
     return ObjectStreamClass.lookup(Wall.class).getSerialVersionUID();
+  }
+
+  @Gives("[synchronized, null]")
+  public static Object keepsModifiers() throws Exception {
+    Method paint = Wall.class.getDeclaredMethod("paint");
+    return Arrays.asList(Modifier.toString(paint.getModifiers()), paint.getDefaultValue());
+  }
+
+  interface Hashing extends Serializable {
+    int of(Object value);
+  }
+
+  @Gives("97")
+  @SuppressWarnings("BanSerializableRead")
+  public static Object serializesMethodReference() throws Exception {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+      out.writeObject((Hashing) Object::hashCode);
+    }
+    return ((Hashing)
+            new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject())
+        .of("a");
   }
 
   private static int setting;

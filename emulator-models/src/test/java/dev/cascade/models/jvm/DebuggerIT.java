@@ -40,7 +40,7 @@ class DebuggerIT {
     static void talk() throws IOException {
       DatagramSocket socket = new DatagramSocket(7000);
       for (String name : List.of("a", "b")) {
-        Object token = new Object();
+        Object token = name.equals("a") ? new Object() : new int[0];
 
         new Thread(() -> send(socket, name, token), name).start();
       }

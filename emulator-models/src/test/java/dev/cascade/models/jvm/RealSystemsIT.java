@@ -23,6 +23,10 @@ class RealSystemsIT {
 
   private static final String OPTIONS = "-XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmn300m";
 
+  /** Gives the JDK's constants other identity hashes than they have in this JVM. */
+  private static final String OTHER_HASHES =
+      " -Xshare:off -XX:+UnlockExperimentalVMOptions -XX:hashCode=0";
+
   static List<String> systems() {
     return Boolean.getBoolean("cascade.full") ? RealSystems.NAMES : List.of("grpc");
   }
@@ -32,7 +36,7 @@ class RealSystemsIT {
   void firstWarmAndFreshRunsAgreeBetweenJvms(String name) throws Exception {
     String fresh = RealSystems.run(name, 1, Classes.FRESH).toString();
 
-    List<String> other = RealJvm.run(OPTIONS, RealSystems.class, name, "1", "1");
+    List<String> other = RealJvm.run(OPTIONS + OTHER_HASHES, RealSystems.class, name, "1", "1");
 
     other.forEach(System.out::println);
     assertThat(other).hasSize(2).allSatisfy(line -> assertThat(line).contains(fresh));

@@ -8,8 +8,11 @@ import dev.cascade.testkit.EmulationAssertions;
 import dev.cascade.testkit.FaultSearchAssert;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
+import net.bytebuddy.jar.asm.ClassWriter;
+import net.bytebuddy.jar.asm.Opcodes;
 import org.junit.jupiter.api.Test;
 
 /** A search shares classes, and fresh ones check it. */
@@ -48,6 +51,22 @@ class SharingScenarioTest {
       honest();
     }
 
+    /** Other compilers than javac give a variable its first value as an attribute. */
+    static void constantFirstValue() throws Exception {
+      ClassWriter type = new ClassWriter(0);
+      type.visit(
+          Opcodes.V17,
+          Opcodes.ACC_PUBLIC,
+          "dev/cascade/models/jvm/Counter",
+          null,
+          "java/lang/Object",
+          null);
+      type.visitField(Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC, "next", "J", null, 7L);
+      Field next = MethodHandles.lookup().defineClass(type.toByteArray()).getField("next");
+      next.setLong(null, next.getLong(null) + 1);
+      System.out.println(next.get(null));
+    }
+
     static void countsStarts() throws InterruptedException {
       Driver.publish(Driver.host());
       honest();
@@ -70,6 +89,12 @@ class SharingScenarioTest {
 
   private static JvmProgram app(String method) {
     return Programs.of(2, Apps.class, method);
+  }
+
+  @Test
+  void variableWithConstantFirstValueBelongsToTheProcess() {
+    assertThat(Programs.log(app("constantFirstValue").classes(JvmConfig.Classes.SHARED)))
+        .contains("app-1 8", "app-2 8");
   }
 
   @Test

@@ -4,6 +4,7 @@ import static dev.cascade.models.jvm.ConcurrencyProbes.go;
 import static dev.cascade.models.jvm.ConcurrencyProbes.nap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.run.Verdict;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -123,6 +124,12 @@ class StuckProgramsScenarioTest {
   void deadlockShowsEachThread(String probe, String frame) {
     assertThat(Probes.failureOf(Programs.class, probe))
         .contains("Deadlock: 2 threads", "Thread \"main\"", "Thread \"Thread-0\"", frame);
+  }
+
+  @Test
+  void deadlockIsAViolationWithoutASearch() {
+    assertThat(Probes.run(Probes.program("app", 1, Programs.class, "deadlock")).verdict())
+        .isEqualTo(Verdict.FAIL);
   }
 
   @Test
