@@ -14,6 +14,7 @@ import dev.cascade.jvm.disk.FileChannelHooks;
 import dev.cascade.jvm.disk.FileGuards;
 import dev.cascade.jvm.disk.FileHooks;
 import dev.cascade.jvm.disk.FileStreamHooks;
+import dev.cascade.jvm.disk.MappedAccessHooks;
 import dev.cascade.jvm.disk.MappingHooks;
 import dev.cascade.jvm.disk.PathHooks;
 import dev.cascade.jvm.hook.Bridge;
@@ -93,6 +94,7 @@ public final class Installation implements ClassFileTransformer {
           FileStreamHooks.class,
           FileChannelHooks.class,
           MappingHooks.class,
+          MappedAccessHooks.class,
           PathHooks.class,
           AttributeHooks.class,
           // The rest of the JDK

@@ -92,8 +92,11 @@ public final class MappingHooks {
     return true;
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {MEMORY + "load", MEMORY + "unload"})
+  @Hook(at = INSTEAD, of = MEMORY + "load")
+  public static void load(long address, boolean isSync, long length) {
+    MappedAccessHooks.check(null, address, length);
+  }
+
+  @Hook(at = INSTEAD, of = MEMORY + "unload")
   public static void advise() {}
 }

@@ -33,7 +33,8 @@ public @interface Hook {
 
   /**
    * The targets, as {@code java/lang/Thread.sleep} for all overloads, or with the start of a
-   * descriptor. A JDK in which none of them exists is refused.
+   * descriptor. A star may replace the start of a method's name. A JDK in which none of them exists
+   * is refused.
    */
   String[] of() default {};
 

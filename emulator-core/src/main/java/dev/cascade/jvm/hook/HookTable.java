@@ -148,7 +148,8 @@ public final class HookTable {
     boolean isMatched = false;
     for (MethodNode method : type.methods) {
       boolean hasBody = (method.access & (ACC_NATIVE | ACC_ABSTRACT)) == 0;
-      if ((method.name + method.desc).startsWith(prefix)
+      String name = method.name + method.desc;
+      if ((prefix.startsWith("*") ? name.contains(prefix.substring(1)) : name.startsWith(prefix))
           && (hasBody || rule.at() == Hook.At.INSTEAD)
           && rule.fits(
               Code.operands(owner, Code.isStatic(method.access), method.desc),

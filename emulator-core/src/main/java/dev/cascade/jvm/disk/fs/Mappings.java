@@ -24,12 +24,25 @@ public final class Mappings {
   private static final int RETIRED_MAX = 16;
 
   /** Without a mirror it is a private copy. */
-  private record Mapping(long address, long length, Region region, @Nullable Mirror mirror) {}
+  private record Mapping(
+      Inode node, long at, long address, long length, Region region, @Nullable Mirror mirror) {
+    /** Whether some of these addresses lie in a page of it that the file no longer has. */
+    boolean lacks(long from, long bytes) {
+      long fileEnd = address + Math.max(0, Blocks.covering(node.size()) * BLOCK_BYTES - at);
+      return Math.max(from, fileEnd)
+          < Math.min(from + bytes, address + Blocks.covering(length) * BLOCK_BYTES);
+    }
+  }
 
   private final Volume volume;
   private final List<Mapping> all = new ArrayList<>();
   private final Deque<Region> retired = new ArrayDeque<>();
   private long copiedBytes;
+
+  /** The mappings that reached beyond their files after the last seen truncation. */
+  private final List<Mapping> truncated = new ArrayList<>();
+
+  private long seenTruncations;
 
   public Mappings(Volume volume) {
     this.volume = volume;
@@ -51,6 +64,7 @@ public final class Mappings {
             ? share(file, at, length, mayStore)
             : copy(node, at, length);
     all.add(added);
+    noteIfTruncated(added);
     return added.address;
   }
 
@@ -67,7 +81,7 @@ public final class Mappings {
     require(
         at + length <= mirror.region.bytes, file, "it has grown by over 1 GiB while it was mapped");
     mirror.add(at, at + length, mayStore);
-    return new Mapping(mirror.region.address + at, length, mirror.region, mirror);
+    return new Mapping(file, at, mirror.region.address + at, length, mirror.region, mirror);
   }
 
   private Mapping copy(Inode node, long at, long length) {
@@ -82,7 +96,7 @@ public final class Mappings {
       node.read(at + (long) block * BLOCK_BYTES, data);
       region.set(block, data);
     }
-    return new Mapping(region.address, length, region, null);
+    return new Mapping(node, at, region.address, length, region, null);
   }
 
   private Region reserve(Inode node, long bytes) {
@@ -106,6 +120,29 @@ public final class Mappings {
     return Errno.EIO.failure();
   }
 
+  /** Returns the file beyond whose last page an access would reach; null if there is none. */
+  public @Nullable String fileEndingBefore(long address, long bytes) {
+    if (seenTruncations != volume.truncations) {
+      seenTruncations = volume.truncations;
+      truncated.clear();
+      for (Mapping one : all) {
+        noteIfTruncated(one);
+      }
+    }
+    for (int i = 0; i < truncated.size(); i++) {
+      if (truncated.get(i).lacks(address, bytes)) {
+        return truncated.get(i).node.path();
+      }
+    }
+    return null;
+  }
+
+  private void noteIfTruncated(Mapping one) {
+    if (one.node instanceof RegularFile && one.lacks(one.address, one.length)) {
+      truncated.add(one);
+    }
+  }
+
   /** Begins an msync; empty for a private copy. */
   public Optional<Volume.Sync> sync(long address, long length) {
     for (Mapping one : all) {
@@ -126,6 +163,7 @@ public final class Mappings {
 
   private void unmap(Mapping mapping) {
     all.remove(mapping);
+    truncated.remove(mapping);
     Mirror mirror = mapping.mirror;
     if (mirror == null) {
       copiedBytes -= mapping.length;

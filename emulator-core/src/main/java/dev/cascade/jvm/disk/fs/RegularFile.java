@@ -138,6 +138,7 @@ final class RegularFile extends Inode {
     }
     collect(0, before);
     cached.resize(size, stored);
+    volume.truncations += size < before ? 1 : 0;
     if (mirror != null) {
       mirror.refresh(Math.min(size, before), Math.max(size, before));
     }

@@ -41,6 +41,7 @@ public final class Volume implements HostFiles {
   final Set<RegularFile> mapped = new LinkedHashSet<>();
   long wallNanos;
   long unsyncedBytes;
+  long truncations;
 
   /** Stands for the seed of the hash by which ext4 orders a folder's names. */
   final long hashSeed;
