@@ -33,6 +33,7 @@ import dev.cascade.jvm.jdk.MemoryBeanHooks;
 import dev.cascade.jvm.jdk.MonitorHooks;
 import dev.cascade.jvm.jdk.ProcessHandleHooks;
 import dev.cascade.jvm.jdk.ProcessHooks;
+import dev.cascade.jvm.jdk.PropertyHooks;
 import dev.cascade.jvm.jdk.RefusalHooks;
 import dev.cascade.jvm.jdk.StaticStateHooks;
 import dev.cascade.jvm.jdk.ThreadBeanHooks;
@@ -108,6 +109,7 @@ public final class Installation implements ClassFileTransformer {
           ThreadBeanHooks.class,
           StaticStateHooks.class,
           IndirectCallHooks.class,
+          PropertyHooks.class,
           RefusalHooks.class);
 
   /** The classes of the JDK that are rewritten, or need not be. */

@@ -7,7 +7,7 @@ import dev.cascade.jvm.hook.JdkStatics;
 import dev.cascade.jvm.jdk.CollectorHooks;
 import dev.cascade.jvm.jdk.ManagementHooks;
 import dev.cascade.jvm.jdk.ProcessHooks;
-import dev.cascade.jvm.jdk.RefusalHooks;
+import dev.cascade.jvm.jdk.PropertyHooks;
 import dev.cascade.jvm.jdk.StaticStateHooks;
 import dev.cascade.jvm.jdk.ThreadBeanHooks;
 import dev.cascade.jvm.jdk.ThreadHooks;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
 public final class Launcher {
   private static final int SIGTERM = 15;
 
-  /** The properties that describe the real JDK; a program gets no others from it. */
+  /** The properties that describe the real JDK. */
   private static final Pattern OF_JDK =
       Pattern.compile(
           "java\\.(home|class\\.version|(version|vendor|runtime|specification|vm\\.(name|vendor|version|specification)).*)|os\\.(name|arch)|\\w+\\.separator|sun\\.(arch|cpu|io\\.unicode|boot)\\..*");
@@ -91,7 +91,7 @@ public final class Launcher {
   private Properties properties(Launch launch) {
     Properties all = new Properties();
     System.getProperties().stringPropertyNames().stream()
-        .filter(OF_JDK.asMatchPredicate())
+        .filter(OF_JDK.asMatchPredicate().or(PropertyHooks::isInherited))
         .sorted()
         .forEach(key -> all.setProperty(key, System.getProperty(key)));
     all.setProperty(
@@ -121,7 +121,7 @@ public final class Launcher {
 
   private void runMain(Properties properties) {
     setUpJdk(properties);
-    jvm.launch().properties().forEach(RefusalHooks::startWithProperty);
+    jvm.launch().properties().forEach(PropertyHooks::startWithProperty);
     Internals.call(findMain(), (Object) jvm.launch().arguments().toArray(String[]::new));
     status = 0;
   }

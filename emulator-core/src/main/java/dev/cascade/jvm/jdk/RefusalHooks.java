@@ -8,9 +8,6 @@ import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.process.GuestJvm;
-import dev.cascade.jvm.process.Outside;
-import java.security.Security;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,16 +27,6 @@ import org.jspecify.annotations.Nullable;
     harmless = "createLong")
 @SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class RefusalHooks {
-  /** Properties that the JDK reads at first use, into state that all processes share. */
-  private static final Pattern READ_ONCE =
-      Pattern.compile(
-          "crypto\\.policy|java\\.(security\\.debug|locale\\.(providers|useOldISOCodes)|time\\.zone\\.DefaultZoneRulesProvider|util\\.currency\\.data)|jdk\\.(virtualThreadScheduler\\..*|security\\.defaultKeySize|tls\\.(keyLimits|alpnCharset|server\\.defaultDHEParameters))");
-
-  /** Properties that only the start of a real JVM reads. */
-  private static final Pattern READ_AT_START =
-      Pattern.compile(
-          "java\\.(system\\.class\\.loader|nio\\.file\\.spi\\.DefaultFileSystemProvider|lang\\.Integer\\.IntegerCache\\.high)|jdk\\.util\\.jar\\..*|line\\.separator|com\\.sun\\.management\\.jmxremote\\.port");
-
   private RefusalHooks() {}
 
   @Hook(at = ENTRY)
@@ -66,44 +53,11 @@ public final class RefusalHooks {
                 .formatted(command[0]));
   }
 
-  private static Error refuseUse(String feature) {
+  static Error refuseUse(String feature) {
     throw GuestJvm.current()
         .refuse(
             "The program uses %s, which is not emulated. Maybe a setting turns that off?"
                 .formatted(feature));
-  }
-
-  /** Refuses a property of the command line that would have no effect. */
-  public static void startWithProperty(String key, String value) {
-    if (READ_AT_START.matcher(key).matches() && !isRealValue(key, value)) {
-      throw refuseProperty(key);
-    } else if (key.equals("java.security.manager") && !value.matches("(dis)?allow")) {
-      throw refuseUse("a security manager");
-    }
-    setProperty(key, value);
-  }
-
-  @Hook(
-      at = BEFORE,
-      of = {"java/lang/System.setProperty", "java/security/Security.setProperty"})
-  public static void setProperty(@Nullable String key, @Nullable String value) {
-    if (key != null
-        && value != null
-        && READ_ONCE.matcher(key).matches()
-        && !isRealValue(key, value)) {
-      throw refuseProperty(key);
-    }
-  }
-
-  private static boolean isRealValue(String key, String value) {
-    return Outside.get(() -> value.equals(System.getProperty(key, Security.getProperty(key))));
-  }
-
-  private static Error refuseProperty(String key) {
-    throw GuestJvm.current()
-        .refuse(
-            "The property (%s) cannot be set for one emulated process. Maybe leave it out, or set it for the real JVM too?"
-                .formatted(key));
   }
 
   @Hook(at = BEFORE, of = "com/sun/management/internal/HotSpotDiagnostic.dumpHeap")

@@ -3,6 +3,7 @@ package dev.cascade.jvm.hook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.jvm.hook.StaticsScan.Member;
+import dev.cascade.jvm.jdk.PropertyHooks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -10,12 +11,15 @@ import java.net.URI;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,18 +41,38 @@ class JdkStaticsTest {
       jdk.naming.dns jdk.net jdk.random jdk.security.auth jdk.unsupported jdk.zipfs
       java.desktop/java/beans java.desktop/com/sun/beans""";
 
-  @Test
-  @Tag("incident")
-  void eachMutableFieldIsClassified() throws IOException {
-    StaticsScan scan = new StaticsScan();
+  private static void readJdk(Consumer<byte[]> scan) throws IOException {
     for (String name : SCANNED.split("\\s+", -1)) {
       Path root = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules", name);
       try (Stream<Path> files = Files.exists(root) ? Files.walk(root) : Stream.empty()) {
         for (Path file : files.filter(one -> one.toString().endsWith(".class")).toList()) {
-          scan.add(Files.readAllBytes(file));
+          scan.accept(Files.readAllBytes(file));
         }
       }
     }
+  }
+
+  @Test
+  @Tag("incident")
+  void eachSharedPropertyIsClassified() throws IOException {
+    PropertyScan scan = new PropertyScan();
+    readJdk(scan::add);
+    Map<String, SortedSet<String>> shared = scan.shared();
+
+    assertThat(shared)
+        .containsKeys("crypto.policy", "java.locale.providers", "jdk.tls.keyLimits")
+        .doesNotContainKey("jdk.jceks.iterationCount");
+    shared.keySet().removeIf(key -> PropertyHooks.sharingOf(key) != null);
+    assertThat(shared)
+        .as("keys for shared-properties.txt, or fields for process-statics.txt")
+        .isEmpty();
+  }
+
+  @Test
+  @Tag("incident")
+  void eachMutableFieldIsClassified() throws IOException {
+    StaticsScan scan = new StaticsScan();
+    readJdk(scan::add);
     Map<String, List<String>> refused = FieldList.read("refused-statics.txt");
     Stream<Member> written =
         scan.written().stream()
@@ -102,13 +126,50 @@ class JdkStaticsTest {
     }
   }
 
+  static final class Settings {
+    static final boolean DIRECT = Boolean.getBoolean("by.initializer");
+    static final String HELPED = read("by.helper");
+    static final String COMPUTED = read("by.prefix." + DIRECT);
+    static final String SUPPLIED =
+        Objects.requireNonNullElseGet(System.getenv("A"), () -> read("by.lambda"));
+    static @Nullable String lazy;
+
+    private Settings() {}
+
+    static String read(String key) {
+      return Security.getProperty(key);
+    }
+
+    static void fill() {
+      lazy = read("by.method");
+    }
+
+    static String current() {
+      return read("each.time");
+    }
+  }
+
+  private static byte[] fileOf(String nested) throws IOException {
+    try (InputStream in =
+        Objects.requireNonNull(
+            JdkStaticsTest.class.getResourceAsStream("JdkStaticsTest$" + nested + ".class"))) {
+      return in.readAllBytes();
+    }
+  }
+
+  @Test
+  void scanFindsPropertiesThatAreKept() throws IOException {
+    PropertyScan scan = new PropertyScan();
+    scan.add(fileOf("Settings"));
+
+    assertThat(scan.shared())
+        .containsOnlyKeys("by.initializer", "by.helper", "by.prefix.", "by.lambda", "by.method");
+  }
+
   @Test
   void scanTellsStateFromConstants() throws IOException {
     StaticsScan scan = new StaticsScan();
-    try (InputStream in =
-        Objects.requireNonNull(getClass().getResourceAsStream("JdkStaticsTest$Sample.class"))) {
-      scan.add(in.readAllBytes());
-    }
+    scan.add(fileOf("Sample"));
 
     assertThat(scan.written()).extracting(Member::name).containsExactly("first", "setting");
     assertThat(scan.unguarded())

@@ -59,6 +59,11 @@ final class FileProbes {
     }
   }
 
+  @Gives("true")
+  public static Object nameBeyondAscii() throws IOException {
+    return Files.createFile(Path.of("é")).toFile().exists();
+  }
+
   @Gives("[[dev, root, tmp], /a, /a, /tmp, /tmp, root, ext4]")
   public static Object newHost() throws IOException {
     return List.of(

@@ -20,6 +20,7 @@ import java.security.Security;
 import java.util.Calendar;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.prefs.Preferences;
 import javax.management.ObjectName;
 import javax.naming.InitialContext;
@@ -99,6 +100,19 @@ class JdkRefusalScenarioTest {
       System.setProperty("java.locale.providers", "CLDR");
     }
 
+    public static void securityProperty() {
+      Security.setProperty("jdk.security.caDistrustPolicies", "none");
+    }
+
+    public static void propertiesInBulk() {
+      new Properties().putAll(Map.of("jaxp.debug", "1")); // not the system's
+      System.getProperties().putAll(Map.of("jmx.serial.form", "1.0"));
+    }
+
+    public static Object inherited() {
+      return System.getProperty("user.mailcap");
+    }
+
     @SuppressWarnings("deprecation")
     public static void unlistedField() {
       java.rmi.server.LogStream.setDefaultStream(System.err);
@@ -153,6 +167,8 @@ class JdkRefusalScenarioTest {
     "remoteObject, RMI",
     "nameServer, DNS client",
     "property, (java.locale.providers)",
+    "securityProperty, (jdk.security.caDistrustPolicies)",
+    "propertiesInBulk, (jmx.serial.form)",
     "unlistedField, (java.rmi.server.LogStream.defaultStream)"
   })
   void refusesWithTheLine(String probe, String reason) {
@@ -187,6 +203,40 @@ class JdkRefusalScenarioTest {
                 Probes.program("app", 1, Uses.class, "library")
                     .property("java.system.class.loader", "Own")))
         .contains("(java.system.class.loader)");
+  }
+
+  @Test
+  void refusesAnotherWorkingFolder() {
+    assertThat(
+            failureOf(Probes.program("app", 1, Uses.class, "library").property("user.dir", "/tmp")))
+        .contains("(user.dir)");
+  }
+
+  @Test
+  void inheritsAPropertyOfTheWholeJvm() {
+    System.setProperty("user.mailcap", "probe");
+    try {
+      Probes.assertGives(Uses.class, "inherited", "probe");
+    } finally {
+      System.clearProperty("user.mailcap");
+    }
+  }
+
+  @Test
+  void acceptsThePropertiesOfCommonServers() {
+    JvmProgram program = Probes.program("app", 1, Uses.class, "library");
+    for (String setting :
+        """
+        java.awt.headless=true java.security.egd=file:/dev/./urandom sun.net.inetaddr.ttl=5
+        http.auth.preference=basic java.net.preferIPv4Stack=true jdk.nio.maxCachedBufferSize=1024
+        java.rmi.server.hostname=app-1 sun.rmi.dgc.client.gcInterval=1000 package.access=own.
+        java.protocol.handler.pkgs=own sun.io.useCanonCaches=false sun.jnu.encoding=UTF-8"""
+            .split("\\s+", -1)) {
+      String[] pair = setting.split("=", 2);
+      program = program.property(pair[0], pair[1]);
+    }
+
+    assertThat(Probes.results(program)).containsExactly("Native code (probe) is not emulated.");
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.KeyStore;
 import java.security.Provider;
 import java.security.SecureRandom;
 import java.security.Security;
@@ -24,8 +25,10 @@ import java.sql.DriverManager;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.Date;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.ListResourceBundle;
 import java.util.Locale;
@@ -38,6 +41,7 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
+import javax.crypto.spec.SecretKeySpec;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import javax.net.ssl.SSLContext;
@@ -65,6 +69,25 @@ final class StateProbes {
         Security.getProvider("SUN").put("probe", "set"),
         Security.insertProviderAt(new Provider("Probe", "1", "") {}, 1),
         Security.getProviders().length > 5);
+  }
+
+  /** The store holds the count as an integer of DER: 02 02 30 39. */
+  @Gives("true")
+  public static Object propertyThatIsReadOnce() throws Exception {
+    System.setProperty("jdk.jceks.iterationCount", "12345");
+    char[] password = {'a'};
+    KeyStore store = KeyStore.getInstance("JCEKS");
+    store.load(null, null);
+    store.setKeyEntry("key", new SecretKeySpec(new byte[16], "AES"), password, null);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    store.store(bytes, password);
+    return HexFormat.of().formatHex(bytes.toByteArray()).contains("02023039");
+  }
+
+  @Gives("fr_FR")
+  public static Object localeOfAConstant() {
+    Locale.setDefault(Locale.FRANCE);
+    return DateTimeFormatter.ISO_DATE.getLocale();
   }
 
   @Gives("[86400, 7, [TLSv1.2]]")
