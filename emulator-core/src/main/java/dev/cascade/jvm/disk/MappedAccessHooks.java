@@ -27,7 +27,8 @@ public final class MappedAccessHooks {
 
   private MappedAccessHooks() {}
 
-  static void check(@Nullable Object base, long at, long bytes) {
+  @Hook(at = Hook.At.ENTRY, onEveryThread = true)
+  public static void accessMemory(@Nullable Object base, long at, long bytes) {
     if (base == null && Outside.isEmulated()) {
       checkAddresses(at, bytes);
     }
@@ -39,6 +40,23 @@ public final class MappedAccessHooks {
     if (path != null) {
       throw jvm.refuse(
           "The program uses a mapping beyond the end of its file (%s). Linux answers with SIGBUS or EFAULT, which is not emulated. Maybe the file was truncated too early?"
+              .formatted(path));
+    }
+  }
+
+  @Hook(
+      at = BEFORE,
+      of = {
+        SCOPED + "loadFromByteBuffer",
+        SCOPED + "loadFromMemorySegment",
+        SCOPED + "loadFromMemorySegmentMasked"
+      })
+  public static void loadVector() {
+    GuestJvm jvm = GuestJvm.current();
+    String path = jvm.part(ProcessFiles.class).mappings.fileEndingBefore(0, Long.MAX_VALUE);
+    if (path != null) {
+      throw jvm.refuse(
+          "The program uses the Vector API while a mapped file (%s) is truncated, which is not emulated. Maybe a setting turns vectors off?"
               .formatted(path));
     }
   }
@@ -57,7 +75,7 @@ public final class MappedAccessHooks {
       },
       onEveryThread = true)
   public static void scopedByte(Object access, Object scope, @Nullable Object base, long at) {
-    check(base, at, Byte.BYTES);
+    accessMemory(base, at, Byte.BYTES);
   }
 
   @Hook(
@@ -65,12 +83,12 @@ public final class MappedAccessHooks {
       of = {RAW + "*Byte", RAW + "*Boolean", RAW + "*Volatile"},
       onEveryThread = true)
   public static void rawByte(Object unsafe, @Nullable Object base, long at) {
-    check(base, at, Byte.BYTES);
+    accessMemory(base, at, Byte.BYTES);
   }
 
   @Hook(at = BEFORE, of = RAW + "*Byte")
   public static void absoluteByte(Object unsafe, long at) {
-    check(null, at, Byte.BYTES);
+    accessMemory(null, at, Byte.BYTES);
   }
 
   @Hook(
@@ -83,7 +101,7 @@ public final class MappedAccessHooks {
       },
       onEveryThread = true)
   public static void scopedShort(Object access, Object scope, @Nullable Object base, long at) {
-    check(base, at, Short.BYTES);
+    accessMemory(base, at, Short.BYTES);
   }
 
   @Hook(
@@ -91,14 +109,14 @@ public final class MappedAccessHooks {
       of = {RAW + "*Short", RAW + "*Char"},
       onEveryThread = true)
   public static void rawShort(Object unsafe, @Nullable Object base, long at) {
-    check(base, at, Short.BYTES);
+    accessMemory(base, at, Short.BYTES);
   }
 
   @Hook(
       at = BEFORE,
       of = {RAW + "*Short", RAW + "*Char"})
   public static void absoluteShort(Object unsafe, long at) {
-    check(null, at, Short.BYTES);
+    accessMemory(null, at, Short.BYTES);
   }
 
   @Hook(
@@ -106,7 +124,7 @@ public final class MappedAccessHooks {
       of = {SCOPED + "*Int", SCOPED + "*Float", SCOPED + "*IntUnaligned"},
       onEveryThread = true)
   public static void scopedInt(Object access, Object scope, @Nullable Object base, long at) {
-    check(base, at, Integer.BYTES);
+    accessMemory(base, at, Integer.BYTES);
   }
 
   @Hook(
@@ -114,14 +132,14 @@ public final class MappedAccessHooks {
       of = {RAW + "*Int", RAW + "*Float"},
       onEveryThread = true)
   public static void rawInt(Object unsafe, @Nullable Object base, long at) {
-    check(base, at, Integer.BYTES);
+    accessMemory(base, at, Integer.BYTES);
   }
 
   @Hook(
       at = BEFORE,
       of = {RAW + "*Int", RAW + "*Float"})
   public static void absoluteInt(Object unsafe, long at) {
-    check(null, at, Integer.BYTES);
+    accessMemory(null, at, Integer.BYTES);
   }
 
   @Hook(
@@ -129,7 +147,7 @@ public final class MappedAccessHooks {
       of = {SCOPED + "*Long", SCOPED + "*Double", SCOPED + "*LongUnaligned"},
       onEveryThread = true)
   public static void scopedLong(Object access, Object scope, @Nullable Object base, long at) {
-    check(base, at, Long.BYTES);
+    accessMemory(base, at, Long.BYTES);
   }
 
   @Hook(
@@ -137,14 +155,14 @@ public final class MappedAccessHooks {
       of = {RAW + "*Long", RAW + "*Double"},
       onEveryThread = true)
   public static void rawLong(Object unsafe, @Nullable Object base, long at) {
-    check(base, at, Long.BYTES);
+    accessMemory(base, at, Long.BYTES);
   }
 
   @Hook(
       at = BEFORE,
       of = {RAW + "*Long", RAW + "*Double", RAW + "*Address"})
   public static void absoluteLong(Object unsafe, long at) {
-    check(null, at, Long.BYTES);
+    accessMemory(null, at, Long.BYTES);
   }
 
   @Hook(
@@ -185,8 +203,8 @@ public final class MappedAccessHooks {
       @Nullable Object to,
       long toAt,
       long bytes) {
-    check(from, fromAt, bytes);
-    check(to, toAt, bytes);
+    accessMemory(from, fromAt, bytes);
+    accessMemory(to, toAt, bytes);
   }
 
   @Hook(at = BEFORE, of = RAW + "copyMemory")
@@ -197,17 +215,17 @@ public final class MappedAccessHooks {
   @Hook(at = BEFORE, of = SCOPED + "setMemory", onEveryThread = true)
   public static void scopedFill(
       Object access, Object scope, @Nullable Object base, long at, long bytes) {
-    check(base, at, bytes);
+    accessMemory(base, at, bytes);
   }
 
   @Hook(at = BEFORE, of = RAW + "setMemory", onEveryThread = true)
   public static void rawFill(Object unsafe, @Nullable Object base, long at, long bytes) {
-    check(base, at, bytes);
+    accessMemory(base, at, bytes);
   }
 
   @Hook(at = BEFORE, of = RAW + "setMemory")
   public static void absoluteFill(Object unsafe, long at, long bytes) {
-    check(null, at, bytes);
+    accessMemory(null, at, bytes);
   }
 
   @Hook(
@@ -222,7 +240,7 @@ public final class MappedAccessHooks {
       })
   public static void consume(Object consumer, @Nullable ByteBuffer buffer) {
     if (buffer != null && buffer.isDirect()) {
-      check(null, UNSAFE.getLong(buffer, ADDRESS) + buffer.position(), buffer.remaining());
+      accessMemory(null, UNSAFE.getLong(buffer, ADDRESS) + buffer.position(), buffer.remaining());
     }
   }
 

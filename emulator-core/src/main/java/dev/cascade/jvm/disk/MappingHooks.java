@@ -94,7 +94,7 @@ public final class MappingHooks {
 
   @Hook(at = INSTEAD, of = MEMORY + "load")
   public static void load(long address, boolean isSync, long length) {
-    MappedAccessHooks.check(null, address, length);
+    MappedAccessHooks.accessMemory(null, address, length);
   }
 
   @Hook(at = INSTEAD, of = MEMORY + "unload")

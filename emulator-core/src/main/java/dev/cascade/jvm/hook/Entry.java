@@ -21,6 +21,7 @@ enum Entry {
   SPIN("spin", "()V"),
   READS_CLOCK("readsClock", "()V"),
   CREATED("createdWithoutConstructor", "(Ljava/lang/Object;)V"),
+  ACCESS_MEMORY("accessMemory", "(Ljava/lang/Object;JJ)V"),
   STAMP("stamp", "(Ljava/lang/Object;)V"),
   STAMP_IDENTITY("stampIdentity", "(Ljava/lang/Object;)V"),
   BEGIN_INITIALIZER("beginInitializer", "(Ljava/lang/Class;)V"),

@@ -140,6 +140,7 @@ public final class ProgramRewriter {
       if (opcode == INVOKESTATIC) {
         awaitInitializer(body, node, call.owner);
       }
+      RawAccesses.show(body, call);
       Calls.rewrite(table, body, call, false);
     } else if (node instanceof InvokeDynamicInsnNode site) {
       MethodReferences.wrap(table, type, site);

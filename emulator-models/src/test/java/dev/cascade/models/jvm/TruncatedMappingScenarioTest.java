@@ -10,13 +10,18 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.Deflater;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only an access beyond the last page of a mapped file is refused. */
 @OnLinux
@@ -116,6 +121,51 @@ class TruncatedMappingScenarioTest {
     assertThat(Probes.failureOf(Beyond.class, probe))
         .containsIgnoringWhitespaces(
             "beyond the end of its file (/a)", probe + "(TruncatedMappingScenarioTest.java:");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "getInt(end - 3)",
+        "putLong(null, end - 7, 0L)",
+        "copyMemory(end - 1, end - 9, 2)"
+      })
+  void refusesTheJdksOwnUnsafe(String access, @TempDir Path folder) throws IOException {
+    String source =
+        """
+    class Raw {
+      public static void main(String[] arguments) throws Exception {
+        var file = new java.io.RandomAccessFile("a", "rw").getChannel();
+        var mapped = file.map(java.nio.channels.FileChannel.MapMode.READ_WRITE, 0, 8192);
+        var unsafe = jdk.internal.misc.Unsafe.getUnsafe();
+        long end = unsafe.getLong(mapped, unsafe.objectFieldOffset(java.nio.Buffer.class, "address")) + 4096;
+        file.truncate(1);
+        unsafe.getLong(end - 8);
+        unsafe.%s;
+      }
+    }
+    """
+            .formatted(access);
+    String opened = "java.base/jdk.internal.misc";
+    assertThat(
+            ToolProvider.getSystemJavaCompiler()
+                .run(
+                    null,
+                    null,
+                    null,
+                    "-cp",
+                    folder.toString(),
+                    "--add-exports",
+                    opened + "=ALL-UNNAMED",
+                    Files.writeString(folder.resolve("Raw.java"), source).toString()))
+        .isZero();
+
+    assertThat(
+            Probes.run(JvmProgram.of("app", 1).jars(folder.toString()).main("Raw").opens(opened))
+                .end()
+                .failure()
+                .message())
+        .containsIgnoringWhitespaces("beyond the end of its file (/a)", "Raw.java:9");
   }
 
   static final class Within {
