@@ -31,6 +31,18 @@ class FormerValuesGateTest {
 
   @TempDir private Path folder;
 
+  private Cli withValues(String place, String values) throws IOException {
+    Files.createDirectories(folder.resolve("app"));
+    Files.writeString(
+        Files.createDirectories(folder.resolve(place)).resolve("values.yaml"), values);
+    return new Cli(folder);
+  }
+
+  private static void assertSays(Cli.Said said, int code, String words) {
+    assertThat(said.out() + said.err()).containsIgnoringWhitespaces(words);
+    assertThat(said.code()).isEqualTo(code);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -42,9 +54,7 @@ class FormerValuesGateTest {
       })
   void formerPartComesBackOrGetsAWarning(String type, String values, int code, String words)
       throws IOException {
-    Cli cli = new Cli(folder);
-    Files.createDirectories(folder.resolve("app/.cascade"));
-    cli.file("app/.cascade/values.yaml", values);
+    Cli cli = withValues("app/.cascade", values);
     cli.file(
         "app/all.yaml",
         SERVER
@@ -56,8 +66,7 @@ class FormerValuesGateTest {
     Cli.Said imported = cli.keeping("import", app);
     Cli.Said audited = cli.keeping("audit", app, "--baseline", app);
 
-    assertThat(imported.out() + imported.err()).containsIgnoringWhitespaces(words);
-    assertThat(imported.code()).isEqualTo(code);
+    assertSays(imported, code, words);
     assertThat(audited.code()).as(audited.toString()).isEqualTo(code);
   }
 
@@ -73,10 +82,8 @@ class FormerValuesGateTest {
       })
   void handlesValuesOfConsolesAndJobs(String place, String values, int code, String words)
       throws IOException {
-    Cli cli = new Cli(folder);
-    String app = Files.createDirectories(folder.resolve("app")).toString();
-    Files.createDirectories(folder.resolve(place));
-    cli.file(place + "/values.yaml", values);
+    Cli cli = withValues(place, values);
+    String app = folder.resolve("app").toString();
     cli.file(
         "app/compose.yaml",
         """
@@ -88,8 +95,7 @@ class FormerValuesGateTest {
 
     Cli.Said said = cli.call("import", app, "--out", folder.resolve("out").toString());
 
-    assertThat(said.out() + said.err()).containsIgnoringWhitespaces(words);
-    assertThat(said.code()).isEqualTo(code);
+    assertSays(said, code, words);
     if (code == 0) {
       assertThat(cli.keeping("audit", app, "--baseline", app).code()).isZero();
     }

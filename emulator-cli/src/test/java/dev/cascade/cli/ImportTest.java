@@ -36,27 +36,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ImportTest {
   private static final String SECRET = "hunter2-zebra";
   private static final String MANIFESTS =
-      """
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata: {name: web}
-      spec:
-        replicas: 2
-        selector: {matchLabels: {app: web}}
-        template:
-          metadata: {labels: {app: web}}
-          spec:
-            containers:
-              - name: web
-                image: example/web
-                ports: [{containerPort: 8080}]
-                readinessProbe: {httpGet: {path: /, port: 8080}}
-                env: [{name: CART_URL, value: "http://cart-service:8080"}]
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata: {name: web}
-      spec: {type: LoadBalancer, selector: {app: web}, ports: [{port: 8080}]}
+      GateRun.PODS
+              .replace("name: main", "name: web")
+              .formatted(
+                  "readinessProbe: {httpGet: {path: /, port: 8080}}, env: [{name: CART_URL, value: 'http://cart-service:8080'}]")
+          + """
       ---
       apiVersion: apps/v1
       kind: Deployment
