@@ -79,10 +79,20 @@ public record OperationKind(String name, boolean mayBeRefused, boolean mayWait) 
         variant.append(' ').append(accessor.getName()).append('=').append(value);
       } else if (!value.equals(operation.object())
           && (value instanceof Enum || KIND_NAMES.contains(accessor.getName()))) {
-        variant.append(' ').append(value);
+        variant.append(withoutArguments(value));
       }
     }
     return variant.toString();
+  }
+
+  /** Arguments, or a function's identity, would make each operation a kind of its own. */
+  private static String withoutArguments(Object kind) {
+    if (kind instanceof Enum || kind instanceof Number || kind instanceof Character) {
+      return " " + kind;
+    } else if (kind instanceof String text) {
+      return " " + text.split("[ (]", 2)[0];
+    }
+    return kind.getClass().isHidden() ? "" : " " + kind.getClass().getSimpleName();
   }
 
   private static String firstWord(String text) {
