@@ -130,6 +130,13 @@ public final class GaugeSeries extends Series {
     return Collections.binarySearch(restarts, tick) >= 0;
   }
 
+  /**
+   * Sets the ticks in which it may have ended and begun again, sorted; gauges can share the list.
+   */
+  public void assumeRestarts(List<Integer> possible) {
+    restarts = possible;
+  }
+
   void addRestart(int tick) {
     if (restarts.isEmpty()) {
       restarts = new ArrayList<>();

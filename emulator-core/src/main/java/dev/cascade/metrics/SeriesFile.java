@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -62,8 +63,15 @@ public final class SeriesFile {
    * @param today today's declarations, which give the metrics of the first format their meaning
    */
   public static Content read(InputStream in, Supplier<List<MetricInfo>> today) {
+    return read(in, today, store -> {});
+  }
+
+  /** The same, with an action for a store whose format lacks the restarts of gauges. */
+  public static Content read(
+      InputStream in, Supplier<List<MetricInfo>> today, Consumer<SeriesStore> withoutRestarts) {
     try {
-      return new Reader(new DataInputStream(new BufferedInputStream(in))).read(today);
+      return new Reader(new DataInputStream(new BufferedInputStream(in)))
+          .read(today, withoutRestarts);
     } catch (EOFException cut) {
       throw new IllegalArgumentException("the file of series ends too early", cut);
     } catch (IOException failed) {
@@ -196,7 +204,8 @@ public final class SeriesFile {
       this.in = in;
     }
 
-    Content read(Supplier<List<MetricInfo>> today) throws IOException {
+    Content read(Supplier<List<MetricInfo>> today, Consumer<SeriesStore> withoutRestarts)
+        throws IOException {
       String magic = in.readUTF();
       if (!List.of(MAGIC, MAGIC_2, MAGIC_1).contains(magic)) {
         throw new IllegalArgumentException(
@@ -220,6 +229,9 @@ public final class SeriesFile {
         series(magic.equals(MAGIC));
       }
       store.endReading();
+      if (!magic.equals(MAGIC)) {
+        withoutRestarts.accept(store);
+      }
       return new Content(store, List.copyOf(infos));
     }
 

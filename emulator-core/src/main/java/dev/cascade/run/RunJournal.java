@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /** Collects a run's journal entries in the order in which they are reported. */
 public final class RunJournal {
   /** Events that are kept whatever their names; after them, only rare ones are. */
-  static final int EVENTS_MAX = 50_000;
+  public static final int EVENTS_MAX = 50_000;
 
   /**
    * Further events that are kept of each name, so that a flood of one does not hide the others.

@@ -193,7 +193,10 @@ public final class RunFolder {
         "series.bin",
         file -> {
           try (InputStream in = Files.newInputStream(file)) {
-            return SeriesFile.read(in, () -> ModelCatalog.load().allMetrics());
+            return SeriesFile.read(
+                in,
+                () -> ModelCatalog.load().allMetrics(),
+                store -> PossibleRestarts.mark(store, journal()));
           }
         });
   }
