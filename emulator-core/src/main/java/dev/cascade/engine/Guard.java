@@ -4,6 +4,7 @@ import dev.cascade.engine.agent.AskStages;
 import dev.cascade.engine.agent.Instrumenting;
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.engine.agent.StuckThreads;
+import dev.cascade.engine.check.Usage;
 import dev.cascade.time.Moment;
 import java.util.List;
 import java.util.Objects;
@@ -89,8 +90,8 @@ public final class Guard {
     }
   }
 
-  List<String> doubtfulCalls() {
-    return plain == null ? List.of() : plain.doubts();
+  List<Usage> realCalls() {
+    return plain == null ? List.of() : plain.usage();
   }
 
   List<String> unwatchedCalls() {

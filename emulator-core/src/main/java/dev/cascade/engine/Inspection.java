@@ -9,6 +9,7 @@ import dev.cascade.engine.check.PublishedState;
 import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.engine.check.Swallowed;
 import dev.cascade.engine.check.TurnEffect;
+import dev.cascade.engine.check.Usage;
 import dev.cascade.engine.check.VoidStates;
 import dev.cascade.engine.copy.Copied;
 import dev.cascade.engine.copy.DeepCopy;
@@ -80,9 +81,9 @@ public final class Inspection {
     return shard.guard().unwatchedCalls();
   }
 
-  /** Warnings about times and threads that plain processes have from outside the run. */
-  public List<String> doubtfulCalls() {
-    return shard.guard().doubtfulCalls();
+  /** Signs of times and threads that plain processes have from outside the run. */
+  public List<Usage> realCalls() {
+    return shard.guard().realCalls();
   }
 
   Scrutiny scrutiny() {

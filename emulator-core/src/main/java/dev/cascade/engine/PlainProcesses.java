@@ -1,13 +1,15 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.agent.ClockOrigins;
 import dev.cascade.engine.agent.Instrumenting;
-import dev.cascade.engine.agent.QueueWorkers;
 import dev.cascade.engine.agent.RealCall;
 import dev.cascade.engine.agent.RealClock;
 import dev.cascade.engine.agent.Sentry;
+import dev.cascade.engine.check.Usage;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the calls that users' plain processes make to the JDK's clocks and chance in a search.
@@ -26,13 +29,13 @@ final class PlainProcesses implements Sentry.Emulator {
   /** Nine years, which no machine has been up: emulated and real nanoTime differ by their size. */
   private static final long UPTIME_NANOS = 1L << 58;
 
-  private static final long START_NANOS = Duration.between(Instant.EPOCH, START).toNanos();
-
+  private final ClockOrigins origins = ClockOrigins.current();
+  private final long startNanos = Duration.between(Instant.EPOCH, origins.wall()).toNanos();
   private final Shard shard;
   private final Sentry sentry;
   private final Map<String, Machine> machines = new TreeMap<>();
-  private final Set<String> feeders = new TreeSet<>(); // methods that have added to a queue
   private final Map<String, String> doubts = new TreeMap<>(); // by the method to allow
+  private @Nullable String firstReading;
 
   /** It outlasts a reboot, after which random ids must differ from the earlier ones. */
   private record Machine(
@@ -59,7 +62,7 @@ final class PlainProcesses implements Sentry.Emulator {
           RandomStream stream = shard.stream("jdk").fork(name);
           Random random = new Random(stream.nextLong());
           return new Machine(
-              UPTIME_NANOS + Sentry.Emulator.nanoOrigin(random),
+              origins.monotonic().applyAsLong(UPTIME_NANOS + Sentry.Emulator.nanoOrigin(random)),
               random,
               new TreeSet<>(),
               new EnumMap<>(RealClock.class));
@@ -75,16 +78,26 @@ final class PlainProcesses implements Sentry.Emulator {
     return machine().allowed().contains(caller);
   }
 
-  /** Warnings about times and threads from outside the run. */
-  List<String> doubts() {
-    return doubts.entrySet().stream()
-        .filter(
-            one -> machines.values().stream().noneMatch(on -> on.allowed().contains(one.getKey())))
-        .map(
-            one ->
-                "%s If it cannot affect the result, call env.allow(\"%s\")."
-                    .formatted(one.getValue(), one.getKey()))
-        .toList();
+  /** What the run shows about times and threads from outside it. */
+  List<Usage> usage() {
+    Set<String> allowed = new TreeSet<>();
+    machines.values().forEach(machine -> allowed.addAll(machine.allowed()));
+    List<Usage> all = new ArrayList<>();
+    doubts.forEach(
+        (method, doubt) -> {
+          if (!allowed.contains(method)) {
+            all.add(
+                Usage.doubt(
+                    Usage.EMULATED_TIME,
+                    "%s If it cannot affect the result, call env.allow(\"%s\")."
+                        .formatted(doubt, method)));
+          }
+        });
+    if (firstReading != null && all.isEmpty()) { // a run that warns needs no further check
+      all.add(Usage.of(Usage.Topic.CLOCK, "", firstReading, true));
+    }
+    allowed.forEach(name -> all.add(Usage.of(Usage.Topic.ALLOWED, "", name, true)));
+    return all;
   }
 
   @Override
@@ -93,16 +106,6 @@ final class PlainProcesses implements Sentry.Emulator {
         caller,
         "A static initializer runs code on a real thread%s, which the search does not test. Use a timer of the process."
             .formatted(Sentry.place()));
-  }
-
-  @Override
-  public void feeding(Object queue, String caller) {
-    if (feeders.add(caller) && QueueWorkers.isAnyWaitingAt(queue.getClass())) {
-      doubts.put(
-          caller,
-          "A process adds to a queue%s that a real thread may take from. The search does not test that thread's work. Use a child actor."
-              .formatted(Sentry.place()));
-    }
   }
 
   @Override
@@ -123,7 +126,7 @@ final class PlainProcesses implements Sentry.Emulator {
 
   @Override
   public Instant now() {
-    return Instant.EPOCH.plusNanos(read(RealClock.WALL, START_NANOS + host().clockNanos()));
+    return Instant.EPOCH.plusNanos(read(RealClock.WALL, startNanos + host().clockNanos()));
   }
 
   @Override
@@ -133,8 +136,11 @@ final class PlainProcesses implements Sentry.Emulator {
 
   /** A static field outlasts host and run, so it gets the real time, which can be recognized. */
   private long read(RealClock clock, long emulatedNanos) {
-    if (Sentry.isInitializingClass()) {
+    if (sentry.isInUsersInitializer()) {
       return clock.nanos();
+    }
+    if (firstReading == null) {
+      firstReading = Sentry.place();
     }
     machine().lastReadings().put(clock, emulatedNanos);
     return emulatedNanos;

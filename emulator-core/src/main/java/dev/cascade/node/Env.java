@@ -54,7 +54,8 @@ public interface Env<C> {
    * Lets one method and its lambdas use real threads, waits and sockets on this host, which a
    * search otherwise refuses. Only for calls that cannot affect the result.
    *
-   * @param method as a failure names it: {@code com.example.AuditLog.record}
+   * @param method as a failure names it: {@code com.example.AuditLog.record}; or {@code clocks}, to
+   *     spare the repeats with other origins of the JDK's clocks
    */
   default void allow(String method) {}
 

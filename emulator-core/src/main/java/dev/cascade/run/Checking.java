@@ -204,7 +204,7 @@ final class Checking {
     List<Check> all = new ArrayList<>();
     invariants.finish(liveness.endNanos());
     inspection.activity().addTo(usages);
-    inspection.doubtfulCalls().forEach(doubt -> usages.add(Usage.doubt("emulated time", doubt)));
+    inspection.realCalls().forEach(usages::add);
     operations.history().forEach(this::count);
     invariants.watches().forEach(watch -> all.add(withVoidStates(watch, of(watch))));
     String overflow = operations.overflow();

@@ -23,6 +23,7 @@ import dev.cascade.schedule.Strategy;
 import dev.cascade.study.explore.CheckedSearch;
 import dev.cascade.study.explore.FaultShrinking;
 import dev.cascade.study.explore.Look;
+import dev.cascade.study.explore.OutsideCheck;
 import dev.cascade.study.explore.Repeatability;
 import dev.cascade.study.explore.Search;
 import dev.cascade.text.Wrapping;
@@ -190,7 +191,15 @@ public final class FaultSearchAssert {
         prepared(FaultSpaceCopy.of(space.build()).draw(false).build())
             .with(DrawnSteps.adding(List.of(faults)))
             .scenario();
-    RunResult run = runOnce(scenario.seed(seed).schedule(schedule));
+    Search search = new Search(scenario, schedule, List.of(), null);
+    try (OutsideCheck outside = new OutsideCheck(search)) {
+      RunResult run = runOnce(search.variant(seed));
+      requireHolds(scenario, run, faults);
+      new Warnings().printAll(outside.warningsOf(run));
+    }
+  }
+
+  private static void requireHolds(Scenario scenario, RunResult run, String... faults) {
     List<String> hits = Look.hits(run, List.of());
     if (!hits.isEmpty()) {
       throw SearchFailure.of(
@@ -234,7 +243,8 @@ public final class FaultSearchAssert {
     List<Long> seeds = Runner.seeds(search.plain().scenario().timing().seed(), runs);
     Search.Outcome outcome =
         search.run(
-            one -> runner().followedBy(new Warnings(), on -> one.run(on, seeds, 1, tally -> {})));
+            one -> runner().followedBy(new Warnings(), on -> one.run(on, seeds, 1, tally -> {})),
+            () -> false);
     Look failed = outcome.tally().failed();
     if (failed != null) {
       throw new FailedRun(Objects.requireNonNull(failed.failed()).withDrawnSteps())

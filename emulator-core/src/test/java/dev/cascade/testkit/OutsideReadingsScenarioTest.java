@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.engine.agent.RealThreads;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.node.Env;
 import dev.cascade.run.Emulation;
@@ -15,12 +16,15 @@ import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.LongStream;
@@ -60,6 +64,14 @@ class OutsideReadingsScenarioTest {
   }
 
   private static String warnings(Function<Env<Object>, Object> code) {
+    return warningsOf(search(code));
+  }
+
+  private static String warningsOf(FaultSearchAssert search) {
+    return String.join("\n", search.passing(3).coverage().warnings());
+  }
+
+  private static FaultSearchAssert search(Function<Env<Object>, Object> code) {
     var scenario =
         Scenario.named("outside")
             .duration(ofSeconds(20))
@@ -70,14 +82,9 @@ class OutsideReadingsScenarioTest {
                       env.publish(new Seen(code.apply(env).toString()));
                       return Behaviors.ignore();
                     }));
-    return String.join(
-        "\n",
-        EmulationAssertions.assertThat(Emulation.of(scenario))
-            .under(FaultKind.crashes("node"))
-            .eventually("runs", world -> !world.current(Seen.class).isEmpty())
-            .passing(3)
-            .coverage()
-            .warnings());
+    return EmulationAssertions.assertThat(Emulation.of(scenario))
+        .under(FaultKind.crashes("node"))
+        .eventually("runs", world -> !world.current(Seen.class).isEmpty());
   }
 
   private static Instant inAMinute() {
@@ -183,6 +190,137 @@ class OutsideReadingsScenarioTest {
     assertThat(warnings(env -> jobs.add("job"))).contains("real thread");
     worker.join();
     assertThat(warnings(env -> jobs.add("job"))).doesNotContain("real thread");
+  }
+
+  @Test
+  void hiddenComparisonWarnsUnlessAllowed() {
+    Instant deadline = inAMinute();
+    String text = deadline.toString();
+    int seconds = (int) deadline.getEpochSecond();
+    long nanos = System.nanoTime();
+    long farNanos = nanos + Duration.ofDays(2).toNanos();
+    List<Function<Env<Object>, Object>> uses =
+        List.of(
+            env -> new TreeSet<>(List.of(deadline)).headSet(Instant.now()).size(),
+            env -> new PriorityQueue<>(List.of(nanos, System.nanoTime())).element().equals(nanos),
+            env -> Instant.now().toString().compareTo(text) > 0,
+            env -> (int) Instant.now().getEpochSecond() > seconds,
+            env -> Instant.now().isAfter(deadline.plus(Duration.ofDays(30))),
+            env -> System.nanoTime() > farNanos);
+
+    assertThat(uses)
+        .allSatisfy(
+            use ->
+                assertThat(warnings(use))
+                    .contains("other states", "real time", "(OutsideReadingsScenarioTest.java:"));
+    assertThat(
+            warnings(
+                env -> {
+                  env.allow("clocks");
+                  return System.nanoTime() > farNanos;
+                }))
+        .isEmpty();
+  }
+
+  @Test
+  void comparisonInAnInvariantWarns() {
+    String deadline = inAMinute().toString();
+
+    assertThat(
+            warningsOf(
+                search(env -> Instant.now())
+                    .always(
+                        "in time",
+                        world ->
+                            world.ever(Seen.class).stream()
+                                .allMatch(seen -> seen.value().compareTo(deadline) < 0))))
+        .contains("another verdict");
+  }
+
+  @Test
+  void stampsSeedsAndZeroForNeverDoNotWarn() {
+    List<Function<Env<Object>, Object>> uses =
+        List.of(
+            env -> new Random(System.nanoTime()).nextInt(),
+            env -> new Random(System.currentTimeMillis()).nextBoolean(),
+            env -> ZonedDateTime.now(ZoneOffset.UTC).getDayOfWeek(),
+            env -> System.nanoTime() > 0);
+
+    assertThat(uses).allSatisfy(use -> assertThat(warnings(use)).isEmpty());
+    assertThat(search(env -> Instant.now()).passing(3).coverage().lines().toString())
+        .contains("3 of 3 runs that read them", "whether a real time affects the states");
+  }
+
+  /** Takes its work from a field. */
+  private static final class Poller {
+    volatile boolean hasJob;
+    volatile boolean isClosed;
+
+    void take() {
+      hasJob = false;
+    }
+
+    void loop() {
+      while (!isClosed) {
+        take();
+        LockSupport.parkNanos(1_000_000);
+      }
+    }
+
+    /** The second job shows that the first task has ended. */
+    boolean feed() {
+      for (int job = 0; job < 2; job++) {
+        hasJob = true;
+        while (hasJob) {
+          Thread.onSpinWait();
+        }
+      }
+      return true;
+    }
+  }
+
+  @Test
+  void threadThatPollsAFieldWarnsUnlessAllowed() throws InterruptedException {
+    Poller poller = new Poller();
+    Thread worker = new Thread(poller::loop);
+    worker.start();
+    try {
+      assertThat(warnings(env -> poller.feed()))
+          .contains("real thread", "(OutsideReadingsScenarioTest.java:", "Poller.loop");
+      assertThat(
+              warnings(
+                  env -> {
+                    env.allow(Poller.class.getName() + ".loop");
+                    return poller.feed();
+                  }))
+          .isEmpty();
+    } finally {
+      poller.isClosed = true;
+      worker.join();
+    }
+  }
+
+  @Test
+  void periodicTaskWarnsOnlyTheTestThatRefersToIt() throws Exception {
+    Poller poller = new Poller();
+    var pool = Executors.newSingleThreadScheduledExecutor();
+    try {
+      var task = pool.scheduleWithFixedDelay(poller::take, 0, 1, TimeUnit.MILLISECONDS);
+      assertThat(warnings(env -> poller.feed())).contains("real thread", "Poller.take");
+
+      // A stack without this class stands for a parallel test.
+      try (RealThreads other =
+          CompletableFuture.completedFuture(List.<Class<?>>of(ProgressScenarioTest.class))
+              .thenApplyAsync(RealThreads::watch)
+              .get()) {
+        poller.feed();
+        assertThat(other.places()).isEmpty();
+      }
+      task.cancel(false);
+    } finally {
+      pool.shutdownNow();
+      pool.awaitTermination(1, TimeUnit.MINUTES);
+    }
   }
 
   @Nested

@@ -228,7 +228,10 @@ public final class ExploreCommand implements Callable<Integer> {
                           runner.timeLimit(limit),
                           Runner.seeds(asked.from, asked.runsMax),
                           asked.deviations,
-                          tally -> progress.print(() -> progress(tally, beganNanos)))));
+                          tally -> progress.print(() -> progress(tally, beganNanos))),
+                  () ->
+                      runner.isStopped()
+                          || (limit != null && System.nanoTime() - beganNanos > limit.toNanos())));
     }
   }
 

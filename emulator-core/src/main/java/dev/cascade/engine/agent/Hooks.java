@@ -63,6 +63,20 @@ public final class Hooks {
   /** Precedes each backward jump, and the body of each lambda. */
   public static void looping() {
     StuckThreads.poll();
+    RealThreads.poll();
+  }
+
+  /** Ends each method of the user's own that may be the task of a pool or timer. */
+  public static void running() {
+    RealThreads.poll();
+  }
+
+  /** Begins a static initializer. */
+  public static void initializing() {
+    Sentry sentry = Sentry.current();
+    if (sentry != null) {
+      sentry.initializerBegins();
+    }
   }
 
   /** Precedes a comparison or subtraction, and returns its first operand. */

@@ -74,7 +74,7 @@ public final class Instrumenting implements ClassFileTransformer {
               .ifPresent(
                   file ->
                       LoopRewriter.rewrite(
-                          ComparisonRewriter.rewrite("", CallRewriter.rewrite(file))));
+                          ComparisonRewriter.rewrite("", CallRewriter.rewrite(file)), true));
           CallTable table = CallTable.current();
           Map<Class<?>, byte[]> files = new LinkedHashMap<>();
           addLoaded(jvm, files);
@@ -85,11 +85,7 @@ public final class Instrumenting implements ClassFileTransformer {
                 .warnings()
                 .forEach(
                     warning -> Wrapping.of("warning: " + warning, 2).forEach(System.err::println));
-            table =
-                table
-                    .with(early.redirects())
-                    .with(ClockAndChance.ALL)
-                    .with(List.of(QueueWorkers.FEEDING));
+            table = table.with(early.redirects()).with(ClockAndChance.ALL);
           }
           table.with(redirects).makeCurrent();
           if (!isTransforming) {
@@ -119,7 +115,7 @@ public final class Instrumenting implements ClassFileTransformer {
     files.forEach(
         (type, file) -> {
           if ((CallTable.current().concerns(type.getName(), file)
-                  || getsPolls(type.getName(), file)
+                  || getsPolls(type.getName(), type.getProtectionDomain(), file)
                   || ComparisonRewriter.concerns(type.getName(), file))
               && canBeLinked(type)) {
             concerned.add(type);
@@ -152,8 +148,8 @@ public final class Instrumenting implements ClassFileTransformer {
     }
   }
 
-  private static boolean getsPolls(String type, byte[] file) {
-    return Origins.needsPolls(type) && LoopRewriter.concerns(file);
+  private static boolean getsPolls(String type, ProtectionDomain domain, byte[] file) {
+    return Origins.needsPolls(type) && LoopRewriter.concerns(file, Origins.isInFolder(domain));
   }
 
   /** A class that lacks a library, as Artery's for Aeron does, can neither run nor be rewritten. */
@@ -212,8 +208,8 @@ public final class Instrumenting implements ClassFileTransformer {
       if (ComparisonRewriter.concerns(type, bytes)) {
         hooked = ComparisonRewriter.rewrite(type, hooked == null ? bytes : hooked);
       }
-      return getsPolls(type, bytes)
-          ? LoopRewriter.rewrite(hooked == null ? bytes : hooked)
+      return getsPolls(type, domain, bytes)
+          ? LoopRewriter.rewrite(hooked == null ? bytes : hooked, Origins.isInFolder(domain))
           : hooked;
     } catch (RuntimeException | LinkageError failed) { // the JVM would ignore it
       gap = "%s (%s)".formatted(name, failed);

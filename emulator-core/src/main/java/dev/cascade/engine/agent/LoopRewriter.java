@@ -15,28 +15,32 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds {@link Hooks#looping} to a class's loops, and to its lambdas, which loops of the JDK and of
- * Scala call. It must be there beforehand, since the JVM cannot change a running method.
+ * Scala call. It must be there beforehand, since the JVM cannot change a running method. The user's
+ * own classes also get {@link Hooks#running}, and static initializers get {@link
+ * Hooks#initializing}.
  */
 final class LoopRewriter extends ClassVisitor {
+  private final boolean isOwn;
   private boolean hasPolls;
 
-  private LoopRewriter(@Nullable ClassVisitor next) {
+  private LoopRewriter(@Nullable ClassVisitor next, boolean isOwn) {
     super(Opcodes.ASM9, next);
+    this.isOwn = isOwn;
   }
 
-  static boolean concerns(byte[] bytes) {
-    LoopRewriter trial = new LoopRewriter(null);
+  static boolean concerns(byte[] bytes, boolean isOwn) {
+    LoopRewriter trial = new LoopRewriter(null, isOwn);
     new ClassReader(bytes).accept(trial, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
     return trial.hasPolls;
   }
 
-  static byte[] rewrite(byte[] bytes) {
+  static byte[] rewrite(byte[] bytes, boolean isOwn) {
     ClassReader reader = new ClassReader(bytes);
     ClassWriter writer = new ClassWriter(reader, 0);
-    reader.accept(new LoopRewriter(writer), 0);
+    reader.accept(new LoopRewriter(writer, isOwn), 0);
     try {
       return writer.toByteArray();
-    } catch (MethodTooLargeException generated) { // no result depends on the polls
+    } catch (MethodTooLargeException generated) { // the class must keep its other hooks
       return bytes;
     }
   }
@@ -52,6 +56,20 @@ final class LoopRewriter extends ClassVisitor {
       public void visitCode() {
         super.visitCode();
         pollIf(name.contains("lambda$") || name.startsWith("$anonfun$"));
+        if (name.equals("<clinit>")) {
+          call("initializing");
+        }
+      }
+
+      @Override
+      public void visitInsn(int opcode) {
+        if (isOwn
+            && opcode == Opcodes.RETURN
+            && descriptor.equals("()V")
+            && !name.startsWith("<")) {
+          call("running");
+        }
+        super.visitInsn(opcode);
       }
 
       @Override
@@ -84,10 +102,14 @@ final class LoopRewriter extends ClassVisitor {
 
       private void pollIf(boolean repeats) {
         if (repeats) {
-          hasPolls = true;
-          super.visitMethodInsn(
-              Opcodes.INVOKESTATIC, Type.getInternalName(Hooks.class), "looping", "()V", false);
+          call("looping");
         }
+      }
+
+      private void call(String hook) {
+        hasPolls = true;
+        super.visitMethodInsn(
+            Opcodes.INVOKESTATIC, Type.getInternalName(Hooks.class), hook, "()V", false);
       }
     };
   }

@@ -1,5 +1,6 @@
 package dev.cascade.engine.agent;
 
+import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.List;
 import java.util.stream.Stream;
@@ -127,7 +128,13 @@ public final class Origins {
         && find(Hooks.class.getName(), loader) == Hooks.class;
   }
 
-  private static boolean isCascades(String name, @Nullable ProtectionDomain domain) {
+  /** Whether classes come from a build's output, and not from a jar. */
+  static boolean isInFolder(@Nullable ProtectionDomain domain) {
+    CodeSource source = domain == null ? null : domain.getCodeSource();
+    return source != null && String.valueOf(source.getLocation()).matches("file:.*/");
+  }
+
+  static boolean isCascades(String name, @Nullable ProtectionDomain domain) {
     return name.startsWith("dev.cascade.") && (domain == null || CASCADE.contains(domain));
   }
 

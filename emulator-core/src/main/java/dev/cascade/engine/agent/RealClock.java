@@ -30,6 +30,10 @@ public enum RealClock {
         : System.nanoTime();
   }
 
+  long jvmStartNanos() {
+    return nanos() - ManagementFactory.getRuntimeMXBean().getUptime() * 1_000_000;
+  }
+
   /**
    * Whether one number is a time of the emulated clock and the other a time of this one, both in
    * seconds, milliseconds, microseconds or nanoseconds.
@@ -52,7 +56,7 @@ public enum RealClock {
 
   private boolean hasShown(double timeNanos, double unitNanos, double reach) {
     double now = nanos();
-    double start = now - ManagementFactory.getRuntimeMXBean().getUptime() * 1e6;
+    double start = (double) jvmStartNanos();
     // This clock counts from the machine's boot, so a round timeout can look like a deadline.
     if (this == MONOTONIC && timeNanos % SECOND_NANOS == 0) {
       return unitNanos == SECOND_NANOS && timeNanos > start - SECOND_NANOS && timeNanos <= now;

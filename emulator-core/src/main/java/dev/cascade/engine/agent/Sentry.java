@@ -23,6 +23,7 @@ public final class Sentry {
   private final Set<Object> generators = Collections.newSetFromMap(new WeakHashMap<>());
   private volatile @Nullable Throwable failure; // a foreign thread may set it
   private volatile boolean isRefused;
+  private boolean mayBeInitializing;
 
   /** The state from which {@link Redirect}s answer a copy's calls. */
   public interface Emulator {
@@ -61,9 +62,6 @@ public final class Sentry {
 
     /** Learns the operands of a comparison or subtraction, which may be times. */
     default void comparing(double first, double second, String caller) {}
-
-    /** Learns that a method is about to add to a blocking queue. */
-    default void feeding(Object queue, String caller) {}
 
     /** Says what to do about a call that no redirect answers, in whole sentences. */
     String advice(RealCall.Kind kind, String caller);
@@ -279,6 +277,19 @@ public final class Sentry {
                 frames
                     .takeWhile(frame -> !isTurn(frame))
                     .anyMatch(frame -> frame.getMethodName().equals("<clinit>")));
+  }
+
+  void initializerBegins() {
+    mayBeInitializing = true;
+  }
+
+  /**
+   * As {@link #isInitializingClass} for users' classes on one thread, but it seldom walks the
+   * stack.
+   */
+  public boolean isInUsersInitializer() {
+    mayBeInitializing = mayBeInitializing && isInitializingClass();
+    return mayBeInitializing;
   }
 
   private static boolean isTurn(StackWalker.StackFrame frame) {

@@ -9,6 +9,9 @@ package dev.cascade.engine.check;
  */
 public record Usage(Topic topic, String owner, String subject, long asked, long met) {
 
+  /** The owner of doubts about times and threads from outside the run. */
+  public static final String EMULATED_TIME = "emulated time";
+
   /** The kinds of subject. */
   public enum Topic {
     /** A kind of fault, and the messages, syncs or readings of a clock that it met. */
@@ -34,7 +37,11 @@ public record Usage(Topic topic, String owner, String subject, long asked, long 
     /** A replayed fault that made more hosts fail than {@code atOnce} allows. */
     EXCESS,
     /** A sentence on something in this run that may be intended, or a defect. */
-    DOUBT
+    DOUBT,
+    /** The place at which a plain process first read a clock of the JDK. */
+    CLOCK,
+    /** A name that a process gave to {@code env.allow}. */
+    ALLOWED
   }
 
   /** Something that was wanted once. */

@@ -4,6 +4,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -34,8 +35,20 @@ public final class CheckedSearch {
     return search;
   }
 
-  /** Runs the search by a function, which is called again if shared classes prove wrong. */
-  public Search.Outcome run(Function<Search, Search.Outcome> runs) {
+  /**
+   * Runs the search by a function, which is called again if shared classes prove wrong.
+   *
+   * @param mustEnd whether there is no time for further repeats
+   */
+  public Search.Outcome run(Function<Search, Search.Outcome> runs, BooleanSupplier mustEnd) {
+    try (OutsideCheck outside = new OutsideCheck(search)) {
+      Search.Outcome outcome = withRightClasses(runs);
+      outside.judge(outcome, mustEnd);
+      return outcome;
+    }
+  }
+
+  private Search.Outcome withRightClasses(Function<Search, Search.Outcome> runs) {
     Scenario cheaper = ClassSharing.in(search.scenario()).orElse(null);
     if (cheaper == null) {
       return runs.apply(search);

@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /** What the runs of a search have tried and judged, and why that may be too little for a pass. */
 public final class Coverage {
   private final List<Line> notes = new ArrayList<>();
+  private final List<String> further = new ArrayList<>(); // warnings
+  private final List<Look> clockReaders = new ArrayList<>();
   private final Scenario scenario;
   private final List<String> sought;
   private final Map<FaultKind.Type, Integer> faults = new TreeMap<>();
@@ -63,7 +65,7 @@ public final class Coverage {
     }
   }
 
-  void add(RunResult run) {
+  void add(RunResult run, Look look) {
     Checks own = run.findings().checks();
     runs++;
     if (run.end().ending() == Ending.STEADY_STATE) {
@@ -73,6 +75,9 @@ public final class Coverage {
     if (run.end().ending().isWhole()) {
       unused =
           unused == null ? own.unused() : unused.stream().filter(own.unused()::contains).toList();
+    }
+    if (own.usage().stream().anyMatch(one -> one.topic() == Usage.Topic.CLOCK)) {
+      clockReaders.add(look);
     }
     operations = operations.plus(own.operations());
     for (DrawnFault fault : own.drawn()) {
@@ -159,7 +164,21 @@ public final class Coverage {
             all.add(
                 "\"%s\" is doubtful in %d of %d runs. With seed %d: %s"
                     .formatted(check, doubt.runs, runs, doubt.seed, doubt.sentence)));
+    all.addAll(further);
     return all;
+  }
+
+  void warn(String warning) {
+    further.add(warning);
+  }
+
+  /** The runs in which a plain process read a clock of the JDK. */
+  List<Look> clockReaders() {
+    return clockReaders;
+  }
+
+  List<String> subjects(Usage.Topic topic) {
+    return usages.of(topic).stream().map(Usage::subject).toList();
   }
 
   /** Empty without a whole run of a scenario with {@code survives}. */

@@ -120,8 +120,9 @@ public record Search(
         List.of(new Variant(Scenario.BASE, seed == null ? base::withSeed : this::emulation));
     try (Batch<Verdict> batch = runner.start(variants, numbers, Evaluation.VERDICT)) {
       for (Finished<Verdict> run : batch) {
-        coverage.add(run.result());
-        if (!tally.add(Look.of(run.result(), run.seed(), properties))) {
+        Look look = Look.of(run.result(), run.seed(), properties);
+        coverage.add(run.result(), look);
+        if (!tally.add(look)) {
           return new Outcome(tally, tally.failed() == null ? End.FOUND : End.FAILED, coverage);
         }
         progress.accept(tally);
