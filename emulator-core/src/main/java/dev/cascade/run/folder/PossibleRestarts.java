@@ -21,8 +21,8 @@ final class PossibleRestarts {
   /** The counters of those releases for the end of a process. */
   private static final Pattern ENDS = Pattern.compile(".*_(restarts|exits|stops|killed)_total");
 
-  /** Consul's action, which restarts one host after the other and records none of that. */
-  private static final String SILENT_ROLLOUT = "encrypt";
+  /** The actions that restart one host after the other, and record none of that. */
+  private static final List<String> SILENT_ROLLOUTS = List.of("encrypt", "restart-unhealthy");
 
   private final SeriesStore store;
   private final BitSet everywhere = new BitSet();
@@ -52,7 +52,7 @@ final class PossibleRestarts {
     int last = store.tickAtOrBefore(entry.timeNanos()) + 1;
     switch (entry.kind()) {
       case STEP, UNDO -> {
-        boolean goesOn = SILENT_ROLLOUT.equals(entry.fields().get("action"));
+        boolean goesOn = SILENT_ROLLOUTS.contains(entry.fields().getOrDefault("action", ""));
         everywhere.set(last, (goesOn ? store.ticks() : last) + 1);
       }
       case EVENT -> {
