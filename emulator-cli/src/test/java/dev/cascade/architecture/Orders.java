@@ -82,6 +82,7 @@ final class Orders {
     EXCEPTIONS.put("dev.cascade.jvm.classes.LoadingHooks", "remembers what was looked up");
     EXCEPTIONS.put("dev.cascade.jvm.hook.JdkClasses", "remembers what was read");
     EXCEPTIONS.put("dev.cascade.jvm.hook.NativeCallers", "remembers what was generated");
+    EXCEPTIONS.put("dev.cascade.jvm.hook.MethodReferences", "answers for lambdas by name");
     EXCEPTIONS.put("dev.cascade.metrics.MetricRegistry", "answers for instruments by name");
     EXCEPTIONS.put("dev.cascade.metrics.Readings", "remembers what was looked up");
     EXCEPTIONS.put("dev.cascade.network.Network", "answers for links by their ends");

@@ -126,6 +126,11 @@ public final class Inspection {
     return programs;
   }
 
+  /** Whether a whole program has yet to give its first sign of readiness. */
+  public boolean isAnyProgramStartingUp() {
+    return programs.values().stream().anyMatch(ProgramLife::isStartingUp);
+  }
+
   public OperationLog operations() {
     return operations;
   }

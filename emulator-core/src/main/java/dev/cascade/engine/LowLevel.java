@@ -15,6 +15,9 @@ public interface LowLevel {
   /** Returns the record of this address's program, which this process runs from now on. */
   ProgramLife life();
 
+  /** The time at which last checks begin. */
+  long quietNanos();
+
   Storage storage();
 
   /** The host's disk, for a process that brings its own file system. */

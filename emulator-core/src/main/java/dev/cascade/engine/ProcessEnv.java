@@ -685,6 +685,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel {
   }
 
   @Override
+  public long quietNanos() {
+    return shard.inspection().scrutiny().quietNanos();
+  }
+
+  @Override
   public boolean isEnding() {
     return shard.nowNanos() >= shard.inspection().scrutiny().endingNanos();
   }

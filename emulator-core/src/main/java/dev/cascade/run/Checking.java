@@ -5,8 +5,10 @@ import dev.cascade.engine.Engine;
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.check.BlindSpots;
+import dev.cascade.engine.check.ExplainedCondition;
 import dev.cascade.engine.check.InvariantWatch;
 import dev.cascade.engine.check.Invariants;
+import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.check.ProgramLife.Outage;
 import dev.cascade.engine.check.Usage;
@@ -22,6 +24,7 @@ import dev.cascade.metrics.SeriesStore;
 import dev.cascade.node.Address;
 import dev.cascade.node.Invariant;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.node.World;
 import dev.cascade.run.Checks.Check;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.Scenario;
@@ -77,7 +80,7 @@ final class Checking {
     boolean isSearch = scenario.faults() != null || scenario.timing().schedule() != null;
     return outages.stream()
         .filter(outage -> !outage.hasRun() && (isSearch || outage.hasFailed()))
-        .findFirst()
+        .min(Comparator.comparing(outage -> !outage.hasFailed())) // the others may wait for it
         .map(
             outage -> {
               String message = "The program never starts. " + outage.reason();
@@ -277,7 +280,7 @@ final class Checking {
           case SOMETIMES ->
               watch.wasTrue() ? Check.holds(name) : Check.untested(name, "It was never true.");
           case EVENTUALLY -> liveness.of(watch);
-          case AT_END -> liveness.atEnd(watch, operations.history());
+          case AT_END -> atEnd(watch);
         };
     check = unlessBlind(watch, check);
     return check.outcome() == Checks.Outcome.HOLDS && !(watch.hasReadState() && watch.wasTrue())
@@ -285,6 +288,22 @@ final class Checking {
             name,
             "No process published a state that it reads. Maybe env.publish(…) is missing? To forbid a state, use world.neverHad.")
         : check;
+  }
+
+  private Check atEnd(InvariantWatch watch) {
+    String name = watch.invariant().name();
+    World world = invariants.world(liveness.endNanos());
+    Optional<String> unfinished = LastCheck.unfinishedIn(world);
+    if (unfinished.isPresent()) {
+      return Check.unknown(name, unfinished.get());
+    }
+    if (watch.invariant().condition() instanceof ExplainedCondition condition) {
+      return condition
+          .gap(world)
+          .map(gap -> Check.untested(name, gap))
+          .orElseGet(() -> liveness.atEnd(watch, operations.history(), condition.violation(world)));
+    }
+    return liveness.atEnd(watch, operations.history(), Optional.empty());
   }
 
   /** A state that a crash has voided may explain a violation, and casts doubt on a pass. */

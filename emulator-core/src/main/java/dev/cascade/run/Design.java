@@ -109,7 +109,8 @@ public record Design(EngineSettings settings, List<Entry> entries) {
             && scenario.topology().stream()
                 .anyMatch(entry -> entry.model().readiness().isPresent()),
         space.drawsAny() || countsEffects(scenario),
-        scenario.timing().duration().minus(bound.dividedBy(3)).toNanos());
+        scenario.timing().duration().minus(bound.dividedBy(3)).toNanos(),
+        scenario.timing().duration().minus(bound.dividedBy(6)).toNanos());
   }
 
   /** The entries that run a user's plain processes. */

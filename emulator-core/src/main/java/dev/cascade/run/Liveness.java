@@ -62,7 +62,7 @@ record Liveness(long quietFromNanos, long boundNanos, long endNanos) {
   }
 
   /** Judges an invariant that must be true at the end, when the system should be at rest. */
-  Check atEnd(InvariantWatch watch, List<RecordedOperation> history) {
+  Check atEnd(InvariantWatch watch, List<RecordedOperation> history, Optional<String> explanation) {
     String name = watch.invariant().name();
     InvariantWatch.Lapse lapse = watch.openLapse().orElse(null);
     if (isTooShort()) {
@@ -85,8 +85,9 @@ record Liveness(long quietFromNanos, long boundNanos, long endNanos) {
         name,
         endNanos,
         lapse.words(
-            "It is false at the end of the run."
-                + (isBusy ? " Its states still change." + advice : "")));
+            explanation.orElse(
+                "It is false at the end of the run."
+                    + (isBusy ? " Its states still change." + advice : ""))));
   }
 
   /**

@@ -135,6 +135,12 @@ public final class FaultSearchAssert {
     return add(Invariant.atEnd(name, condition));
   }
 
+  /** Adds ready-made conditions, such as those of {@code MessageCheck}. */
+  public FaultSearchAssert checking(Invariant... checks) {
+    List.of(checks).forEach(this::add);
+    return this;
+  }
+
   private FaultSearchAssert add(Invariant invariant) {
     if (invariants.stream().anyMatch(one -> one.name().equals(invariant.name()))) {
       throw new IllegalArgumentException(

@@ -22,6 +22,11 @@ public final class ProgramLife {
   private boolean isDown;
   private boolean hasRun;
 
+  /** Describes the sign of readiness that it has yet to give; null if none is awaited. */
+  private @Nullable Supplier<String> missingSign;
+
+  private boolean wasReady;
+
   private record Failure(
       long startNanos, long lifeNanos, boolean isError, Supplier<String> words) {}
 
@@ -51,7 +56,37 @@ public final class ProgramLife {
     isDown = true;
   }
 
+  /** Notes that the program does not serve until {@link #ready}. */
+  public void awaitsSign(Supplier<String> words) {
+    missingSign = words;
+  }
+
+  public void ready() {
+    hasRun |= missingSign != null;
+    missingSign = null;
+    wasReady = true;
+  }
+
+  public boolean wasReady() {
+    return wasReady;
+  }
+
+  /** Whether it has yet to give its first sign of readiness. */
+  public boolean isStartingUp() {
+    return missingSign != null && !wasReady;
+  }
+
   public Optional<Outage> outage(Address process, long quietFromNanos, long endNanos) {
+    Supplier<String> sign = missingSign;
+    return failure(process, quietFromNanos, endNanos)
+        .or(
+            () ->
+                sign == null || isHalted.getAsBoolean()
+                    ? Optional.empty()
+                    : Optional.of(new Outage(process, wasReady, true, sign.get())));
+  }
+
+  private Optional<Outage> failure(Address process, long quietFromNanos, long endNanos) {
     Failure failure = last;
     // A halted program is excused, unless it has only ever failed.
     if (failure == null || (isHalted.getAsBoolean() && (hasRun || !isDown || startNanos < 0))) {
@@ -61,7 +96,9 @@ public final class ProgramLife {
         failure.startNanos() >= (hasRun ? quietFromNanos : 0)
             && endNanos - startNanos <= 2 * failure.lifeNanos() + MARGIN_NANOS;
     return isDown || isLooping
-        ? Optional.of(new Outage(process, hasRun, failure.isError(), failure.words().get()))
+        ? Optional.of(
+            new Outage(
+                process, hasRun && !isStartingUp(), failure.isError(), failure.words().get()))
         : Optional.empty();
   }
 }

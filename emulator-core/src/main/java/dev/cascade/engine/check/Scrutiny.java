@@ -13,6 +13,7 @@ import java.util.List;
  * @param bootsLater whether the first hosts wait for {@code Engine.boot}, so that faults can meet
  *     their first turns
  * @param endingNanos the time from which {@code Env.isEnding} is true
+ * @param quietNanos the time, halfway from there to the end, at which last checks begin
  */
 public record Scrutiny(
     boolean isStrict,
@@ -20,12 +21,13 @@ public record Scrutiny(
     List<String> ownEntries,
     boolean keepsStates,
     boolean bootsLater,
-    long endingNanos) {
+    long endingNanos,
+    long quietNanos) {
   public static final Scrutiny NONE = new Scrutiny(false, List.of());
 
   /** For a run in which no fault begins inside a turn. */
   public Scrutiny(boolean isStrict, List<Invariant> invariants) {
-    this(isStrict, invariants, List.of(), false, false, Long.MAX_VALUE);
+    this(isStrict, invariants, List.of(), false, false, Long.MAX_VALUE, Long.MAX_VALUE);
   }
 
   public Scrutiny {

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** Passes the calls of one JVM's drivers to the engine, and knows which threads are drivers. */
 public final class DriverCalls {
   /** The methods of the API whose callers a test depends on. */
-  private static final List<String> DRIVING = List.of("invoke", "publish", "isEnding");
+  private static final List<String> DRIVING =
+      List.of("invoke", "send", "effect", "publish", "isEnding");
 
   private final Env<Object> env;
   private final ClassLoader test;
@@ -46,11 +47,24 @@ public final class DriverCalls {
 
   public <R> Invocation<R> invoke(SequentialOperation<?, R> operation) {
     SequentialOperation<?, R> copy = ValueCopy.of(operation, test);
-    return new Open<>(GuestThread.current().systemCall(() -> env.invoke(copy)), test);
+    return new Open<>(GuestThread.current().systemCall(() -> env.invoke(copy)), test, null);
   }
 
   public Invocation<Object> invoke(String operation) {
-    return new Open<>(GuestThread.current().systemCall(() -> env.invoke(operation)), test);
+    return new Open<>(GuestThread.current().systemCall(() -> env.invoke(operation)), test, null);
+  }
+
+  public Invocation<Object> send(String key, String id) {
+    reach(MessageStage.SENT, id, key);
+    return new Open<>(
+        GuestThread.current().systemCall(() -> env.invoke("send " + key)),
+        test,
+        () -> reach(MessageStage.CONFIRMED, id, key));
+  }
+
+  public void reach(String stage, String id, String key) {
+    GuestThread.current()
+        .systemRun(() -> env.publish(new Copied(new MessageStage(env.self(), stage, id, key))));
   }
 
   public void publish(Object state) {
@@ -92,7 +106,11 @@ public final class DriverCalls {
     private final Invocation<R> recorded;
     private final ClassLoader test;
 
-    Open(Invocation<R> recorded, ClassLoader test) {
+    /** Null once it has an outcome, as only the first counts. */
+    private @Nullable Runnable whenOk;
+
+    Open(Invocation<R> recorded, ClassLoader test, @Nullable Runnable whenOk) {
+      this.whenOk = whenOk;
       this.recorded = recorded;
       this.test = test;
     }
@@ -102,16 +120,22 @@ public final class DriverCalls {
     public void ok(@Nullable R result) {
       R copy = result == null ? null : (R) new Copied(ValueCopy.of(result, test));
       GuestThread.current().systemRun(() -> recorded.ok(copy));
+      if (whenOk != null) {
+        whenOk.run();
+        whenOk = null;
+      }
     }
 
     @Override
     public void failed() {
       GuestThread.current().systemRun(recorded::failed);
+      whenOk = null;
     }
 
     @Override
     public void unknown() {
       GuestThread.current().systemRun(recorded::unknown);
+      whenOk = null;
     }
   }
 }

@@ -2,10 +2,12 @@ package dev.cascade.jvm.net;
 
 import dev.cascade.engine.LowLevel;
 import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.node.Env;
 import dev.cascade.random.RandomStream;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /** The open sockets of a process, which its end closes. */
 public final class ProcessSockets {
@@ -13,12 +15,23 @@ public final class ProcessSockets {
   final RandomStream random;
   final Set<IpSocket> open = new LinkedHashSet<>();
 
-  boolean hasListened;
+  private boolean hasListened;
+  private IntConsumer observer = port -> {};
 
   public ProcessSockets(GuestJvm jvm) {
     this.env = jvm.env();
     this.random = env.random("sockets");
     jvm.onEnd(this::closeAll);
+  }
+
+  /** Sets who learns of each port that it opens for connections, outside the emulation. */
+  public void onListen(IntConsumer action) {
+    observer = action;
+  }
+
+  void listens(int port) {
+    hasListened = true;
+    GuestThread.current().systemRun(() -> observer.accept(port));
   }
 
   /** Whether it has ever opened a port for connections. */

@@ -116,7 +116,7 @@ public final class SocketHooks {
   @Hook(at = INSTEAD, of = NET + "listen")
   public static void listen(FileDescriptor descriptor, int backlog) throws IOException {
     tcp(descriptor).listen(backlog);
-    GuestJvm.current().part(ProcessSockets.class).hasListened = true;
+    GuestJvm.current().part(ProcessSockets.class).listens(tcp(descriptor).local.port());
   }
 
   @Hook(at = INSTEAD, of = NET + "accept")

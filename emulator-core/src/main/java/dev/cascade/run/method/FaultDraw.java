@@ -57,6 +57,7 @@ final class FaultDraw {
   private int cuesLeft;
   private int place = FIRST_PLACE;
   private long interruptedNanos = -1;
+  private boolean isSystemUp;
 
   FaultDraw(
       Scenario scenario, Engine engine, Agenda agenda, Calm calm, Consumer<MethodStep> perform) {
@@ -111,6 +112,13 @@ final class FaultDraw {
                 .longestWindowNanos();
   }
 
+  /** No fault falls before all programs have been ready. */
+  private boolean mustWait(long nowNanos) {
+    boolean isStartingUp = !isSystemUp && engine.inspection().isAnyProgramStartingUp();
+    isSystemUp = !isStartingUp && nowNanos > 0; // at first, some hosts have yet to boot
+    return isStartingUp;
+  }
+
   List<DrawnFault> drawn() {
     return choice.drawn();
   }
@@ -127,6 +135,7 @@ final class FaultDraw {
       List<TurnEffect> earlier,
       ToIntFunction<DrawnFault> passed) {
     if (nowNanos == interruptedNanos
+        || mustWait(nowNanos)
         || splitsTransaction(effect, earlier)
         || syncsOneWrite(effect, earlier)
         || !lottery.picks(nowNanos, effect, earlier)) {
@@ -171,7 +180,7 @@ final class FaultDraw {
   /** May plan a fault for right after a cue. */
   void after(
       long nowNanos, Cues.Kind kind, String label, Address process, @Nullable Address receiver) {
-    if (cuesLeft == 0 || nowNanos >= untilNanos) {
+    if (cuesLeft == 0 || nowNanos >= untilNanos || mustWait(nowNanos)) {
       return;
     }
     long sort = Hash64.mix(salt + 31L * label.hashCode() + kind.name().hashCode());
@@ -212,6 +221,10 @@ final class FaultDraw {
   }
 
   private void draw(long nowNanos, List<Address> suspects, RandomStream choices) {
+    if (mustWait(nowNanos)) {
+      plan(nowNanos + 1 + random.nextLong(untilNanos - nowNanos), suspects, choices);
+      return;
+    }
     DrawnFault fault =
         choice.next(choices, nowNanos, engine.hosts(), engine::processesOn, suspects);
     if (fault == null) {

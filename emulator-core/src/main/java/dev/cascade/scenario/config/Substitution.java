@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  */
 public final class Substitution {
   private static final Pattern REFERENCE =
-      Pattern.compile("(\\$)?\\$\\(([^()\\s]*)\\)|\\$\\{([^{}\\s]*)\\}");
+      Pattern.compile("(\\$)?\\$(?:\\(([^()\\s]*)\\)|\\{([^{}\\s]*)\\})");
   private static final int MAX_DEPTH = 50;
 
   /** Limit on the total size of expanded references; a few lines could otherwise exhaust memory. */
@@ -82,7 +82,7 @@ public final class Substitution {
         .replaceAll(
             found ->
                 Matcher.quoteReplacement(
-                    found.group(2) == null ? found.group() : "$" + found.group()));
+                    "$" + found.group()));
   }
 
   /** The values of the configuration that the trees so far have referred to, also indirectly. */
@@ -118,7 +118,11 @@ public final class Substitution {
     while (reference.find()) {
       String name = reference.group(2);
       Location at = scalar.location(reference.start());
-      if (name == null) {
+      if (reference.group(1) != null) {
+reference.appendReplacement(text, Matcher.quoteReplacement(reference.group().substring(1)));
+continue;
+}
+if (name == null) {
         problems.error(
             at,
             "The reference ("
@@ -128,10 +132,7 @@ public final class Substitution {
                 + ")?");
         return broken(scalar);
       }
-      if (reference.group(1) != null) {
-        reference.appendReplacement(text, Matcher.quoteReplacement(reference.group().substring(1)));
-        continue;
-      }
+      
       Tree value = lookUp(name, at);
       if (reference.group().equals(scalar.text())) {
         return value;

@@ -3,6 +3,7 @@ package dev.cascade.models.jvm;
 import dev.cascade.history.Invocation;
 import dev.cascade.history.SequentialOperation;
 import dev.cascade.jvm.driver.DriverCalls;
+import dev.cascade.jvm.driver.MessageStage;
 import dev.cascade.jvm.process.GuestJvm;
 import java.util.Objects;
 
@@ -23,6 +24,29 @@ public final class Driver {
   /** Records an operation that counts only for progress. */
   public static Invocation<Object> invoke(String operation) {
     return DriverCalls.ofCaller().invoke(Objects.requireNonNull(operation));
+  }
+
+  /**
+   * Records that a message is about to be sent, for {@link MessageCheck} and for progress. The
+   * outcome {@code ok} confirms it.
+   *
+   * @param id the same for a retry, and unique otherwise
+   */
+  public static Invocation<Object> send(String key, String id) {
+    return DriverCalls.ofCaller().send(Objects.requireNonNull(key), Objects.requireNonNull(id));
+  }
+
+  /**
+   * Reports one effect of a message, such as a row that it has "charged". Report them in their
+   * order.
+   */
+  public static void effect(String name, String id) {
+    if (name.equals(MessageStage.SENT) || name.equals(MessageStage.CONFIRMED)) {
+      throw new IllegalArgumentException(
+          "The name (%s) belongs to Driver.send. Maybe choose another for the effect?"
+              .formatted(name));
+    }
+    DriverCalls.ofCaller().reach(name, Objects.requireNonNull(id), "");
   }
 
   /** Shows a state to the invariants, until the next one of its class or the end of this JVM. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -189,6 +190,11 @@ final class Jars {
         var unused = allowed(named, config.relativeTo());
       }
       ClassPath path = open(config, isUpgraded);
+      Optional<String> missing = Recipes.missingJars(config.main(), path::hasClass);
+      if (missing.isPresent()) {
+        problems.accept(config.main(), missing.get());
+        return;
+      }
       Stream.concat(Stream.of(config.main()), config.setUp().stream().limit(isUpgraded ? 0 : 1))
           .filter(main -> !path.hasClass(main))
           .forEach(

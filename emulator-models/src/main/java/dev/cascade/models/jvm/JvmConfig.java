@@ -50,10 +50,15 @@ public record JvmConfig(
         @JsonProperty(defaultValue = "5s")
         Duration restartAfter,
     @JsonPropertyDescription(
-            "Time from a start until the host counts as recovered, for atOnce and for the next step of a rolling restart.")
-        @Guess("an election and a short catch-up")
-        @JsonProperty(defaultValue = "5s")
-        Duration readyAfter,
+            "Sign that the program serves. Drawn faults, and programs without such a sign, wait for the first one.")
+        @Nullable ReadyWhen readyWhen,
+    @JsonPropertyDescription(
+            "Time from that sign, or else from a start, until the host counts as ready, also for atOnce and a rolling restart. If absent, none after a sign, and 5 s after a start.")
+        @Nullable Duration readyAfter,
+    @JsonPropertyDescription(
+            "Whether the program starts only near the end of the run, when all is quiet, to examine the system.")
+        @JsonProperty(defaultValue = "false")
+        boolean lastCheck,
     @JsonPropertyDescription(
             "Time that shutdown hooks have after SIGTERM; the default is that of Kubernetes.")
         @JsonProperty(defaultValue = "30s")
@@ -69,6 +74,26 @@ public record JvmConfig(
     SHARED
   }
 
+  /** The sign that a program serves. */
+  public record ReadyWhen(
+      @JsonPropertyDescription("TCP port on which it listens.") @Nullable Integer port,
+      @JsonPropertyDescription("Text within a line that it prints.") @Nullable String line,
+      @JsonPropertyDescription(
+              "Whether it stands for a server that was set up long ago: all other programs wait for it, and its files are synced when it is first ready.")
+          @JsonProperty(defaultValue = "false")
+          boolean infrastructure) {
+    public ReadyWhen {
+      if ((port == null) == (line == null) || (line != null && line.isBlank())) {
+        throw new IllegalArgumentException(
+            "A readyWhen needs either a port or the text of a line.");
+      }
+      if (port != null && (port < 1 || port > 65_535)) {
+        throw new IllegalArgumentException(
+            "The port (%s) must be from 1 to 65535.".formatted(port));
+      }
+    }
+  }
+
   public JvmConfig {
     arguments = List.copyOf(arguments);
     jars = List.copyOf(jars);
@@ -81,9 +106,15 @@ public record JvmConfig(
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (%s) must be at least 1.".formatted(cores));
     }
-    if (restartAfter.toNanos() <= 0 || readyAfter.toNanos() <= 0 || grace.toNanos() <= 0) {
+    if (restartAfter.toNanos() <= 0
+        || (readyAfter != null && readyAfter.toNanos() <= 0)
+        || grace.toNanos() <= 0) {
       throw new IllegalArgumentException(
           "The restartAfter, readyAfter and grace must be longer than zero.");
+    }
+    if (lastCheck && (readyWhen != null || readyAfter != null)) {
+      throw new IllegalArgumentException(
+          "Nothing waits for a last check. Maybe leave out its readyWhen and readyAfter?");
     }
     opens.forEach(JvmConfig::checkOpens);
     checkFiles(files.keySet());

@@ -1,5 +1,6 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.Installation;
 import dev.cascade.jvm.net.HostNetwork;
@@ -9,6 +10,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.HostSpec;
+import dev.cascade.node.Invariant;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
@@ -80,18 +82,35 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
 
   @Override
   public void place(Placement<JvmConfig> placement) {
+    place(placement, List.of());
+  }
+
+  @Override
+  public void place(Placement<JvmConfig> placement, Surroundings others) {
+    place(placement, StartOrder.awaitedBy(placement.config(), others));
+  }
+
+  private void place(Placement<JvmConfig> placement, List<Address> awaited) {
     JvmConfig config = placement.config();
     HostNetwork.place(placement);
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.cores()).diskSpace(config.diskSpace()),
-        boot -> boot.start(placement.entry(), JvmProcess.spec(config, this)));
+        boot -> boot.start(placement.entry(), JvmProcess.spec(config, this, awaited)));
     placement.replicas(TEMPLATE);
   }
 
   @Override
   public void check(String entry, JvmConfig config, Surroundings others) {
     jars().check(config, (where, message) -> others.problem(entry, where, message));
+  }
+
+  @Override
+  public List<Invariant> invariants(JvmConfig config) {
+    return config.lastCheck()
+        ? List.of(
+            Invariant.atEnd("the last check", world -> LastCheck.unfinishedIn(world).isEmpty()))
+        : List.of();
   }
 
   @Override

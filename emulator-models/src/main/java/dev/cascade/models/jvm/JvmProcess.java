@@ -1,6 +1,7 @@
 package dev.cascade.models.jvm;
 
 import dev.cascade.engine.LowLevel;
+import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.jvm.Launcher;
 import dev.cascade.jvm.classes.ClassPath;
@@ -16,6 +17,7 @@ import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Launch;
 import dev.cascade.jvm.process.Threads;
+import dev.cascade.node.Address;
 import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
 import dev.cascade.node.ProcessSpec;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 final class JvmProcess implements GuestJvm.Observer {
   /** JVMs start at a random time within this, so that their timers have different phases. */
   static final long SPREAD_NANOS = 1_000_000_000;
+
+  /** The default of readyAfter without a sign; a guess at an election and a short catch-up. */
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
   /** The status after SIGKILL, as a shell reports it. */
   private static final int KILLED = 137;
@@ -52,13 +58,15 @@ final class JvmProcess implements GuestJvm.Observer {
     WAITING,
     /** The set-up runs. */
     SETTING_UP,
-    /** The program runs, but not yet for readyAfter. */
+    /** The program runs, but has not given its sign of readiness. */
     STARTING,
-    /** It has run for readyAfter. */
+    /** It has, but readyAfter has not passed. */
+    CATCHING_UP,
+    /** It counts as recovered. */
     READY,
     /** It has had SIGTERM. */
     TERMINATING,
-    /** It has ended by itself without an error, and stays down. */
+    /** It has ended by itself without an error, or is a last check that has failed. */
     DONE
   }
 
@@ -68,27 +76,26 @@ final class JvmProcess implements GuestJvm.Observer {
   private final JvmReports reports;
   private final ProgramLife life;
   private final Timers timers;
+  private final StartOrder startOrder;
   private Phase phase = Phase.WAITING;
   private @Nullable Launcher launcher;
   private @Nullable RestartOrder order;
 
-  private JvmProcess(Env<Object> env, JvmConfig config, JvmModel model) {
+  private JvmProcess(Env<Object> env, JvmConfig config, JvmModel model, List<Address> awaited) {
     this.env = env;
     this.config = config;
     this.model = model;
     this.reports = new JvmReports(env, model.lines());
     this.life = ((LowLevel) env).life();
     this.timers = new Timers(env);
+    this.startOrder = new StartOrder(env, timers, awaited);
   }
 
-  static ProcessSpec<Object> spec(JvmConfig config, JvmModel model) {
+  static ProcessSpec<Object> spec(JvmConfig config, JvmModel model, List<Address> awaited) {
     return ProcessSpec.of(
         env -> {
-          JvmProcess process = new JvmProcess(env, config, model);
-          if (env.monotonicNanos() == 0) {
-            process.down("A JVM starts within a second. Maybe the run is too short?");
-          }
-          process.startAfter(Duration.ZERO);
+          JvmProcess process = new JvmProcess(env, config, model, awaited);
+          process.boot();
           return Behaviors.receive(
               (context, message) -> {
                 process.handle(message);
@@ -103,9 +110,76 @@ final class JvmProcess implements GuestJvm.Observer {
         });
   }
 
+  private void boot() {
+    if (config.lastCheck()) {
+      noteLastCheck("It has not ended. Maybe it hangs, or needs a longer progressWithin?");
+      env.publish(new Ready());
+      long delay = ((LowLevel) env).quietNanos() - env.monotonicNanos();
+      if (delay >= 0) { // a second start would report effects again
+        timers.after(delay, this::start);
+      }
+    } else if (env.monotonicNanos() == 0) {
+      awaitSign();
+      startOrder.await(
+          life,
+          () -> {
+            down("A JVM starts within a second. Maybe the run is too short?");
+            startAfter(Duration.ZERO);
+          });
+    } else {
+      startAfter(Duration.ZERO);
+    }
+  }
+
+  private void noteLastCheck(@Nullable String problem) {
+    env.publish(new LastCheck(env.host().name(), problem));
+  }
+
+  private void awaitSign() {
+    JvmConfig.ReadyWhen sign = config.readyWhen();
+    if (sign != null) {
+      life.awaitsSign(
+          reports.withLastLines(
+              (sign.port() == null
+                      ? "It has not printed \"%s\".".formatted(sign.line())
+                      : "It does not listen on port %d.".formatted(sign.port()))
+                  + (life.wasReady()
+                      ? ""
+                      : " If it needs another program, give that a sign of readiness too.")));
+    }
+  }
+
+  private void signGivenIf(Predicate<JvmConfig.ReadyWhen> test) {
+    JvmConfig.ReadyWhen sign = config.readyWhen();
+    if (phase == Phase.STARTING && sign != null && test.test(sign)) {
+      life.awaitsSign(() -> "Its readyAfter has not passed.");
+      catchUp(Duration.ZERO);
+    }
+  }
+
+  private void catchUp(Duration byDefault) {
+    phase = Phase.CATCHING_UP;
+    timers.after(
+        Objects.requireNonNullElse(config.readyAfter(), byDefault).toNanos(), this::becomeReady);
+  }
+
+  private void becomeReady() {
+    JvmConfig.ReadyWhen sign = config.readyWhen();
+    if (sign != null) {
+      reports.note("is ready");
+      if (sign.infrastructure() && !life.wasReady()) {
+        Objects.requireNonNull(launcher).jvm().part(ProcessFiles.class).syncAll();
+      }
+    }
+    life.ready();
+    recovered(Phase.READY);
+  }
+
   private void handle(Object message) {
     if (message instanceof Step step) {
       step.work().run();
+    } else if (message instanceof StartOrder.Probe probe) {
+      startOrder.handle(probe, life);
     } else if (message instanceof RestartOrder restart) {
       restart(restart);
     } else if (message instanceof WireRequest request) {
@@ -127,7 +201,10 @@ final class JvmProcess implements GuestJvm.Observer {
       life.started(env.monotonicNanos());
       reports.started(config.main(), has(IS_UPGRADED));
       launch(config.main(), config.arguments(), has(IS_UPGRADED));
-      timers.after(config.readyAfter().toNanos(), () -> recovered(Phase.READY));
+      awaitSign();
+      if (config.readyWhen() == null) {
+        catchUp(CATCH_UP);
+      }
     } else {
       phase = Phase.SETTING_UP;
       reports.note("starts its set-up");
@@ -156,6 +233,8 @@ final class JvmProcess implements GuestJvm.Observer {
             this);
 
     GuestJvm jvm = launcher.jvm();
+    jvm.part(ProcessSockets.class)
+        .onListen(port -> signGivenIf(sign -> Objects.equals(sign.port(), port)));
     jvm.add(new DriverCalls(env, model.test(), this::withdraw));
     try {
       jvm.part(ProcessFiles.class).install(filled(config.files()));
@@ -200,7 +279,7 @@ final class JvmProcess implements GuestJvm.Observer {
   }
 
   private void restart(RestartOrder given) {
-    if (env.monotonicNanos() > given.untilNanos()) {
+    if (env.monotonicNanos() > given.untilNanos() || config.lastCheck()) {
       return;
     }
     order = given;
@@ -210,7 +289,7 @@ final class JvmProcess implements GuestJvm.Observer {
     if (phase == Phase.DONE) {
       env.withdraw();
       startAfter(config.restartAfter());
-    } else if (phase == Phase.STARTING || phase == Phase.READY) {
+    } else if (phase == Phase.STARTING || phase == Phase.CATCHING_UP || phase == Phase.READY) {
       terminate(Objects.requireNonNull(launcher));
     }
   }
@@ -235,6 +314,7 @@ final class JvmProcess implements GuestJvm.Observer {
   @Override
   public void printed(String line) {
     reports.printed(line);
+    signGivenIf(sign -> sign.line() != null && line.contains(sign.line()));
   }
 
   @Override
@@ -256,6 +336,10 @@ final class JvmProcess implements GuestJvm.Observer {
                   + copy.find(NoClassDefFoundError.class).get().withPlace()));
     } else if (phase == Phase.TERMINATING) {
       return; // its hooks may close what other threads still use
+    } else if (config.lastCheck()) {
+      phase = Phase.DONE;
+      timers.cancelAll();
+      noteLastCheck("Its thread \"%s\" threw %s".formatted(name, copy.withPlace()));
     } else if (jvm.part(DriverCalls.class).isDriver(thread, copy, Driver.class)) {
       jvm.fail(
           copy.explained(
@@ -284,6 +368,17 @@ final class JvmProcess implements GuestJvm.Observer {
     }
     boolean hasFailed = status != 0 && phase != Phase.TERMINATING;
     reports.exited(status, hasFailed);
+    if (config.lastCheck()) { // its states stay, for the invariants at the end
+      if (phase != Phase.DONE) {
+        noteLastCheck(
+            hasFailed
+                ? reports.withLastLines("It exited with status %d.".formatted(status)).get()
+                : null);
+      }
+      return;
+    } else if (phase == Phase.CATCHING_UP && !hasFailed) { // a job, such as a migration
+      life.ready();
+    }
     env.withdraw();
     if (hasFailed) {
       down(

@@ -135,7 +135,35 @@ public final class JvmProgram {
     return with(copy().restartAfter(delay));
   }
 
-  /** Sets the time from a start until the host counts as recovered, 5 s by default. */
+  /**
+   * Makes it ready when it listens on a port. Drawn faults, and programs without such a sign, wait
+   * for that.
+   */
+  public JvmProgram waitingForPort(int port) {
+    return waitingFor(new JvmConfig.ReadyWhen(port, null, false));
+  }
+
+  /** The same when it prints a line that contains a text. */
+  public JvmProgram waitingForLine(String text) {
+    return waitingFor(new JvmConfig.ReadyWhen(null, text, false));
+  }
+
+  JvmProgram waitingFor(JvmConfig.ReadyWhen sign) {
+    return with(copy().readyWhen(sign));
+  }
+
+  /**
+   * Starts it only near the end of the run, when all is quiet. Unless it then exits with status 0,
+   * the run is inconclusive.
+   */
+  public JvmProgram asLastCheck() {
+    return with(copy().lastCheck(true));
+  }
+
+  /**
+   * Sets the time until the host counts as ready: from its sign, or else from a start (5 s by
+   * default).
+   */
   public JvmProgram readyAfter(Duration delay) {
     return with(copy().readyAfter(delay));
   }

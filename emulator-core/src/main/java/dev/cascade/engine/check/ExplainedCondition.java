@@ -1,0 +1,19 @@
+package dev.cascade.engine.check;
+
+import dev.cascade.node.World;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The condition of a bundled invariant, which can say why it is false or has tested nothing. */
+public interface ExplainedCondition extends Predicate<World> {
+  /** Describes how it is false, in whole sentences. */
+  Optional<String> violation(World world);
+
+  /** Describes why these states could not test it. */
+  Optional<String> gap(World world);
+
+  @Override
+  default boolean test(World world) {
+    return violation(world).isEmpty();
+  }
+}

@@ -1,0 +1,18 @@
+package dev.cascade.jvm.driver;
+
+import dev.cascade.node.Address;
+
+/**
+ * A driver has seen a message reach a stage: its sending, its confirmation, or an effect.
+ *
+ * @param key empty for an effect
+ */
+public record MessageStage(Address process, String stage, String id, String key) {
+  public static final String SENT = "sent";
+  public static final String CONFIRMED = "confirmed";
+
+  @Override
+  public String toString() {
+    return id + " " + stage;
+  }
+}
