@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.agent.ClockOrigins;
 import dev.cascade.engine.agent.Instrumenting;
+import dev.cascade.engine.agent.QueueWorkers;
 import dev.cascade.engine.agent.RealCall;
 import dev.cascade.engine.agent.RealClock;
 import dev.cascade.engine.agent.Sentry;
@@ -34,6 +35,7 @@ final class PlainProcesses implements Sentry.Emulator {
   private final Shard shard;
   private final Sentry sentry;
   private final Map<String, Machine> machines = new TreeMap<>();
+  private final Set<String> feeders = new TreeSet<>(); // methods that have added to a queue
   private final Map<String, String> doubts = new TreeMap<>(); // by the method to allow
   private @Nullable String firstReading;
 
@@ -106,6 +108,16 @@ final class PlainProcesses implements Sentry.Emulator {
         caller,
         "A static initializer runs code on a real thread%s, which the search does not test. Use a timer of the process."
             .formatted(Sentry.place()));
+  }
+
+  @Override
+  public void feeding(Object queue, String caller) {
+    if (feeders.add(caller) && QueueWorkers.isAnyWaitingAt(queue.getClass())) {
+      doubts.put(
+          caller,
+          "A process adds to a queue%s that a real thread may take from. The search does not test that thread's work. Use a child actor."
+              .formatted(Sentry.place()));
+    }
   }
 
   @Override

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.cascade.engine.agent.RealThreads;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.node.Env;
@@ -190,6 +191,20 @@ class OutsideReadingsScenarioTest {
     assertThat(warnings(env -> jobs.add("job"))).contains("real thread");
     worker.join();
     assertThat(warnings(env -> jobs.add("job"))).doesNotContain("real thread");
+  }
+
+  @Test
+  void queueOfALibrarysThreadWarns() throws InterruptedException {
+    BlockingQueue<String> jobs = new LinkedBlockingQueue<>();
+    Thread worker = new Thread(() -> Uninterruptibles.takeUninterruptibly(jobs));
+    worker.setDaemon(true);
+    worker.start();
+    while (LockSupport.getBlocker(worker) == null) {
+      Thread.onSpinWait();
+    }
+
+    assertThat(warnings(env -> jobs.add("job"))).contains("adds to a queue");
+    worker.join();
   }
 
   @Test

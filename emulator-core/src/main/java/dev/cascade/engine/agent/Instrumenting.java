@@ -85,7 +85,11 @@ public final class Instrumenting implements ClassFileTransformer {
                 .warnings()
                 .forEach(
                     warning -> Wrapping.of("warning: " + warning, 2).forEach(System.err::println));
-            table = table.with(early.redirects()).with(ClockAndChance.ALL);
+            table =
+                table
+                    .with(early.redirects())
+                    .with(ClockAndChance.ALL)
+                    .with(List.of(QueueWorkers.FEEDING));
           }
           table.with(redirects).makeCurrent();
           if (!isTransforming) {

@@ -63,6 +63,9 @@ public final class Sentry {
     /** Learns the operands of a comparison or subtraction, which may be times. */
     default void comparing(double first, double second, String caller) {}
 
+    /** Learns that a method is about to add to a blocking queue. */
+    default void feeding(Object queue, String caller) {}
+
     /** Says what to do about a call that no redirect answers, in whole sentences. */
     String advice(RealCall.Kind kind, String caller);
   }

@@ -79,10 +79,7 @@ public final class Substitution {
   public static String escaped(String text) {
     return REFERENCE
         .matcher(text)
-        .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    "$" + found.group()));
+        .replaceAll(found -> Matcher.quoteReplacement("$" + found.group()));
   }
 
   /** The values of the configuration that the trees so far have referred to, also indirectly. */
@@ -119,10 +116,10 @@ public final class Substitution {
       String name = reference.group(2);
       Location at = scalar.location(reference.start());
       if (reference.group(1) != null) {
-reference.appendReplacement(text, Matcher.quoteReplacement(reference.group().substring(1)));
-continue;
-}
-if (name == null) {
+        reference.appendReplacement(text, Matcher.quoteReplacement(reference.group().substring(1)));
+        continue;
+      }
+      if (name == null) {
         problems.error(
             at,
             "The reference ("
@@ -132,7 +129,7 @@ if (name == null) {
                 + ")?");
         return broken(scalar);
       }
-      
+
       Tree value = lookUp(name, at);
       if (reference.group().equals(scalar.text())) {
         return value;

@@ -155,7 +155,9 @@ class LifecycleScenarioTest {
             .opens("java.base/java.nio");
 
     assertThat(Programs.log(program, "{at: 5s, action: join, target: app}"))
-        .containsOnlyOnce("app-1 [1, $(x) ${y} $${z} app-1, 5, true]", "app-2 [2, $(x) ${y} $${z} app-2, 5, true]");
+        .containsOnlyOnce(
+            "app-1 [1, $(x) ${y} $${z} app-1, 5, true]",
+            "app-2 [2, $(x) ${y} $${z} app-2, 5, true]");
     assertThat(Programs.emulation(program).scenario().merged())
         .doesNotContain(".jar", "test-classes");
   }
