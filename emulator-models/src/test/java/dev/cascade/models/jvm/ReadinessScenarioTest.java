@@ -93,7 +93,7 @@ class ReadinessScenarioTest {
             "connected")
         .doesNotContain("Exception");
     assertThat(
-            emulation
+            Emulation.of(emulation.scenario())
                 .options(RunOptions.DEFAULT.shards(3).checked(true))
                 .run()
                 .recording()
