@@ -17,10 +17,16 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.commons.SimpleRemapper;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldNode;
 
 /**
  * The classes that programs define in a shared loader. Each process must define one before it sees
- * it, and all must give the same bytes.
+ * it, and all must give the same code.
  */
 public final class GeneratedClasses {
   private final SharedClasses shared;
@@ -65,13 +71,30 @@ public final class GeneratedClasses {
     if (!GuestJvm.current().part(Loaders.class).generated.add(actual)) {
       throw new LinkageError("attempted duplicate class definition for " + actual);
     }
-    if (!all.files
-        .computeIfAbsent(actual, any -> ByteBuffer.wrap(file))
-        .equals(ByteBuffer.wrap(file))) {
+    ByteBuffer first = all.files.computeIfAbsent(actual, any -> ByteBuffer.wrap(file));
+    if (!first.equals(ByteBuffer.wrap(file))
+        && !Outside.get(
+            () -> Arrays.equals(withNumberedFields(first.array()), withNumberedFields(file)))) {
       throw SharedClasses.refuse(
           "generates different classes with one name (%s)".formatted(actual));
     }
     return Outside.get(() -> all.defineOnce(actual, file, domain));
+  }
+
+  /** Generators give random names to private synthetic fields, which no other class uses. */
+  private static byte[] withNumberedFields(byte[] file) {
+    ClassNode type = new ClassNode();
+    new ClassReader(file).accept(type, 0);
+    int hidden = Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC;
+    Map<String, String> names = new LinkedHashMap<>();
+    for (FieldNode field : type.fields) {
+      if ((field.access & hidden) == hidden) {
+        names.put(type.name + "." + field.name, "/" + names.size());
+      }
+    }
+    ClassWriter numbered = new ClassWriter(0);
+    type.accept(new ClassRemapper(numbered, new SimpleRemapper(Opcodes.ASM9, names)));
+    return numbered.toByteArray();
   }
 
   private synchronized Class<?> defineOnce(
