@@ -4,6 +4,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Handshake;
 import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.node.LingeringClose;
+import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WireMessage;
@@ -40,6 +41,7 @@ final class Handshakes {
         && process.isPaused()
         && request.payload instanceof TcpRequest tcp
         && tcp.opens()
+        && !precedesConnection(request)
         && !queue.hold(tcp.socket(), shard.nowNanos())) {
       process.fullMailbox().drop(request);
       return false;
@@ -57,6 +59,12 @@ final class Handshakes {
         || !segment.isSyn()
         || request.wasHeld
         || acknowledges(host, request, segment);
+  }
+
+  /** Whether it is a program's connect; the request that follows takes the place in the backlog. */
+  private static boolean precedesConnection(Message request) {
+    return request.payload instanceof Handshake
+        && bill(request).cause.purpose() == Purpose.CONNECTION;
   }
 
   /** Answers a keepalive probe for a process, whether that still runs or not. */

@@ -59,6 +59,11 @@ public abstract class HostKernel {
   /** Whether a message that arrives at the host is for its kernel. */
   protected abstract boolean takes(Object message);
 
+  /** Whether a request that it takes meets a closed port, and so no fault on requests. */
+  protected boolean isClosedTo(Object request) {
+    return false;
+  }
+
   protected abstract void handle(Object message);
 
   public final Env<Object> env() {
@@ -68,6 +73,11 @@ public abstract class HostKernel {
   /** The hosts that exist now, with or without power. */
   public final List<HostInfo> hosts() {
     return env.runtime().shard().directory().hosts();
+  }
+
+  /** The addresses at which an entry serves now. */
+  public final List<Address> addresses(String entry) {
+    return env.runtime().shard().directory().addresses(entry);
   }
 
   /** Whether a host has a kernel too. */

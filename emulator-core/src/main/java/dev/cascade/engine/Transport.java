@@ -9,6 +9,7 @@ import dev.cascade.network.LinkEnd;
 import dev.cascade.network.Network;
 import dev.cascade.node.Address;
 import dev.cascade.node.Fin;
+import dev.cascade.node.Handshake;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.node.LingeringClose;
@@ -406,8 +407,11 @@ final class Transport {
       handshakes.probed(host, message, probe);
     } else if (message.payload instanceof LingeringClose close) {
       handshakes.closing(host, process, message, close);
-    } else if (process.isPortClosed) {
+    } else if (process.isPortClosed
+        || (process.isKernel && host.kernel != null && host.kernel.isClosedTo(message.payload))) {
       arriveAtNobody(message, host);
+    } else if (process.isKernel && message.payload instanceof Handshake) {
+      process.accept(message); // it keeps its own backlogs
     } else if (handshakes.passes(host, process, message)
         && !shard.requestFaults().intercepts(host, message)) {
       process.accept(message);

@@ -118,7 +118,7 @@ final class Connection extends SimpleChannelInboundHandler<HttpObject> {
   }
 
   /** Returns the target in origin form, or the asterisk of OPTIONS; null if it is invalid. */
-  private static @Nullable String pathAndQuery(HttpRequest request) {
+  static @Nullable String pathAndQuery(HttpRequest request) {
     if (request.uri().equals("*")) {
       return request.method().equals(HttpMethod.OPTIONS) ? "*" : null;
     }

@@ -2,6 +2,7 @@ package dev.cascade.port;
 
 import dev.cascade.node.RealClients;
 import dev.cascade.node.RealClients.Kind;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpObjectDecoder;
@@ -32,12 +33,17 @@ final class HttpPort extends Port {
     ReaderProbe probe = new ReaderProbe();
     channel
         .pipeline()
-        .addLast(
-            probe,
-            new HttpServerCodec(
-                Limits.LINE_BYTES, Limits.HEADER_BYTES, HttpObjectDecoder.DEFAULT_MAX_CHUNK_SIZE),
-            new HttpServerExpectContinueHandler(),
-            new Connection(this, channel, probe));
+        .addLast(probe)
+        .addLast(codec())
+        .addLast(new Connection(this, channel, probe));
+  }
+
+  static ChannelHandler[] codec() {
+    return new ChannelHandler[] {
+      new HttpServerCodec(
+          Limits.LINE_BYTES, Limits.HEADER_BYTES, HttpObjectDecoder.DEFAULT_MAX_CHUNK_SIZE),
+      new HttpServerExpectContinueHandler()
+    };
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.cascade.scenario;
 
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.IdleKey;
@@ -91,6 +92,9 @@ final class TopologyCheck {
       String model =
           meant == null ? "" : meant.modelOf(Reference.service(reference.entry())).name();
       String shown = meant == null || model.equals(meant.model().name()) ? name : reference.entry();
+      if (meant != null && meant.model() instanceof ProgramModel) {
+        model = ProgramModel.NAME; // in a test, each program's model has a name of its own
+      }
       if (!names.contains(name)) {
         TreeSet<String> known = new TreeSet<>(names);
         known.addAll(reference.others());

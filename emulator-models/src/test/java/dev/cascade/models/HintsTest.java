@@ -54,7 +54,7 @@ class HintsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "path: /logs} | path: /logs, connectionPool: {idleTimeout: 1m}} | 19:63: The idleTimeout needs a target of the model (service, balancer, kubernetes, database, pooler, cache, work-queue), but (kafka)",
+        "path: /logs} | path: /logs, connectionPool: {idleTimeout: 1m}} | 19:63: The idleTimeout needs a target of the model (service, balancer, kubernetes, database, pooler, cache, work-queue, jvm), but (kafka)",
         "target: cluster} | target: cluster/wbe} | Maybe the workload \"cluster/web\", or one of its processes, such as \"cluster/pod-web-1\"?",
         "target: cluster} | target: wbe} | Maybe \"cluster/web\"?",
         "target: cluster} | target: cluster/schedulr} | Maybe \"scheduler\"?",

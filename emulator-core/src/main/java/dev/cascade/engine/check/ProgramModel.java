@@ -8,6 +8,9 @@ import dev.cascade.node.Model;
  * @param <C> the model's configuration
  */
 public interface ProgramModel<C> extends Model<C>, UsersWrites {
+  /** The model's name in scenario files. */
+  String NAME = "jvm";
+
   /** The setting in which a reader puts the folder of the scenario's file. */
   String FOLDER = "relativeTo";
 

@@ -1,13 +1,18 @@
 package dev.cascade.jvm.net;
 
 import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.tcp.IpPort;
+import dev.cascade.jvm.tcp.Kernel;
+import dev.cascade.jvm.tcp.Label;
 import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.jvm.tcp.Socket;
+import dev.cascade.node.Address;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The connections that a listening socket has yet to accept. */
 final class Backlog {
@@ -22,7 +27,7 @@ final class Backlog {
   private final Set<Connection> halfOpen = new LinkedHashSet<>();
   private final Deque<Connection> ready = new ArrayDeque<>();
 
-  record Connection(Socket socket, Packet.Syn syn) {}
+  record Connection(Socket socket, IpPort from, IpPort to) {}
 
   Backlog(TcpSocket listener, int length) {
     this.listener = listener;
@@ -37,7 +42,7 @@ final class Backlog {
       return;
     }
     Socket socket = network.tcp.accept(syn);
-    Connection connection = new Connection(socket, syn);
+    Connection connection = new Connection(socket, syn.from(), syn.to());
     listener.sizeBuffers(socket);
     if (network.isOwn(syn.from().ip())) { // it is complete when its client's connect returns
       complete(connection);
@@ -61,6 +66,20 @@ final class Backlog {
           complete(connection);
           return true;
         });
+  }
+
+  /**
+   * Completes a modelled client's connection, and returns that client's end; null if it is full.
+   */
+  @Nullable Socket admit(Address client, IpPort from, IpPort to) {
+    if (ready.size() > length) {
+      return null;
+    }
+    Kernel.Pair pair = listener.network.tcp.pair(client);
+    listener.sizeBuffers(pair.server());
+    pair.server().write(Packet.Part.ACCEPT, "", Label.NONE);
+    complete(new Connection(pair.server(), from, to));
+    return pair.client();
   }
 
   private void complete(Connection connection) {

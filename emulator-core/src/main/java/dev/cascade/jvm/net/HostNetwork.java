@@ -7,15 +7,18 @@ import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.tcp.IpPort;
 import dev.cascade.jvm.tcp.Kernel;
 import dev.cascade.jvm.tcp.Packet;
+import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Placement;
+import dev.cascade.node.ReplyTo;
 import java.net.SocketException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,15 +34,18 @@ public final class HostNetwork extends HostKernel {
   /** The hosts that it has had a route to. */
   private final Map<Integer, Address> neighbors = new TreeMap<>();
 
-  private HostNetwork(Env<Object> env) {
+  private final ModelBridge bridge;
+
+  private HostNetwork(Env<Object> env, Function<HostNetwork, ModelBridge> bridges) {
     super(env);
     this.tcp = new Kernel(env, unconfirmed -> {});
     this.ip = Ipv4.ofHost(env.host().name());
+    this.bridge = bridges.apply(this);
   }
 
   /** Gives one to each host of an entry. Their programs must have the entry's name. */
-  public static void place(Placement<?> placement) {
-    place(placement, HostNetwork::new);
+  public static void placeWith(Placement<?> placement, Function<HostNetwork, ModelBridge> bridges) {
+    place(placement, env -> new HostNetwork(env, bridges));
   }
 
   static HostNetwork current() {
@@ -48,7 +54,12 @@ public final class HostNetwork extends HostKernel {
 
   @Override
   protected boolean takes(Object message) {
-    return message instanceof Packet;
+    return message instanceof Packet || bridge.takes(message);
+  }
+
+  @Override
+  protected boolean isClosedTo(Object request) {
+    return bridge.isClosedTo(request);
   }
 
   @Override
@@ -57,16 +68,53 @@ public final class HostNetwork extends HostKernel {
       step.work().run();
     } else if (message instanceof Packet.Syn syn) {
       Ports.choose(tcpPorts.at(syn.to(), TcpSocket::isListening), syn.from())
-          .ifPresentOrElse(listener -> listener.arrived(syn), () -> env().refuse(syn, "closed"));
+          .ifPresentOrElse(
+              listener -> listener.backlog().arrived(syn), () -> env().refuse(syn, "closed"));
     } else if (message instanceof Packet.Datagram datagram) {
       deliver(datagram);
     } else if (message instanceof Packet.Unreachable notice) {
       udpPorts
           .at(notice.to(), one -> one.remote.equals(notice.closed()))
           .forEach(UdpSocket::refused);
+    } else if (message instanceof Packet packet) {
+      tcp.arrived(packet);
     } else {
-      tcp.arrived((Packet) message);
+      bridge.handle(message);
     }
+  }
+
+  /** Whether other hosts can connect to a port. */
+  public boolean isOpenToOthers(int port) {
+    return !tcpPorts.at(new IpPort(ip, port), TcpSocket::isListening).isEmpty();
+  }
+
+  /** Connects a model to a port, and returns the model's end; null unless a backlog has room. */
+  public @Nullable Socket connectFromModel(ReplyTo connection, int port) {
+    Address client = connection.client();
+    IpPort from =
+        new IpPort(
+            Ipv4.ofHost(client.host()),
+            Kernel.EPHEMERAL_PORT + (int) (connection.connection() % Ports.EPHEMERAL_PORTS));
+    IpPort to = new IpPort(ip, port);
+    return Ports.choose(tcpPorts.at(to, TcpSocket::isListening), from)
+        .map(listener -> listener.backlog().admit(client, from, to))
+        .orElse(null);
+  }
+
+  /** Begins a connection to a model, and returns the program's end. */
+  Socket connectToModel(Address server) {
+    Kernel.Pair pair = tcp.pair(server);
+    bridge.connect(server, pair);
+    return pair.client();
+  }
+
+  /** Finds the modelled server at an address, for the calling thread; null if there is none. */
+  @Nullable Address modelAt(int address) {
+    return neighbors.containsKey(address) || !Ipv4.isOnLink(address)
+        ? null
+        : hostAt(address)
+            .flatMap(host -> GuestThread.current().systemCall(() -> bridge.serverOn(host)))
+            .orElse(null);
   }
 
   private void deliver(Packet.Datagram datagram) {
@@ -125,7 +173,7 @@ public final class HostNetwork extends HostKernel {
     if (!runsOn(host)) {
       throw GuestJvm.current()
           .refuse(
-              "The program uses a socket to a host (%s) whose model speaks no bytes. Maybe run that server as a JVM program too?"
+              "The program uses a socket to a host (%s) whose model speaks no bytes. Only a service and a balancer take HTTP/1.1, over TCP. Maybe run that server as a JVM program too?"
                   .formatted(host.name()));
     }
     return Address.of(host.name(), host.entry());

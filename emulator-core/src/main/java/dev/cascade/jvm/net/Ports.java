@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /** The bound sockets of one protocol on a host. */
 final class Ports<S extends IpSocket> {
   /** The size of Linux's ip_local_port_range. */
-  private static final int EPHEMERAL_PORTS = 61_000 - Kernel.EPHEMERAL_PORT;
+  static final int EPHEMERAL_PORTS = 61_000 - Kernel.EPHEMERAL_PORT;
 
   private final Map<Integer, List<S>> byPort = new TreeMap<>();
 

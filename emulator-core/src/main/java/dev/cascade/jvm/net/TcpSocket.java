@@ -69,8 +69,8 @@ final class TcpSocket extends IpSocket {
     return backlog != null;
   }
 
-  void arrived(Packet.Syn syn) {
-    Objects.requireNonNull(backlog).arrived(syn);
+  Backlog backlog() {
+    return Objects.requireNonNull(backlog);
   }
 
   /** Returns null if no connection waits. Without a free descriptor, that stays in the backlog. */
@@ -83,15 +83,16 @@ final class TcpSocket extends IpSocket {
     Backlog.Connection next = backlog.take();
     accepted.options.putAll(options);
     accepted.isServer = true;
-    accepted.remote = next.syn().from();
-    network.tcpPorts.add(accepted, next.syn().to());
+    accepted.remote = next.from();
+    network.tcpPorts.add(accepted, next.to());
     GuestThread.current().systemRun(() -> accepted.attach(next.socket()));
     return accepted;
   }
 
   @Override
   int connect(IpPort target) throws IOException {
-    Address peer = network.route(target.ip());
+    Address model = network.modelAt(target.ip());
+    Address peer = model == null ? network.route(target.ip()) : model;
     if (peer == null) {
       throw new NoRouteToHostException("No route to host");
     }
@@ -101,7 +102,10 @@ final class TcpSocket extends IpSocket {
     GuestThread.current()
         .systemRun(
             () -> {
-              Socket socket = network.tcp.connect(peer, local, remote);
+              Socket socket =
+                  model == null
+                      ? network.tcp.connect(peer, local, remote)
+                      : network.connectToModel(model);
               attach(socket);
               timer =
                   network.tcp.afterJiffies(

@@ -14,8 +14,11 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
+import dev.cascade.node.ReplyTo;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +42,14 @@ public final class Kernel {
   private final Timers timers;
   private final Map<End, Socket> sockets = new LinkedHashMap<>();
   private final Map<Integer, Consumer<Socket>> listeners = new TreeMap<>();
+
+  /** The packets between the ends of pairs, which their windows bound. */
+  private final Deque<Packet> paired = new ArrayDeque<>();
+
+  private long pairs;
+
+  /** Both ends of a connection whose packets stay in this kernel, and take no time. */
+  public record Pair(Socket client, Socket server) {}
 
   /**
    * Creates a kernel without sockets.
@@ -93,6 +104,12 @@ public final class Kernel {
     return socket;
   }
 
+  /** Opens a pair, one end of which stands for a peer. The server has yet to write its ACCEPT. */
+  public Pair pair(Address peer) {
+    End client = new End(new ReplyTo(peer, - ++pairs), false);
+    return new Pair(open(client, peer), open(client.other(), peer));
+  }
+
   private Socket open(End end, Address peer) {
     Socket socket = new Socket(this, end, peer);
     sockets.put(end, socket);
@@ -145,11 +162,16 @@ public final class Kernel {
   }
 
   void forget(End end, int unconfirmedMessages) {
-    if (sockets.remove(end) == null) {
+    Socket socket = sockets.remove(end);
+    if (socket == null) {
       return;
     }
     unconfirmed.accept(unconfirmedMessages);
-    if (end.isServer()) {
+    if (end.isPaired()) {
+      if (!socket.isConnected()) {
+        send(socket.peer(), new Rst(end.other(), 0));
+      }
+    } else if (end.isServer()) {
       env.reply(end.connection(), new Forgotten());
     } else {
       env.giveUp(end.connection());
@@ -170,8 +192,22 @@ public final class Kernel {
     env.dropped(packet, reason);
   }
 
-  void send(Address to, Packet packet) {
-    env.send(to, packet);
+  void send(Address to, Packet.Connected packet) {
+    if (!packet.to().isPaired()) {
+      env.send(to, packet);
+      return;
+    }
+    paired.add(packet);
+    if (paired.size() == 1) {
+      timers.after(0, this::deliverPaired);
+    }
+  }
+
+  private void deliverPaired() {
+    while (!paired.isEmpty()) {
+      arrived(paired.element()); // it stays meanwhile, so that answers start no further timer
+      paired.remove();
+    }
   }
 
   public Address self() {

@@ -26,9 +26,19 @@ public sealed interface Packet extends WireMessage {
 
   /** One of the two ends of a connection. */
   record End(ReplyTo connection, boolean isServer) {
+    /** Whether it belongs to a {@link Kernel.Pair}; no request has a negative number. */
+    boolean isPaired() {
+      return connection.connection() < 0;
+    }
+
     End other() {
       return new End(connection, !isServer);
     }
+  }
+
+  /** A packet for one end of a connection. */
+  sealed interface Connected extends Packet {
+    End to();
   }
 
   /** The parts of a stream. */
@@ -48,7 +58,7 @@ public sealed interface Packet extends WireMessage {
    * @param bytes one character for each byte
    */
   record Segment(End to, Address from, long number, Part part, String bytes, Label frame)
-      implements Packet {
+      implements Connected {
     @Override
     public int sizeBytes() {
       return HEADER_BYTES + bytes.length();
@@ -78,10 +88,10 @@ public sealed interface Packet extends WireMessage {
    *
    * @param limit the receive window's end, in bytes from the stream's start
    */
-  record Ack(End to, long next, boolean isFull, long limit) implements Packet {}
+  record Ack(End to, long next, boolean isFull, long limit) implements Connected {}
 
   /** Says that the other end is gone, after it has sent the segments before a number. */
-  record Rst(End to, long next) implements Packet {}
+  record Rst(End to, long next) implements Connected {}
 
   /**
    * A datagram of UDP, with one character for each byte.

@@ -34,7 +34,7 @@ public final class Socket {
   private static final long PIECE_NANOS = 100_000;
 
   /** The time for which a closed socket waits for its peer's FIN (tcp_fin_timeout). */
-  private static final long FIN_WAIT_NANOS = 60_000_000_000L;
+  public static final long FIN_WAIT_NANOS = 60_000_000_000L;
 
   /** The time for which the end that closed first keeps its port (TCP_TIMEWAIT_LEN). */
   private static final long TIME_WAIT_NANOS = 60_000_000_000L;
@@ -435,6 +435,11 @@ public final class Socket {
 
   public boolean isConnected() {
     return isConnected;
+  }
+
+  /** Whether its application has let go of it. */
+  public boolean isClosed() {
+    return isClosed;
   }
 
   public boolean hasWritten() {

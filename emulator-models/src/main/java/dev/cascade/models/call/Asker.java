@@ -1,9 +1,17 @@
 package dev.cascade.models.call;
 
+import java.util.Collections;
+import java.util.Map;
+
 /** A caller that chooses the path of one call, and counts its attempts for itself. */
 public interface Asker {
   /** The path, in place of the configured one. */
   String path();
+
+  /** Headers beside the configured ones. */
+  default Map<String, String> headers() {
+    return Collections.emptyMap();
+  }
 
   /** An attempt is sent. */
   void attempted();

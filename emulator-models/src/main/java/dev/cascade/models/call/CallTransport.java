@@ -10,6 +10,7 @@ import dev.cascade.models.call.CallClient.Moved;
 import dev.cascade.models.call.CallClient.SweepDue;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.ConnectionReuse;
+import dev.cascade.models.http.Headers;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.http.KeptConnections;
@@ -215,7 +216,9 @@ final class CallTransport {
             HttpRequest.UNKNOWN,
             attempt.giveUpNanos,
             attempt.call.key,
-            attempt.call.headers,
+            attempt.call.asker == null
+                ? attempt.call.headers
+                : Headers.overriding(attempt.call.headers, attempt.call.asker.headers()),
             meter.service());
   }
 

@@ -56,6 +56,9 @@ public record AskedPath(String target, String path) {
     if (!otherMethods.isEmpty()) {
       hint = " Maybe " + String.join(" or ", otherMethods) + "?";
     }
+    if (others.model(target).filter(List.of("jvm", "jvm-" + target)::contains).isPresent()) {
+      hint = " Maybe give it an httpPort?";
+    }
     if (offer.isStrict()) {
       others.problem(entry, where, fact + "." + hint);
     } else {

@@ -105,7 +105,8 @@ public record ConnectionReuse(
                 "database",
                 "pooler",
                 "cache",
-                "work-queue")
+                "work-queue",
+                "jvm")
             .becauseOf(cause())
         : Reference.to(target);
   }

@@ -14,6 +14,9 @@ public final class Headers {
   /** The request's method, named as in HTTP/2; absent if the caller named none. */
   public static final String METHOD = ":method";
 
+  /** A request's body, which only a JVM program reads. It comes with a {@link #METHOD}. */
+  public static final String BODY = ":body";
+
   private Headers() {}
 
   /**
@@ -25,6 +28,11 @@ public final class Headers {
     return HeaderRules.inLowerCase(written);
   }
 
+  /** Whether a name stands for another part of its message, as {@link #METHOD} does. */
+  public static boolean isPseudo(String name) {
+    return name.startsWith(":");
+  }
+
   /** Returns the headers of a request that its server's calls pass on: not those of one hop. */
   public static SortedMap<String, String> passedOn(SortedMap<String, String> received) {
     if (!received.containsKey(HOST)
@@ -34,8 +42,7 @@ public final class Headers {
     }
     SortedMap<String, String> headers = new TreeMap<>(received);
     headers.remove(HOST);
-    headers.remove(METHOD);
-    headers.remove(StreamId.HEADER);
+    headers.keySet().removeIf(Headers::isPseudo);
     return Collections.unmodifiableSortedMap(headers);
   }
 

@@ -4,6 +4,7 @@ import dev.cascade.node.PathPattern;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WireMessage;
+import dev.cascade.random.Hash64;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -96,6 +97,12 @@ public record HttpRequest(
 
   @Override
   public int sizeBytes() {
-    return HEADER_BYTES + path.length();
+    return HEADER_BYTES + path.length() + headers.getOrDefault(Headers.BODY, "").length();
+  }
+
+  @Override
+  public long bytesHash() {
+    String body = headers.get(Headers.BODY);
+    return body == null ? 0 : Hash64.of(body);
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import dev.cascade.node.Fallible;
 import dev.cascade.node.PathVariables;
 import dev.cascade.node.WireMessage;
+import dev.cascade.random.Hash64;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;
@@ -109,6 +110,11 @@ public record HttpResponse(
   @Override
   public int sizeBytes() {
     return HEADER_BYTES + bodyBytes;
+  }
+
+  @Override
+  public long bytesHash() {
+    return content == null ? 0 : Hash64.of(content.body());
   }
 
   /** Whether the status is 2xx or 3xx. */

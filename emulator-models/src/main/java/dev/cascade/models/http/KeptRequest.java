@@ -61,4 +61,9 @@ public record KeptRequest(
   public int sizeBytes() {
     return request.sizeBytes();
   }
+
+  @Override
+  public long bytesHash() {
+    return request.bytesHash();
+  }
 }

@@ -40,6 +40,9 @@ public record JvmConfig(
     @JsonPropertyDescription(
             "Packages of the JDK that are open to reflection, as java.base/java.nio.")
         List<String> opens,
+    @JsonPropertyDescription(
+            "Port at which the program takes HTTP/1.1 from loads, balancers and calls. If absent, they cannot target it.")
+        @Nullable Integer httpPort,
     @JsonPropertyDescription("Cores of each host, by which the program sizes its pools.")
         @JsonProperty(defaultValue = "2")
         int cores,
@@ -103,6 +106,10 @@ public record JvmConfig(
     environment = Collections.unmodifiableMap(new TreeMap<>(environment));
     files = Collections.unmodifiableMap(new TreeMap<>(files));
     opens = List.copyOf(opens);
+    if (httpPort != null && (httpPort < 1 || httpPort > 65_535)) {
+      throw new IllegalArgumentException(
+          "The httpPort (%s) must be from 1 to 65535. Maybe 8080?".formatted(httpPort));
+    }
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (%s) must be at least 1.".formatted(cores));
     }

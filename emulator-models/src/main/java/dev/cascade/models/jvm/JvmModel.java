@@ -3,7 +3,6 @@ package dev.cascade.models.jvm;
 import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.Installation;
-import dev.cascade.jvm.net.HostNetwork;
 import dev.cascade.jvm.os.JarContents;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
@@ -38,7 +37,7 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
 
   /** The model of scenario files. */
   public JvmModel() {
-    this("jvm", Jars::ofFile, null);
+    this(NAME, Jars::ofFile, null);
   }
 
   JvmModel(String name, Function<ClassLoader, Jars> jars, @Nullable Consumer<String> lines) {
@@ -87,16 +86,20 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
 
   @Override
   public void place(Placement<JvmConfig> placement, Surroundings others) {
+    HttpBridge.place(placement, others);
     place(placement, StartOrder.awaitedBy(placement.config(), others));
   }
 
   private void place(Placement<JvmConfig> placement, List<Address> awaited) {
     JvmConfig config = placement.config();
-    HostNetwork.place(placement);
+
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.cores()).diskSpace(config.diskSpace()),
         boot -> boot.start(placement.entry(), JvmProcess.spec(config, this, awaited)));
+    if (config.httpPort() != null) {
+      placement.serves(TEMPLATE, placement.entry());
+    }
     placement.replicas(TEMPLATE);
   }
 
@@ -140,7 +143,7 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
 
   @Override
   public Offer offer(String entry, JvmConfig config, Surroundings others) {
-    return Offer.NOTHING;
+    return config.httpPort() == null ? Offer.NOTHING : Offer.UNKNOWN;
   }
 
   @Override

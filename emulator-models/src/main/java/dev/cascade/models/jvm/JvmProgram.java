@@ -118,6 +118,13 @@ public final class JvmProgram {
     return with(copy().opens(plus(config.opens(), List.of(packages))));
   }
 
+  /**
+   * Names the port at which it takes HTTP/1.1, so that loads, balancers and calls can target it.
+   */
+  public JvmProgram httpPort(int port) {
+    return with(copy().httpPort(port));
+  }
+
   /** Sets the cores of each host, 2 by default. */
   public JvmProgram cores(int cores) {
     return with(copy().cores(cores));

@@ -24,7 +24,9 @@ final class JvmReports {
       List.of(
           MetricInfo.counter(STARTS, "Starts of the program, without its set-up.", "node"),
           MetricInfo.counter(FAILURES, "Exits with an error that no SIGTERM caused.", "node"),
-          MetricInfo.counter(UNCAUGHT, "Threads that ended with an exception.", "node"));
+          MetricInfo.counter(UNCAUGHT, "Threads that ended with an exception.", "node"),
+          ModelClients.REQUESTS,
+          ModelConnection.CALLS);
 
   static final List<EventInfo> EVENTS =
       List.of(

@@ -21,6 +21,7 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -459,13 +460,16 @@ final class Client extends AbstractBehavior<Client.Command> {
   }
 
   private void send(Call call) {
+    String path = paths.get(call.path()).path();
+    Map<String, String> body =
+        RequestBody.of(
+            config.extras().body(), path, call.number() * share.hosts() + share.host() + 1);
     if (viaCall != null) {
       ActorRef<Command> self = getContext().getSelf();
-      viaCall.make(call.path(), call.key(), ending -> self.tell(new Called(call, ending)));
+      viaCall.make(call.path(), call.key(), body, ending -> self.tell(new Called(call, ending)));
       return;
     }
     meter.attempted(call.path());
-    String path = paths.get(call.path()).path();
     long deadline = env.monotonicNanos() + config.timeout().toNanos();
     Purpose first = streams == null ? Purpose.REQUEST : streams.connecting(call.user());
     Purpose purpose = call.retries() == 0 ? first : Purpose.RETRY;
@@ -477,7 +481,9 @@ final class Client extends AbstractBehavior<Client.Command> {
                 HttpRequest.UNKNOWN,
                 deadline,
                 call.key(),
-                streams == null ? headers : StreamId.asking(headers, first == Purpose.RECONNECT),
+                streams == null
+                    ? Headers.overriding(headers, body)
+                    : StreamId.asking(headers, first == Purpose.RECONNECT),
                 env.host().entry());
     if (kept == null) {
       env.request(

@@ -13,8 +13,8 @@ import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.Retries;
 import dev.cascade.node.Env;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -23,9 +23,11 @@ import org.jspecify.annotations.Nullable;
 /** Makes one host's requests through the client of a call, for a load with keys of a call. */
 final class LoadCalls {
   private final ActorRef<CallClient.MakeFor> client;
-  private final List<PathAsker> askers = new ArrayList<>();
+  private final List<String> paths;
+  private final ClientMeter meter;
 
-  private record PathAsker(String path, int index, ClientMeter meter) implements Asker {
+  private record PathAsker(String path, int index, ClientMeter meter, Map<String, String> headers)
+      implements Asker {
     @Override
     public void attempted() {
       meter.attempted(index);
@@ -44,8 +46,8 @@ final class LoadCalls {
 
   LoadCalls(
       Env<?> env, LoadConfig config, ClientMeter meter, Function<String, Upstream> upstreams) {
-    List<String> paths = config.pathNames();
-    paths.forEach(path -> askers.add(new PathAsker(path, askers.size(), meter)));
+    this.paths = config.pathNames();
+    this.meter = meter;
     int open = Math.max(config.maxVus(), config.peakUsers());
     this.client =
         new CallClients(env, env.host().entry(), LoadModel.PROCESS, open, upstreams)
@@ -67,10 +69,10 @@ final class LoadCalls {
   }
 
   /** Makes a request; the callback runs in the turn of another actor. */
-  void make(int path, long key, Consumer<Ending> then) {
+  void make(int path, long key, Map<String, String> body, Consumer<Ending> then) {
     client.tell(
         new CallClient.MakeFor(
-            askers.get(path),
+            new PathAsker(paths.get(path), path, meter, body),
             new CallClient.Make(HttpRequest.UNKNOWN, key, ending -> then.accept(forUser(ending)))));
   }
 

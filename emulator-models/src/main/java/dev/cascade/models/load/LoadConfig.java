@@ -172,6 +172,7 @@ public record LoadConfig(
     if (isReal) {
       requireUnset("paths", path != null || !paths.isEmpty());
       requireUnset("retries", retries != null);
+      requireUnset("body", extras.body() != null);
       requireUnset("connections", connections != null);
       requireUnset("timeout", !timeout.equals(defaultOf(LoadConfig.class, "timeout")));
       requireUnset("thinkTime", !thinkTime.mean().isZero());
@@ -185,6 +186,13 @@ public record LoadConfig(
     }
     if (path != null) {
       new PathWeight(path, 1); // validates the path
+    }
+    if (extras.body() != null
+        && !(path == null
+            ? paths.stream().map(PathWeight::path).anyMatch(RequestBody::isSentTo)
+            : RequestBody.isSentTo(path))) {
+      throw new IllegalArgumentException(
+          "The body needs a path with POST, PUT or PATCH. Maybe path: POST /orders?");
     }
     Durations.requirePositive("timeout", timeout);
     if (callKey != null) {

@@ -14,6 +14,9 @@ record LoadExtras(
         @JsonPropertyDescription(
             "Makes each virtual user keep a long-lived connection, such as a WebSocket or a gRPC stream; its request is the handshake. For constant-vus and ramping-vus.")
         @Nullable Streaming stream,
+    @JsonPropertyDescription(
+            "Text of each POST, PUT and PATCH request, in UTF-8, which only a JVM program reads. {request} stands for the request's number, which its retries keep.")
+        @Nullable String body,
     @JsonUnwrapped ClientPolicy policy) {
   /** Refuses the keys of a load that those of a call replace. */
   void requireFit(LoadConfig.Pick pick, @Nullable ConnectionReuse connections) {

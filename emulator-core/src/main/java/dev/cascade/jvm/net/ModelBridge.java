@@ -1,0 +1,23 @@
+package dev.cascade.jvm.net;
+
+import dev.cascade.jvm.tcp.Kernel;
+import dev.cascade.node.Address;
+import dev.cascade.node.HostInfo;
+import java.util.Optional;
+
+/** Translates between the sockets of a host's program and the messages of models, in its kernel. */
+public interface ModelBridge {
+  /** Whether a message that arrives at the host is for the bridge. */
+  boolean takes(Object message);
+
+  /** Whether it is a model's request that needs a new connection, and nobody listens. */
+  boolean isClosedTo(Object request);
+
+  void handle(Object message);
+
+  /** Returns the modelled server on a host, if a program can talk to it. */
+  Optional<Address> serverOn(HostInfo host);
+
+  /** Takes the server's end of a connection that the program has begun. */
+  void connect(Address server, Kernel.Pair pair);
+}

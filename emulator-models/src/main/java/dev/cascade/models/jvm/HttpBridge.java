@@ -1,0 +1,115 @@
+package dev.cascade.models.jvm;
+
+import dev.cascade.jvm.net.HostNetwork;
+import dev.cascade.jvm.net.ModelBridge;
+import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.tcp.Kernel;
+import dev.cascade.models.http.Connect;
+import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.load.LoadConfig;
+import dev.cascade.models.load.LoadModel;
+import dev.cascade.node.Address;
+import dev.cascade.node.Handshake;
+import dev.cascade.node.HostInfo;
+import dev.cascade.node.Offer;
+import dev.cascade.node.Placement;
+import dev.cascade.node.Surroundings;
+import dev.cascade.node.TcpRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a host's program speak HTTP/1.1 with models. The bytes stay on this host; the models' own
+ * messages cross the network, and meet its faults.
+ */
+final class HttpBridge implements ModelBridge {
+  /** The models whose real counterparts speak HTTP. Stores only borrow its messages. */
+  private static final List<String> SERVERS = List.of("service", "balancer");
+
+  private final HostNetwork network;
+  private final Map<String, Offer> servers;
+  private final Timers timers;
+  private final @Nullable ModelClients clients;
+
+  private HttpBridge(
+      HostNetwork network,
+      @Nullable Integer port,
+      Map<String, Offer> servers,
+      Set<String> withoutBodies) {
+    this.network = network;
+    this.servers = servers;
+    this.timers = new Timers(network.env());
+    this.clients = port == null ? null : new ModelClients(network, timers, port, withoutBodies);
+  }
+
+  /** Gives each host of an entry a network stack with a bridge. */
+  static void place(Placement<JvmConfig> placement, Surroundings others) {
+    Map<String, Offer> servers = new TreeMap<>();
+    Set<String> withoutBodies = new TreeSet<>();
+    others
+        .configs(Object.class)
+        .forEach(
+            (entry, config) -> {
+              String model = others.model(entry).orElse("");
+              if (SERVERS.contains(model)) {
+                servers.put(entry, others.offer(entry));
+              } else if (model.equals("code-" + entry)
+                  || (config instanceof LoadConfig load && new LoadModel().exposed(load) != null)) {
+                withoutBodies.add(entry);
+              }
+            });
+    Integer port = placement.config().httpPort();
+    HostNetwork.placeWith(
+        placement, network -> new HttpBridge(network, port, servers, withoutBodies));
+  }
+
+  @Override
+  public boolean takes(Object message) {
+    return message instanceof HttpResponse
+        || message instanceof Connect.Closed
+        || message instanceof Handshake.Completed
+        || (clients != null && ModelClients.takes(message));
+  }
+
+  @Override
+  public boolean isClosedTo(Object request) {
+    return clients != null && request instanceof TcpRequest tcp && clients.isClosedTo(tcp);
+  }
+
+  @Override
+  public void handle(Object message) {
+    Objects.requireNonNull(clients, "replies come as outcomes").handle(message);
+  }
+
+  @Override
+  public Optional<Address> serverOn(HostInfo host) {
+    return servers.containsKey(host.entry())
+        ? network.addresses(host.entry()).stream()
+            .filter(one -> one.host().equals(host.name()))
+            .findFirst()
+        : Optional.empty();
+  }
+
+  @Override
+  public void connect(Address server, Kernel.Pair pair) {
+    servers.forEach(
+        (entry, offer) -> {
+          if (network.addresses(entry).contains(server)) {
+            // Netty must not run on the program's thread, whose class loader and locals it would
+            // see.
+            timers.after(
+                0,
+                () ->
+                    new ModelConnection(
+                            network.env(), timers, entry, server, pair, !offer.closesConnections())
+                        .open());
+          }
+        });
+  }
+}

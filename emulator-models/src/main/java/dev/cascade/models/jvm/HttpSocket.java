@@ -1,0 +1,66 @@
+package dev.cascade.models.jvm;
+
+import dev.cascade.jvm.tcp.Label;
+import dev.cascade.jvm.tcp.Packet;
+import dev.cascade.jvm.tcp.Socket;
+import dev.cascade.port.HttpCodec;
+import java.net.ProtocolException;
+import org.jspecify.annotations.Nullable;
+
+/** A model's end of a connection with the program, which carries whole messages. */
+final class HttpSocket {
+  /** Bytes that the codec gets at once. Further pipelined requests stay in the socket's buffer. */
+  private static final int READ_BYTES = Socket.MSS_BYTES;
+
+  /** Bytes of a segment, by which a small receive buffer may overflow; a guess. */
+  private static final int WRITE_BYTES = 16_384;
+
+  private final Socket socket;
+  private final HttpCodec codec;
+
+  HttpSocket(Socket socket, HttpCodec codec) {
+    this.socket = socket;
+    this.codec = codec;
+    socket.setBuffers(Socket.BUFFER_BYTES, Socket.BUFFER_BYTES);
+  }
+
+  /** Returns the program's next message; null if none is complete. */
+  HttpCodec.@Nullable Message read() throws ProtocolException {
+    HttpCodec.Message message = codec.next();
+    while (message == null && socket.unreadBytes() > 0) {
+      codec.receive(socket.read(READ_BYTES));
+      message = codec.next();
+    }
+    flush();
+    if (message == null && socket.hasGotFin()) {
+      codec.receiveEnd();
+      return codec.next();
+    }
+    return message;
+  }
+
+  void write(HttpCodec.Message message) {
+    codec.send(message);
+    flush();
+  }
+
+  private void flush() {
+    String bytes = codec.output();
+    for (int from = 0; from < bytes.length(); from += WRITE_BYTES) {
+      socket.write(
+          Packet.Part.DATA,
+          bytes.substring(from, Math.min(bytes.length(), from + WRITE_BYTES)),
+          Label.NONE);
+    }
+  }
+
+  /** Whether the program sends no more. */
+  boolean hasEnded() {
+    return socket.hasGotFin() || socket.error() != null;
+  }
+
+  void close() {
+    socket.close();
+    socket.limitFinWait();
+  }
+}

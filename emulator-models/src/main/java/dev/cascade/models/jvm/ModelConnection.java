@@ -1,0 +1,208 @@
+package dev.cascade.models.jvm;
+
+import dev.cascade.jvm.os.Step;
+import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.tcp.Kernel;
+import dev.cascade.jvm.tcp.Label;
+import dev.cascade.jvm.tcp.Packet;
+import dev.cascade.jvm.tcp.Socket;
+import dev.cascade.models.http.Connect;
+import dev.cascade.models.http.Ending;
+import dev.cascade.models.http.HttpRequest;
+import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.http.KeptRequest;
+import dev.cascade.node.Address;
+import dev.cascade.node.Env;
+import dev.cascade.node.Handshake;
+import dev.cascade.node.MetricInfo;
+import dev.cascade.node.Outcome;
+import dev.cascade.node.Purpose;
+import dev.cascade.node.ReplyTo;
+import dev.cascade.node.WireMessage;
+import dev.cascade.node.WireRequest;
+import dev.cascade.port.HttpCodec;
+import java.net.ProtocolException;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A program's connection to a modelled server. A {@link Handshake} decides its connect. If the
+ * server keeps connections, a {@link Connect} follows, whose end is the server's close.
+ */
+final class ModelConnection {
+  static final MetricInfo CALLS =
+      MetricInfo.counter(
+          "jvm_http_calls_total",
+          "The program's requests and failed connects to models, by outcome: success, error, timeout if it gave up, refused or reset.",
+          "node",
+          "target",
+          "outcome");
+
+  /** Only the program knows its timeouts. */
+  private static final Duration UNTIL_CLOSED = Duration.ofDays(365);
+
+  private final Env<Object> env;
+  private final Timers timers;
+  private final String target;
+  private final Address server;
+  private final Socket program;
+  private final Socket socket;
+  private final HttpSocket http;
+  private final boolean isKept;
+
+  /** The handshake or request that is under way. */
+  private @Nullable ReplyTo open;
+
+  private @Nullable ReplyTo connection;
+  private boolean isFirst = true;
+  private boolean isClosedByServer;
+  private boolean isClosed;
+
+  ModelConnection(
+      Env<Object> env,
+      Timers timers,
+      String target,
+      Address server,
+      Kernel.Pair pair,
+      boolean isKept) {
+    this.env = env;
+    this.timers = timers;
+    this.target = target;
+    this.server = server;
+    this.program = pair.client();
+    this.socket = pair.server();
+    this.http = new HttpSocket(socket, HttpCodec.ofServer());
+    this.isKept = isKept;
+  }
+
+  void open() {
+    ask(Purpose.CONNECTION, Handshake::new, reply -> connected());
+    socket.onChange(this::advance);
+    advance();
+  }
+
+  /**
+   * Sends a request. Without a reply, it resets the program's connection or refuses its connect.
+   */
+  private void ask(
+      Purpose purpose, Function<ReplyTo, WireRequest> request, Consumer<WireMessage> onReply) {
+    env.request(
+        purpose,
+        server,
+        replyTo -> {
+          open = replyTo;
+          return request.apply(replyTo);
+        },
+        UNTIL_CLOSED,
+        outcome -> new Step(() -> ended(purpose, outcome, onReply)));
+  }
+
+  private void ended(Purpose purpose, Outcome outcome, Consumer<WireMessage> onReply) {
+    open = null;
+    if (purpose == Purpose.REQUEST || !(outcome instanceof Outcome.Reply)) {
+      env.metrics()
+          .counter(
+              CALLS.name(),
+              "node",
+              env.host().name(),
+              "target",
+              target,
+              "outcome",
+              Ending.of(outcome).label())
+          .increment();
+    }
+    if (isClosed) {
+      return;
+    }
+    if (outcome instanceof Outcome.Reply reply) {
+      onReply.accept(reply.message());
+    } else {
+      socket.abort();
+      close();
+    }
+  }
+
+  private void connected() {
+    socket.write(Packet.Part.ACCEPT, "", Label.NONE);
+    if (isKept) {
+      env.request(
+          Purpose.CONNECTION,
+          server,
+          replyTo -> {
+            connection = replyTo;
+            return new Connect(replyTo);
+          },
+          UNTIL_CLOSED,
+          outcome -> new Step(this::closedByServer));
+    }
+  }
+
+  /** The server's FIN may overtake its last response, so an open request keeps its own outcome. */
+  private void closedByServer() {
+    isClosedByServer = true;
+    if (open == null && !isClosed) {
+      close();
+    }
+  }
+
+  private void advance() {
+    if (open == null && !socket.isFull()) {
+      HttpCodec.Message request = read();
+      if (request != null) {
+        ask(
+            Purpose.REQUEST,
+            replyTo -> translate(request, replyTo),
+            reply -> answer((HttpResponse) reply, request.keepsAlive()));
+      }
+    }
+    boolean awaitsAnswer =
+        (open != null || socket.isFull()) && !program.isClosed() && socket.error() == null;
+    if (http.hasEnded() && !awaitsAnswer) {
+      close();
+    }
+  }
+
+  private HttpCodec.@Nullable Message read() {
+    try {
+      return http.read();
+    } catch (ProtocolException unreadable) {
+      throw GuestJvm.refusal(
+          "The program sends %s to (%s), which a model cannot take. Maybe plain HTTP/1.1 with http://, or run that server as a JVM program too?"
+              .formatted(unreadable.getMessage(), target),
+          List.of());
+    }
+  }
+
+  private WireRequest translate(HttpCodec.Message message, ReplyTo replyTo) {
+    HttpRequest request = HttpMessages.toRequest(message, replyTo, env.host().entry());
+    return connection == null ? request : new KeptRequest(request, connection, isFirst);
+  }
+
+  private void answer(HttpResponse response, boolean isWanted) {
+    boolean stays = isWanted && isKept && !isClosedByServer;
+    isFirst = false;
+    http.write(HttpMessages.of(response, stays));
+    if (stays) {
+      advance();
+    } else {
+      close();
+    }
+  }
+
+  private void close() {
+    isClosed = true;
+    http.close();
+    if (open != null) {
+      env.giveUp(open);
+    }
+    ReplyTo kept = connection;
+    if (kept != null && !isClosedByServer) {
+      env.send(server, new Connect.Close(kept));
+      timers.after(Socket.FIN_WAIT_NANOS, () -> env.giveUp(kept));
+    }
+  }
+}

@@ -1,0 +1,384 @@
+package dev.cascade.models.jvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.engine.RunFailure;
+import dev.cascade.metrics.CounterSeries;
+import dev.cascade.models.balancer.BalancerModel;
+import dev.cascade.models.load.LoadModel;
+import dev.cascade.models.service.ServiceModel;
+import dev.cascade.node.Model;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunOptions;
+import dev.cascade.run.RunResult;
+import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioBuilder;
+import dev.cascade.scenario.Settings;
+import dev.cascade.scenario.TopologyEntry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** HTTP between programs and models. */
+@OnLinux
+@Tag("incident")
+class BridgeScenarioTest {
+  private static final String KEPT = ", connections: {idleTimeout: 60s}";
+  private static final String ENDED = "http_client_requests_total";
+
+  private static <C extends Record> TopologyEntry<C> entry(
+      String name, Model<C> model, String config) {
+    return new TopologyEntry<>(
+        name,
+        model,
+        Settings.of(model.configType(), "{" + config + "}"),
+        1,
+        List.of(),
+        new TreeMap<>());
+  }
+
+  private static JvmProgram program(String name, int hosts, String method) {
+    return JvmProgram.of(name, hosts)
+        .main(Programs.Main.class, BridgePrograms.class.getName(), method)
+        .classes(JvmConfig.Classes.SHARED);
+  }
+
+  private static JvmProgram app(int hosts, String method) {
+    return program("app", hosts, method).httpPort(BridgePrograms.PORT);
+  }
+
+  private static TopologyEntry<?> users(String config) {
+    return entry(
+        "users",
+        new LoadModel(),
+        "executor: constant-arrival-rate, rate: 0/s, timeout: 2s, " + config);
+  }
+
+  private static TopologyEntry<?> api(boolean keepsAlive) {
+    return entry(
+        "api",
+        new ServiceModel(),
+        (keepsAlive ? "keepAliveTimeout: 60s, " : "")
+            + "threads: 4, queue: {capacity: 10}, endpoints: [{path: '/rates/{id}', cpu: 1ms, response: {body: '{id}', headers: {Set-Cookie: c=3}}}, {path: /slow, cpu: 3s}]");
+  }
+
+  /** Takes steps such as {@code 5 crash app-1, duration: 2s}; {@code 3 x2} sends two requests. */
+  private static Emulation emulation(String steps, TopologyEntry<?>... entries) {
+    ScenarioBuilder scenario = Scenario.named("bridge").duration(Duration.ofSeconds(20));
+    for (TopologyEntry<?> entry : entries) {
+      scenario = scenario.entry(entry);
+    }
+    Emulation plain = Emulation.of(scenario).options(RunOptions.DEFAULT.checked(true));
+    return steps == null
+        ? plain
+        : plain.with(
+            DrawnSteps.adding(
+                Stream.of(steps.split("; ", -1))
+                    .map(
+                        step ->
+                            step.replaceFirst(" x(\\d+)$", " send users, count: $1")
+                                .replaceFirst(
+                                    "(\\S+) (\\S+) (.*)", "{at: $1s, action: $2, target: $3}"))
+                    .toList()));
+  }
+
+  private static RunResult run(String steps, TopologyEntry<?>... entries) {
+    RunResult run = emulation(steps, entries).run();
+    assertThat(run.end().failure()).isNull();
+    assertThat(run.recording().messages().missing()).isZero();
+    return run;
+  }
+
+  private static List<String> results(RunResult run) {
+    return run.recording().log().stream()
+        .filter(line -> line.contains(" = "))
+        .map(line -> line.split(" = ", 2)[1])
+        .toList();
+  }
+
+  private static String outcomes(RunResult run, String metric) {
+    Map<String, Long> counts = new TreeMap<>();
+    var store = run.recording().series();
+    store.series().stream()
+        .filter(one -> one.key().name().equals(metric))
+        .forEach(
+            one ->
+                counts.merge(
+                    one.key().label("outcome"),
+                    ((CounterSeries) one).totalAt(store.ticks() - 1),
+                    Long::sum));
+    counts.values().removeIf(count -> count == 0);
+    return counts.toString().replaceAll("[{}]", "");
+  }
+
+  private static void assertRefused(Emulation emulation, String reason) {
+    RunFailure failure = emulation.run().end().failure();
+    assertThat(CannotEmulateException.caused(failure)).as("%s", failure).isTrue();
+    assertThat(failure.message().replaceAll("\\s+", " ")).contains(reason);
+  }
+
+  @ParameterizedTest(name = "{0} with {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      /       | 3 x1; 4 x1                                        | success=2            |
+      /broken | 3 x1                                              | error=1              |
+      /       | 3 x1; 4 crash app-1/app; 5 x1                     | refused=1, success=1 |
+      /slow   | 3 x1; 3.5 crash app-1/app                         | reset=1              |
+      /slow   | 3 x1; 3.5 crash app-1; 4 x1                       | timeout=2            |
+      /       | 3 x1; 4 crash app-1, duration: 1s; 9 x1           | success=2            | reset=1, success=1
+      /       | 3 x1; 4 partition app-1, duration: 4s; 5 x1; 9 x1 | success=2, timeout=1 |
+      /       | 3 pause app-1/app, duration: 2s; 4 x1             | success=1            |
+      /       | 3 pause app-1, duration: 1.5s; 4 x5               | success=5            |
+      /       | 3 pause app-1, duration: 5s; 4 x5                 | timeout=5            |
+      /       | 3 error app, duration: 2s; 4 x1; 6 x1             | error=1, success=1   |
+      /       | 2 crash app-1/app; 3 error app; 4 x1              | refused=1            |
+      /       | 3 delay app, latency: 3s, count: 1; 4 x1; 9 x1    | success=1, timeout=1 |
+      """)
+  void loadSeesFaultsOfAProgram(String path, String steps, String single, String kept) {
+    for (String reuse : List.of("", KEPT)) {
+      RunResult run =
+          run(steps, app(1, "server").entry(), users("target: app, path: " + path + reuse));
+      assertThat(outcomes(run, ENDED))
+          .as(reuse)
+          .isEqualTo(reuse.isEmpty() || kept == null ? single : kept);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", KEPT})
+  void backlogHoldsOneMoreThanItsLengthForCallersThatHaveLeft(String reuse) {
+    RunResult run =
+        run(
+            "3 pause app-1, duration: 5s; 4 x5",
+            app(1, "server").entry(),
+            users("target: app, path: /" + reuse));
+    assertThat(results(run)).hasSize(3);
+    assertThat(outcomes(run, "jvm_http_requests_total")).isEqualTo("timeout=3");
+    assertThat(run.recording().messages().dropped().keySet())
+        .extracting(drop -> drop.reason())
+        .contains("backlog-full", "late");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", KEPT})
+  void programSeesItsCallerLeave(String reuse) {
+    assertThat(
+            results(
+                run("3 x1", app(1, "silentServer").entry(), users("target: app, path: /" + reuse))))
+        .containsExactly("end after 2", "written", "Broken pipe");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 2", "'" + KEPT + "', 1", "', connectTimeout: 1s', 2"})
+  void loadPostsNumberedBodies(String keys, int connections) {
+    List<String> seen =
+        results(
+            run(
+                "3 x1; 4 x1",
+                app(1, "server").entry(),
+                users(
+                    "target: app, path: 'POST /orders?a=b', headers: {X-Tag: t}, body: 'é{request}'"
+                        + keys)));
+    assertThat(seen)
+        .map(line -> line.split(":", 2)[0])
+        .containsExactly(
+            "POST /orders?a=b [t] %C3%A91 from users-1",
+            "POST /orders?a=b [t] %C3%A92 from users-1");
+    assertThat(seen.stream().map(line -> line.split(":", 2)[1]).distinct()).hasSize(connections);
+  }
+
+  @Test
+  void announcedCloseFailsNoRequest() {
+    RunResult run =
+        run(
+            "3 change-rate users, rate: 2000/s; 3.1 change-rate users, rate: 0/s",
+            app(1, "server").entry(),
+            users("target: app, path: /close" + KEPT));
+    assertThat(outcomes(run, ENDED)).matches("success=\\d{3}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      GET  | HTTP/1.0 200 OK~~until the end                     | success=1
+      GET  | HTTP/1.1 103 Early Hints~~HTTP/1.1 404 Not Found~~ | error=1
+      HEAD | HTTP/1.1 200 OK~Content-Length: 9~~                | success=1
+      GET  | HTTP/1.1 200 OK~Content-Length: 9~~half            | reset=1
+      GET  | HTTP/1.1 200 OK~Transfer-Encoding: chunked~~1~a~   | reset=1
+      GET  | HTTP/1.1 200 OK~Conte                              | reset=1
+      """)
+  void onlyAWholeResponseCounts(String method, String bytes, String outcome) {
+    assertThat(
+            outcomes(
+                run(
+                    "3 x1",
+                    app(1, "rawServer").property("bytes", bytes).entry(),
+                    users("target: app, path: " + method + " /")),
+                ENDED))
+        .isEqualTo(outcome);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', crash app-1/app",
+    "'', pause app-1",
+    "'', crash app-1",
+    "'path: /health,', pause app-1/app"
+  })
+  void balancerEjectsAProgramThatFailsItsChecks(String path, String fault) {
+    RunResult run =
+        run(
+            "4 " + fault + "; 15 x2",
+            app(2, "server").entry(),
+            entry(
+                "proxy",
+                new BalancerModel(),
+                "target: app, healthCheck: {" + path + " interval: 1s, timeout: 500ms}"),
+            users("target: proxy, path: /"));
+    assertThat(outcomes(run, ENDED)).isEqualTo("success=2");
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+                                   | 200 OK             |
+      2 crash api-1/server         | Connection refused |
+      2 crash api-1                | Connect timed out  |
+      2 partition api-1            | Connect timed out  |
+      2 pause api-1                | Read timed out     |
+      2 error api, status: 503     | 503 Service        |
+      4.5 crash api-1/server       | Connection reset   | []
+      7 crash api-1/server         | Connection reset   |
+      7 crash api-1                | Read timed out     |
+      4.5 partition api-1, duration: 1.5s | 200 OK      |
+      """)
+  void programSeesFaultsOfAService(String steps, String single, String kept) {
+    for (boolean keeps : List.of(false, true)) {
+      assertThat(results(run(steps, api(keeps), rawClient("GET /slow HTTP/1.1~Host: api~~"))))
+          .singleElement()
+          .asString()
+          .contains(keeps && kept != null ? kept : single);
+    }
+  }
+
+  private static TopologyEntry<?> rawClient(String bytes) {
+    return program("client", 1, "rawClient").property("bytes", bytes).entry();
+  }
+
+  @Test
+  void serviceAnswersPipelinedRequestsInOrder() {
+    String head = "HTTP/1.1 200 OK~set-cookie: c=3~content-length: 1~~";
+    assertThat(
+            results(
+                run(
+                    null,
+                    api(true),
+                    rawClient(
+                        "HEAD /rates/a HTTP/1.1~~GET /rates/b HTTP/1.1~~GET /rates/c HTTP/1.1~~"))))
+        .containsExactly("[" + head + head + "b" + head + "c]");
+  }
+
+  @Test
+  void clientReachesAServiceAndAProgramBehindABalancerOnAnyShards() {
+    TopologyEntry<?>[] entries = {
+      api(true),
+      app(1, "server").entry(),
+      entry("proxy", new BalancerModel(), "target: app, upstreamIdleTimeout: 5s"),
+      program("client", 1, "client").entry()
+    };
+    RunResult one = run(null, entries);
+    assertThat(results(one))
+        .map(line -> line.split(":", 2)[0])
+        .containsExactly(
+            "200 [c=3] eur.",
+            "404 [] .",
+            "request timed out",
+            "PUT /echo?a=%20 [x, y] long from proxy-1",
+            "200 [a=1, b=2] same.");
+    assertThat(outcomes(one, "jvm_http_calls_total")).isEqualTo("error=1, success=2, timeout=1");
+    assertThat(
+            emulation(null, entries)
+                .options(RunOptions.DEFAULT.shards(3).checked(true))
+                .run()
+                .recording()
+                .traceHash())
+        .isEqualTo(one.recording().traceHash());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'\026\003\001hello', TLS",
+    "PRI * HTTP/2.0~~SM~~, HTTP/2",
+    "*1~$4~PING~, bytes that are not HTTP/1.1",
+    "GET / HTTP/1.1~Upgrade: websocket~~, a WebSocket handshake"
+  })
+  void refusesOtherProtocolsToAModel(String bytes, String named) {
+    assertRefused(emulation(null, api(true), rawClient(bytes)), "sends " + named + " to (api)");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/, bytes that are not HTTP/1.1", "/a b, cannot carry the path"})
+  void refusesOtherProtocolsAtThePort(String path, String reason) {
+    assertRefused(
+        emulation(
+            "3 x1",
+            app(1, "rawServer").property("bytes", "-ERR~").entry(),
+            users("target: app, path: " + path)),
+        reason);
+  }
+
+  @Test
+  void rejectsSettingsThatCannotWork() {
+    assertThatThrownBy(
+            () -> run(null, program("app", 1, "server").entry(), users("target: app, path: /")))
+        .hasMessageContaining("httpPort");
+    assertThatThrownBy(
+            () ->
+                run(
+                    null,
+                    app(1, "server").entry(),
+                    users("target: app, path: /, connections: {protocol: http2}")))
+        .hasMessageContaining("The protocol needs");
+    assertThatThrownBy(() -> users("target: app, path: /, body: a")).hasMessageContaining("POST");
+  }
+
+  @Tag("long")
+  @Test
+  void tomcatServesALoadUntilItIsKilled() throws Exception {
+    JvmProgram shop =
+        JvmProgram.of("shop", 1)
+            .jars(RealSystems.classPath("spring"))
+            .main("shop.Shop")
+            .httpPort(8080)
+            .classes(JvmConfig.Classes.SHARED);
+    RunResult run =
+        run(
+            "5 x1; 6 change-rate users, rate: 50/s; 12 change-rate users, rate: 0/s; 15 crash shop-1/shop; 16 x1",
+            shop.entry(),
+            entry(
+                "proxy",
+                new BalancerModel(),
+                "target: shop, upstreamIdleTimeout: 60s, healthCheck: {}"),
+            users(
+                "target: proxy, path: POST /orders, headers: {Content-Type: application/json}, body: '{}'"));
+    assertThat(outcomes(run, ENDED))
+        .matches("error=1, success=\\d{3}")
+        .endsWith(outcomes(run, "jvm_http_requests_total"));
+  }
+}
