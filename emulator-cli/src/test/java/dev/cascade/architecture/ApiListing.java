@@ -173,6 +173,7 @@ final class ApiListing {
             "models.code.Host",
             "models.jvm.JvmProgram",
             "models.jvm.Driver",
+            "models.jvm.SqlServer",
             "models.pekko.PekkoNodes",
             "models.pekko.PekkoNode",
             "models.pekko.MembershipView",

@@ -38,27 +38,25 @@ class FileWritingTest {
 
   /** Classes that may write files by themselves, each with its reason. */
   private static final Map<String, String> EXCEPTIONS =
-      Map.of(
-          "dev.cascade.run.WholeFiles",
-          "the one way",
-          "dev.cascade.run.batch.ResultLog",
-          "appends lines, each with a digest that shows a tear",
-          "dev.cascade.cluster.ClusterKey",
-          "keytool writes the key; a failure removes both files",
-          "dev.cascade.engine.agent.Agent",
-          "a temporary jar for this JVM",
-          "dev.cascade.jvm.disk.MountedFiles",
-          "opens jars only to read them",
-          "dev.cascade.jvm.disk.fs.Region",
-          "only reads the page map of this process",
-          "dev.cascade.models.jvm.SelfTestProgram",
-          "writes to an emulated disk",
-          "dev.cascade.importer.Inputs",
-          "a temporary copy of the standard input",
-          "dev.cascade.importer.draft.TemporaryFolder",
-          "temporary copies of charts and of old scenarios",
-          "dev.cascade.cli.command.DoctorCommand",
-          "an empty probe that is removed at once");
+      Map.ofEntries(
+          Map.entry("dev.cascade.run.WholeFiles", "the one way"),
+          Map.entry(
+              "dev.cascade.run.batch.ResultLog",
+              "appends lines, each with a digest that shows a tear"),
+          Map.entry(
+              "dev.cascade.cluster.ClusterKey",
+              "keytool writes the key; a failure removes both files"),
+          Map.entry("dev.cascade.engine.agent.Agent", "a temporary jar for this JVM"),
+          Map.entry("dev.cascade.jvm.disk.MountedFiles", "opens jars only to read them"),
+          Map.entry("dev.cascade.jvm.disk.fs.Region", "only reads the page map of this process"),
+          Map.entry("dev.cascade.models.jvm.SelfTestProgram", "writes to an emulated disk"),
+          Map.entry("dev.cascade.models.jvm.sql.Store", "writes to an emulated disk"),
+          Map.entry("dev.cascade.importer.Inputs", "a temporary copy of the standard input"),
+          Map.entry(
+              "dev.cascade.importer.draft.TemporaryFolder",
+              "temporary copies of charts and of old scenarios"),
+          Map.entry(
+              "dev.cascade.cli.command.DoctorCommand", "an empty probe that is removed at once"));
 
   private static final List<Ban> BANS =
       List.of(

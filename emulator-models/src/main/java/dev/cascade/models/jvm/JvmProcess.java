@@ -17,6 +17,7 @@ import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Launch;
 import dev.cascade.jvm.process.Threads;
+import dev.cascade.models.jvm.sql.UnsupportedSqlException;
 import dev.cascade.node.Address;
 import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
@@ -328,6 +329,10 @@ final class JvmProcess implements GuestJvm.Observer {
       jvm.fail(
           new AssertionError(
               "The thread \"%s\" threw %s".formatted(name, assertion.withPlace()), copy));
+    } else if (thrown.getClass().getName().equals(UnsupportedSqlException.class.getName())) {
+      jvm.fail(
+          GuestJvm.refusal(
+              "The SQL server, which is H2, cannot go on. " + thrown.getMessage(), List.of()));
     } else if (copy.find(NoClassDefFoundError.class).isPresent()
         && copy.find(ClassNotFoundException.class).isPresent()) {
       jvm.fail(

@@ -1,0 +1,233 @@
+package dev.cascade.models.jvm;
+
+import static dev.cascade.testkit.EmulationAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.cascade.fault.FaultKind;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunResult;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioBuilder;
+import java.io.File;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The SQL server answers as PostgreSQL does or refuses, and keeps what it has shown. */
+@OnLinux
+@Tag("incident")
+class SqlServerScenarioTest {
+  private static final Path SOURCES = Path.of("src/test/resources/jvm-programs").toAbsolutePath();
+  private static final Path DIALOGUE = SOURCES.resolve("sql/dialogue.txt");
+  private static final SqlServer DB = SqlServer.named("db");
+  private static final SqlServer LEDGER = DB.schema("jvm-programs/sql/ledger.sql");
+
+  /**
+   * Writes rows in pairs. No pair may be torn, and no row that was confirmed or read may vanish.
+   */
+  static final class Bookkeeper {
+    public static void main(String[] urls) throws InterruptedException {
+      int known = 0;
+      for (int place = 0; !Driver.isEnding(); place++) {
+        Thread.sleep(500 - System.currentTimeMillis() % 500);
+        try (Connection connection =
+                DriverManager.getConnection(urls[Driver.number() - 1], "someone", "any");
+            Statement statement = connection.createStatement()) {
+          ResultSet count = statement.executeQuery("select count(*) from entry");
+          if (!count.next() || count.getInt(1) < known || count.getInt(1) % 2 != 0) {
+            throw new AssertionError(count.getInt(1) + " rows after " + known);
+          }
+          known = count.getInt(1);
+          connection.setAutoCommit(false);
+          for (int side = 0; side < 2; side++) {
+            statement.execute(
+                "insert into entry values (%d, %d, %d, repeat('x', 3000))"
+                    .formatted(Driver.number(), place, side));
+          }
+          connection.commit();
+          known += 2;
+        } catch (SQLException down) {
+          if (!down.getSQLState().matches("08.*|90067|90121")) {
+            throw new AssertionError(down);
+          }
+        }
+      }
+      if (known == 0) {
+        throw new AssertionError("Nothing was written.");
+      }
+    }
+  }
+
+  private static Emulation emulation(String jars, SqlServer db, JvmProgram client)
+      throws Exception {
+    ScenarioBuilder scenario = Scenario.named("sql").duration(Duration.ofSeconds(40));
+    for (JvmProgram program : List.of(db.program().restartAfter(Duration.ofSeconds(1)), client)) {
+      scenario =
+          scenario.entry(
+              program.jars(RealSystems.classPath(jars)).classes(JvmConfig.Classes.SHARED).entry());
+    }
+    return Emulation.of(scenario);
+  }
+
+  private static Emulation dialogue(SqlServer db, String url, String lines) throws Exception {
+    return emulation(
+        "sql",
+        db,
+        JvmProgram.of("client", 1).main("Dialogue", url, "/lines").file("/lines", lines));
+  }
+
+  private static List<String> logOf(Emulation emulation) {
+    RunResult run = emulation.run();
+    assertThat(run.end().failure()).isNull();
+    return run.recording().log();
+  }
+
+  private static void assertAgrees(Emulation dialogue) {
+    assertThat(logOf(dialogue)).anyMatch(line -> line.endsWith(" 0 answers differ"));
+  }
+
+  private static String failureOf(Emulation emulation, String... steps) {
+    return Programs.failureOf(() -> assertThat(emulation).under().holdsWith(1, steps));
+  }
+
+  @Test
+  void givesTheAnswersOfTheDialogue() throws Exception {
+    assertAgrees(dialogue(DB, DB.postgresUrl(), Files.readString(DIALOGUE)));
+  }
+
+  @Test
+  @Tag("long")
+  void realPostgresGivesThemToo() throws Exception {
+    Process process =
+        new ProcessBuilder(
+                "bash",
+                "../examples/spring-boot/with-postgres",
+                "bash",
+                "-c",
+                "java -cp \"$0\" Dialogue \"jdbc:postgresql://127.0.0.1:$PGPORT/?user=$PGUSER&password=$PGPASSWORD\" \"$1\"",
+                String.join(File.pathSeparator, RealSystems.classPath("sql")),
+                DIALOGUE.toString())
+            .redirectErrorStream(true)
+            .start();
+
+    assertThat(process.inputReader().lines()).contains("0 answers differ");
+  }
+
+  @Test
+  @Tag("long")
+  void servesTwoSpringServicesThatMigrateAtOnce() throws Exception {
+    JvmProgram shop =
+        JvmProgram.of("shop", 2)
+            .main("shop.Shop")
+            .file("/sql/V1__shop.sql", Files.readString(SOURCES.resolve("jpa/V1__shop.sql")))
+            .property("spring.flyway.locations", "filesystem:/sql")
+            .property("spring.jpa.hibernate.ddl-auto", "validate")
+            .property("spring.datasource.username", "shop")
+            .property("spring.datasource.url", DB.postgresUrl());
+
+    List<String> log = logOf(emulation("jpa", DB, shop));
+
+    assertThat(log)
+        .filteredOn(line -> line.contains("Successfully applied 1 migration"))
+        .hasSize(1);
+    assertThat(log)
+        .noneMatch(line -> line.contains("Application run failed"))
+        .filteredOn(
+            line ->
+                line.endsWith(
+                    "read 2020-02-03T04:05:06.789Z 12.50 2020-02-03 -1 {\"a\": 1}, kept one_token"))
+        .hasSize(2);
+  }
+
+  private static Emulation bookkeeping() throws Exception {
+    return emulation(
+        "sql",
+        LEDGER,
+        JvmProgram.of("client", 2)
+            .main(
+                Bookkeeper.class,
+                DB.postgresUrl() + "&socketTimeout=2",
+                DB.h2Url() + ";NETWORK_TIMEOUT=2000"));
+  }
+
+  @Test
+  void keepsCommitsThroughAPowerCutDuringASlowSync() throws Exception {
+    assertThat(bookkeeping())
+        .under()
+        .holdsWith(
+            1,
+            "{at: 5s, action: disk, target: db, latency: 700ms, duration: 5s}",
+            "{at: 9s, action: crash, target: db, duration: 20s}");
+  }
+
+  @Test
+  @Tag("long")
+  void keepsCommitsInASearch() throws Exception {
+    assertThat(bookkeeping())
+        .under(FaultKind.crashes("db"), FaultKind.kills("db"), FaultKind.slowDisks("db"))
+        .holdsIn(40);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      a: begin isolation level serializable | transaction_isolation (serializable)
+      a: select * from entry for share | The last statement: select * from entry for share
+      a: begin; drop table entry; rollback | H2 cannot undo it
+      a: begin; drop table entry/a: @sleep/a: @sleep/a: @sleep | H2 cannot undo it
+      a: create table p (i int primary key); create table c (i int references p); insert into p values (1)/a: begin; insert into c values (1)/b: delete from p/a: commit | deleted its parent in p
+      """)
+  void refusesWhereH2WouldDiffer(String lines, String reason) throws Exception {
+    assertThat(
+            failureOf(
+                dialogue(LEDGER, DB.postgresUrl(), lines.replace('/', '\n')),
+                "{at: 6s, action: crash, target: db, duration: 1s}"))
+        .contains(reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+  void readsASchemaAsEditorsSaveIt(String encoding, @TempDir Path folder) throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("my schema.sql"),
+            "\uFEFF-- it's; new\r\nCREATE TABLE t (s text);\r\ninsert into t values ('é;{host}')",
+            Charset.forName(encoding));
+
+    assertAgrees(
+        dialogue(DB.schema(file.toString()), DB.h2Url(), "a: select left(s, 4) from t => [é;{h]"));
+  }
+
+  @Test
+  void namesTheLineOfAWrongStatement(@TempDir Path folder) throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("schema.sql"), "create table t (i int);\n\ncreate tabel u (i int);");
+    Emulation emulation = dialogue(DB.schema(file.toString()), DB.postgresUrl(), "");
+    assertThat(failureOf(emulation)).contains("line 3 of " + file, "create tabel u");
+  }
+
+  @Test
+  void namesAMissingSchemaOrJar() {
+    assertThatThrownBy(() -> DB.schema("absent.sql"))
+        .hasMessageContaining("(absent.sql) is neither");
+    assertThatThrownBy(() -> Programs.log(DB.program().jars("target/classes")))
+        .hasMessageContaining("<artifactId>h2</artifactId>");
+  }
+}

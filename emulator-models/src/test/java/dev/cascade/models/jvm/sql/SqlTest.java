@@ -1,0 +1,37 @@
+package dev.cascade.models.jvm.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+
+class SqlTest {
+  private static final List<String> PIECES =
+      List.of(
+          "'", "\"", ";", "--", "/*", "*/", "$1", "$$", "\\", "\n", "#0", "(", " NOW()", " jsonb ",
+          "é");
+
+  private static String generated(Random random) {
+    return random
+        .ints(random.nextInt(8), 0, PIECES.size())
+        .mapToObj(PIECES::get)
+        .collect(Collectors.joining());
+  }
+
+  @Test
+  void rewritesNoQuotedTextOrParameter() {
+    Rewrites rewrites = new Rewrites();
+    Random random = new Random(1);
+    for (int i = 0; i < 1000; i++) {
+      String column =
+          Sql.quote("'", generated(random)) + " as " + Sql.quote("\"", generated(random));
+      String parameter = Sql.quote("'", generated(random));
+
+      assertThat(rewrites.parse("SELECT /* ; */ " + column + ",\n $1;; -- '\nselect NOW()"))
+          .map(sql -> sql.filled(sql.text(), List.of(parameter)))
+          .containsExactly("select " + column + ", " + parameter, "select current_timestamp");
+    }
+  }
+}
