@@ -311,6 +311,10 @@ public final class Inspection {
     if (caption != null && caption.role() == Caption.Role.HIDDEN) {
       return null;
     }
+    String decoded = DecodedBytes.cueOf(message);
+    if (decoded != null) {
+      return decoded;
+    }
     String type = MessageType.nameOf(message);
     return message.subject().isEmpty() ? type : type + message.subject();
   }

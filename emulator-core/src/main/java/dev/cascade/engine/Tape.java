@@ -237,6 +237,8 @@ public final class Tape {
     }
     if (taped.role != Caption.Role.FOLDED) {
       byHandled.put(turn, taped);
+    } else if (DecodedBytes.cueOf(message.payload) != null) {
+      local.put(turn, cause); // replication lies between a write and its confirmation
     }
   }
 

@@ -1,11 +1,13 @@
 package dev.cascade.jvm.net;
 
 import dev.cascade.engine.LowLevel;
+import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.node.Env;
 import dev.cascade.random.RandomStream;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
 
@@ -17,6 +19,7 @@ public final class ProcessSockets {
 
   private boolean hasListened;
   private IntConsumer observer = port -> {};
+  List<Class<? extends Decoder>> decoders = List.of();
 
   public ProcessSockets(GuestJvm jvm) {
     this.env = jvm.env();
@@ -32,6 +35,11 @@ public final class ProcessSockets {
   void listens(int port) {
     hasListened = true;
     GuestThread.current().systemRun(() -> observer.accept(port));
+  }
+
+  /** Sets the user's decoders, which are asked before the built-in ones. */
+  public void decodeWith(List<Class<? extends Decoder>> types) {
+    decoders = types;
   }
 
   /** Whether it has ever opened a port for connections. */

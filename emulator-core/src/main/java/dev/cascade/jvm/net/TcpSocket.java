@@ -1,6 +1,7 @@
 package dev.cascade.jvm.net;
 
 import dev.cascade.engine.HostKernel;
+import dev.cascade.jvm.decode.Conversation;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.process.Descriptors;
@@ -18,6 +19,7 @@ import java.net.BindException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
+import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,7 @@ final class TcpSocket extends IpSocket {
   private static final MethodHandle RESET =
       Internals.method("sun/net/ConnectionResetException", "<init>", String.class);
 
+  private final Conversation conversation;
   private @Nullable Socket connection;
   private @Nullable Backlog backlog;
 
@@ -52,6 +55,7 @@ final class TcpSocket extends IpSocket {
 
   TcpSocket(HostNetwork network, ProcessSockets process) {
     super(network, process);
+    this.conversation = new Conversation(process.decoders);
   }
 
   @Override
@@ -116,11 +120,7 @@ final class TcpSocket extends IpSocket {
 
   private void attach(Socket socket) {
     connection = socket;
-    socket.labelFin(
-        new Label(
-            ":" + serverPort() + "/close",
-            (isServer ? "close from :" : "close to :") + serverPort(),
-            Caption.Role.DRAWN));
+    socket.labelFin(this::finLabel);
     configure();
     socket.onChange(
         () -> {
@@ -235,7 +235,7 @@ final class TcpSocket extends IpSocket {
   public int read(@Nullable Object base, long offset, int length) throws IOException {
     Socket socket = connection();
     if (socket.unreadBytes() > 0 && !isClosing) {
-      return store(GuestThread.current().systemCall(() -> socket.read(length)), base, offset);
+      return store(GuestThread.current().systemCall(() -> receive(socket, length)), base, offset);
     } else if (isClosing || isInputShut || socket.hasGotFin()) {
       return idle(END);
     }
@@ -246,6 +246,12 @@ final class TcpSocket extends IpSocket {
       throw new IOException(failure.message());
     }
     return idle(socket.error() == null ? UNAVAILABLE : END);
+  }
+
+  private byte[] receive(Socket socket, int length) {
+    byte[] bytes = socket.read(length);
+    var unused = conversation.next(bytes, isServer);
+    return bytes;
   }
 
   @Override
@@ -268,25 +274,39 @@ final class TcpSocket extends IpSocket {
 
   private void send(Socket socket, String bytes) {
     int length = bytes.length();
-    Label whole = label(length);
+    Label name = conversation.next(bytes.getBytes(StandardCharsets.ISO_8859_1), !isServer);
+    Label whole = label(name, length, true);
     if (!HostKernel.handOver(
             process.env, socket.peer(), socket.segment(Packet.Part.DATA, bytes, whole))
-        || socket.append(bytes)) {
+        || socket.append(bytes, whole)) {
       return;
     }
     boolean isCut = length > Socket.MSS_BYTES || (length > 1 && process.random.chance(CUT_RATIO));
     int from = isCut ? process.random.nextInt(1, Math.min(length, SEGMENT_BYTES_MAX)) : 0;
     if (isCut) {
-      socket.write(Packet.Part.PIECE, bytes.substring(0, from), label(from));
+      socket.write(Packet.Part.PIECE, bytes.substring(0, from), label(name, from, false));
     }
     for (; from < length; from += SEGMENT_BYTES_MAX) {
       String piece = bytes.substring(from, Math.min(length, from + SEGMENT_BYTES_MAX));
-      socket.write(Packet.Part.DATA, piece, isCut ? label(piece.length()) : whole);
+      socket.write(
+          Packet.Part.DATA,
+          piece,
+          isCut ? label(name, piece.length(), from + piece.length() == length) : whole);
     }
   }
 
-  private Label label(int length) {
-    return label(length, isServer, serverPort());
+  private Label label(@Nullable Label name, int length, boolean endsWrite) {
+    if (name == null) {
+      return label(length, isServer, serverPort());
+    }
+    return endsWrite ? name : name.part();
+  }
+
+  private Label finLabel() {
+    String text = (isServer ? "close from :" : "close to :") + serverPort();
+    return conversation.isDecoded()
+        ? Label.decoded("close", text, Caption.Role.ROUTINE)
+        : new Label(":" + serverPort() + "/close", text, Caption.Role.DRAWN);
   }
 
   private int serverPort() {

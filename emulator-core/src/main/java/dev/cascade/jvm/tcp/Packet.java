@@ -1,5 +1,6 @@
 package dev.cascade.jvm.tcp;
 
+import dev.cascade.engine.DecodedBytes;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
 import dev.cascade.node.ReplyTo;
@@ -7,6 +8,7 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import dev.cascade.random.Hash64;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A packet between two kernels. A connection is named by the request that opened it. */
 public sealed interface Packet extends WireMessage {
@@ -58,7 +60,12 @@ public sealed interface Packet extends WireMessage {
    * @param bytes one character for each byte
    */
   record Segment(End to, Address from, long number, Part part, String bytes, Label frame)
-      implements Connected {
+      implements Connected, DecodedBytes {
+    @Override
+    public @Nullable String cue() {
+      return frame.cue();
+    }
+
     @Override
     public int sizeBytes() {
       return HEADER_BYTES + bytes.length();
@@ -67,7 +74,7 @@ public sealed interface Packet extends WireMessage {
     @Override
     public long bytesHash() {
       // Pekko's own bytes may vary: its gossip lists five or more members by identity hashes.
-      return frame.role() == Caption.Role.DRAWN ? Hash64.of(bytes) : 0;
+      return frame.isDecoded() || frame.role() == Caption.Role.DRAWN ? Hash64.of(bytes) : 0;
     }
 
     @Override

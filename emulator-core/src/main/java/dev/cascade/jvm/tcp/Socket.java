@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,7 +73,7 @@ public final class Socket {
   private final ByteQueue unread = new ByteQueue();
   private int sendBufferBytes = BUFFER_BYTES;
   private int receiveBufferBytes = BUFFER_BYTES;
-  private Label finLabel = Label.NONE;
+  private Supplier<Label> finLabel = () -> Label.NONE;
   private boolean hasWindow;
   private long peerLimit = Long.MAX_VALUE;
   private long sentBytes;
@@ -113,7 +114,7 @@ public final class Socket {
   }
 
   /** Lets diagrams show the end of its stream. */
-  public void labelFin(Label label) {
+  public void labelFin(Supplier<Label> label) {
     finLabel = label;
   }
 
@@ -126,7 +127,7 @@ public final class Socket {
   }
 
   /** Adds bytes to a small segment that has yet to leave; false if there is none. */
-  public boolean append(String bytes) {
+  public boolean append(String bytes, Label label) {
     Segment last = unsent.peekLast();
     if (last == null
         || last.part() != Part.DATA
@@ -137,7 +138,12 @@ public final class Socket {
     unsent.removeLast();
     unsent.add(
         new Segment(
-            last.to(), last.from(), last.number(), Part.DATA, last.bytes() + bytes, last.frame()));
+            last.to(),
+            last.from(),
+            last.number(),
+            Part.DATA,
+            last.bytes() + bytes,
+            last.frame().followedBy(label)));
     return true;
   }
 
@@ -317,7 +323,7 @@ public final class Socket {
               && (!isLocal()
                   || kernel.find(end.other()).filter(other -> !other.hasSentFin).isPresent());
     }
-    write(Part.FIN, "", finLabel);
+    write(Part.FIN, "", finLabel.get());
   }
 
   private boolean isLocal() {

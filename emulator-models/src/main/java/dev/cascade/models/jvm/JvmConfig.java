@@ -43,6 +43,9 @@ public record JvmConfig(
     @JsonPropertyDescription(
             "Port at which the program takes HTTP/1.1 from loads, balancers and calls. If absent, they cannot target it.")
         @Nullable Integer httpPort,
+    @JsonPropertyDescription(
+            "Classes in --models that implement Decoder. They name the messages of further protocols, for diagrams and the fault search.")
+        List<String> decoders,
     @JsonPropertyDescription("Cores of each host, by which the program sizes its pools.")
         @JsonProperty(defaultValue = "2")
         int cores,
@@ -110,6 +113,7 @@ public record JvmConfig(
       throw new IllegalArgumentException(
           "The httpPort (%s) must be from 1 to 65535. Maybe 8080?".formatted(httpPort));
     }
+    decoders = List.copyOf(decoders);
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (%s) must be at least 1.".formatted(cores));
     }

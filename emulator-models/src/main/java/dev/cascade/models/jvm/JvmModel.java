@@ -3,6 +3,7 @@ package dev.cascade.models.jvm;
 import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.Installation;
+import dev.cascade.jvm.decode.Decoders;
 import dev.cascade.jvm.os.JarContents;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
@@ -106,6 +107,13 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
   @Override
   public void check(String entry, JvmConfig config, Surroundings others) {
     jars().check(config, (where, message) -> others.problem(entry, where, message));
+    for (String decoder : config.decoders()) {
+      try {
+        var unused = Decoders.load(decoder, test);
+      } catch (IllegalArgumentException wrong) {
+        others.problem(entry, decoder, String.valueOf(wrong.getMessage()));
+      }
+    }
   }
 
   @Override

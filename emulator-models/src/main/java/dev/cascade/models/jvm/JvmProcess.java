@@ -6,6 +6,8 @@ import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.jvm.Launcher;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.jvm.decode.Decoders;
 import dev.cascade.jvm.disk.ProcessFiles;
 import dev.cascade.jvm.driver.DriverCalls;
 import dev.cascade.jvm.driver.ProgramException;
@@ -236,6 +238,11 @@ final class JvmProcess implements GuestJvm.Observer {
     GuestJvm jvm = launcher.jvm();
     jvm.part(ProcessSockets.class)
         .onListen(port -> signGivenIf(sign -> Objects.equals(sign.port(), port)));
+    jvm.part(ProcessSockets.class)
+        .decodeWith(
+            config.decoders().stream()
+                .<Class<? extends Decoder>>map(name -> Decoders.load(name, model.test()))
+                .toList());
     jvm.add(new DriverCalls(env, model.test(), this::withdraw));
     try {
       jvm.part(ProcessFiles.class).install(filled(config.files()));

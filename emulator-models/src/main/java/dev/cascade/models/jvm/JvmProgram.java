@@ -1,5 +1,6 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Action;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.JoinHost;
@@ -123,6 +124,11 @@ public final class JvmProgram {
    */
   public JvmProgram httpPort(int port) {
     return with(copy().httpPort(port));
+  }
+
+  /** Adds a decoder that names the messages which this program sends. Give it to its peers too. */
+  public JvmProgram decoding(Class<? extends Decoder> decoder) {
+    return with(copy().decoders(plus(config.decoders(), List.of(decoder.getName()))));
   }
 
   /** Sets the cores of each host, 2 by default. */

@@ -1,0 +1,133 @@
+package dev.cascade.models.jvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.fault.FaultKind;
+import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunOptions;
+import dev.cascade.run.RunResult;
+import dev.cascade.testkit.EmulationAssertions;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("incident")
+class DecoderScenarioTest {
+  /** Messages of a length and a word. */
+  static final class Words implements Decoder {
+    @Override
+    public Message decode(ByteBuffer bytes, boolean isFromClient) {
+      if (bytes.get() != 0) {
+        return null;
+      }
+      byte[] word = new byte[bytes.get()];
+      bytes.get(word);
+      return new Message(bytes.position(), new String(word, StandardCharsets.UTF_8));
+    }
+  }
+
+  static final class Broken implements Decoder {
+    @Override
+    public Message decode(ByteBuffer bytes, boolean isFromClient) {
+      return new Message(0, "empty");
+    }
+  }
+
+  /** The second host posts an order from a file, and then announces it on another connection. */
+  static void shop() throws Exception {
+    if (Driver.number() == 1) {
+      AtomicBoolean isStored = new AtomicBoolean();
+      HttpServer server = HttpServer.create(new InetSocketAddress(7001), 0);
+      server.createContext(
+          "/",
+          exchange -> {
+            isStored.set(exchange.getRequestBody().readAllBytes().length > 0);
+            exchange.sendResponseHeaders(201, 0);
+            exchange.close();
+          });
+      server.start();
+      InputStream news = new ServerSocket(7000).accept().getInputStream();
+      if (news.readNBytes(12).length == 5 && isStored.get()) {
+        throw new AssertionError("not announced");
+      }
+      return;
+    }
+    Thread.sleep(5000);
+    DataOutputStream news = new DataOutputStream(new Socket("app-1", 7000).getOutputStream());
+    SocketChannel http = SocketChannel.open(new InetSocketAddress("app-1", 7001));
+    http.write(
+        Stream.of(
+                "POST /orders/17?key=secret HTTP/1.1\r\n",
+                "Connection: close\r\nContent-Length: 100000\r\n\r\n")
+            .map(StandardCharsets.UTF_8::encode)
+            .toArray(ByteBuffer[]::new));
+    FileChannel.open(Files.write(Path.of("order"), new byte[100_000])).transferTo(0, 100_000, http);
+    var unused = http.socket().getInputStream().readAllBytes();
+    news.writeUTF("<b>");
+    news.writeUTF("ORDER");
+  }
+
+  private static JvmProgram program() {
+    return Programs.of(2, DecoderScenarioTest.class, "shop");
+  }
+
+  @Test
+  void namesCueFaultsAndLabelTheDiagram() throws IOException {
+    Emulation emulation = Programs.emulation(program().decoding(Words.class));
+    String failure =
+        Programs.failureOf(
+            () ->
+                EmulationAssertions.assertThat(emulation)
+                    .under(FaultKind.kills("app-2"))
+                    .holdsIn(200));
+    assertThat(failure).contains("not announced", "app-2 sends ORDER to app-1");
+    assertThat(
+            Files.readString(
+                Path.of(URI.create(failure.substring(failure.lastIndexOf("file:")).strip()))))
+        .contains("201 to POST /orders/17", "&lt;b&gt;")
+        .doesNotContain("secret");
+  }
+
+  @Test
+  void hashDependsOnNeitherShardsNorNames() {
+    RunResult named =
+        Programs.emulation(program().decoding(Words.class))
+            .options(RunOptions.DEFAULT.shards(3).checked(true))
+            .run();
+    assertThat(named.end().failure()).isNull();
+    assertThat(named.recording().traceHash())
+        .isEqualTo(Programs.emulation(program()).run().recording().traceHash());
+  }
+
+  @Test
+  void throwingDecoderFailsTheRunAndIsNoFind() {
+    var failure = Programs.emulation(program().decoding(Broken.class)).run().end().failure();
+    assertThat(CannotEmulateException.caused(failure)).isTrue();
+    assertThat(failure.message().replaceAll("\\s+", " "))
+        .contains("Broken) failed on", "size (0)", "(DecoderScenarioTest.java:");
+  }
+
+  @Test
+  void rejectsAbstractDecoder() {
+    assertThatThrownBy(() -> Programs.emulation(program().decoding(Decoder.class)).run())
+        .hasMessageContaining("concrete class");
+  }
+}
