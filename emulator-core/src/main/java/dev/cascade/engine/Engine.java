@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.census.Census;
 import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.check.ThreadNames;
 import dev.cascade.engine.host.CpuUse;
 import dev.cascade.engine.parallel.Prospect;
 import dev.cascade.engine.parallel.ThreadTime;
@@ -271,6 +272,14 @@ public final class Engine implements AutoCloseable {
     return team.all(new Order.FindOutages(quietFromNanos, nowNanos)).stream()
         .flatMap(part -> part.programs().stream())
         .sorted(Comparator.comparing(ProgramLife.Outage::process))
+        .toList();
+  }
+
+  /** The names of the threads of whole programs. */
+  public List<ThreadNames.OfHost> threadNames() {
+    return team.all(new Order.ListThreads()).stream()
+        .flatMap(part -> part.hosts().stream())
+        .sorted(Comparator.comparing(ThreadNames.OfHost::process))
         .toList();
   }
 

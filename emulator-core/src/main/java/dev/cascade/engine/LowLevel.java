@@ -20,6 +20,15 @@ public interface LowLevel {
 
   Storage storage();
 
+  /** The CPU time of this actor, with its unfinished work. */
+  long ownCpuNanos();
+
+  /** Waives the rest of the cost that this actor is serving, so that its core is free at once. */
+  void waiveCost();
+
+  /** The cores of this host that faults take now. */
+  double faultCores();
+
   /** The host's disk, for a process that brings its own file system. */
   interface Storage {
     /** Returns the machine's files, which its first caller creates. */

@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.census.Census;
 import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.check.ThreadNames;
 import dev.cascade.engine.parallel.ThreadTime;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
@@ -181,6 +182,26 @@ public sealed interface Order<A extends Record> {
     @Override
     public Class<Outages> answer() {
       return Outages.class;
+    }
+  }
+
+  /** The threads of whole programs. */
+  record ProgramThreads(List<ThreadNames.OfHost> hosts) {}
+
+  /** Asks at the end of a run which threads the costs of programs have matched. */
+  record ListThreads() implements Order<ProgramThreads> {
+    @Override
+    public ProgramThreads perform(ShardGroup group) {
+      return new ProgramThreads(
+          group.shards().stream()
+              .flatMap(shard -> shard.inspection().programs().entrySet().stream())
+              .map(life -> life.getValue().threads().of(life.getKey()))
+              .toList());
+    }
+
+    @Override
+    public Class<ProgramThreads> answer() {
+      return ProgramThreads.class;
     }
   }
 

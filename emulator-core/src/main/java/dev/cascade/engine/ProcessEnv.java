@@ -665,6 +665,23 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel {
   }
 
   @Override
+  public long ownCpuNanos() {
+    return queue.cpuNanos();
+  }
+
+  @Override
+  public void waiveCost() {
+    if (isAlive()) {
+      queue.waiveCost();
+    }
+  }
+
+  @Override
+  public double faultCores() {
+    return host.cpu().faultCores();
+  }
+
+  @Override
   public boolean isHalted() {
     return !isAlive();
   }

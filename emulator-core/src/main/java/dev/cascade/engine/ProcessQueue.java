@@ -543,6 +543,13 @@ final class ProcessQueue
     shard.submit(this);
   }
 
+  void waiveCost() {
+    if (state == State.SERVING && service != null) {
+      service.cancel();
+      served();
+    }
+  }
+
   // ---- faults
 
   /** Stops or resumes taking messages, as SIGSTOP does; the mailbox goes on filling. */

@@ -26,6 +26,7 @@ import dev.cascade.jvm.hook.MethodReferences;
 import dev.cascade.jvm.jdk.ChanceHooks;
 import dev.cascade.jvm.jdk.ClockHooks;
 import dev.cascade.jvm.jdk.CollectorHooks;
+import dev.cascade.jvm.jdk.CostHooks;
 import dev.cascade.jvm.jdk.DescriptorHooks;
 import dev.cascade.jvm.jdk.IndirectCallHooks;
 import dev.cascade.jvm.jdk.ManagementHooks;
@@ -88,6 +89,7 @@ public final class Installation implements ClassFileTransformer {
           // Threads
           ThreadHooks.class,
           MonitorHooks.class,
+          CostHooks.class,
           // Files
           DescriptorHooks.class,
           FileGuards.class,

@@ -11,6 +11,7 @@ import dev.cascade.engine.check.Invariants;
 import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.check.ProgramLife.Outage;
+import dev.cascade.engine.check.ThreadNames;
 import dev.cascade.engine.check.Usage;
 import dev.cascade.engine.check.Usages;
 import dev.cascade.fault.FaultSpace;
@@ -55,6 +56,7 @@ final class Checking {
   private final long bytesHash;
   private final List<String> unwatchedCalls;
   private final List<Outage> outages;
+  private final List<ThreadNames.OfHost> threads;
 
   Checking(Scenario scenario, Engine engine, long quietFromNanos, long endNanos) {
     Timing timing = scenario.timing();
@@ -71,6 +73,7 @@ final class Checking {
                 .progressBound(timing.measured())
                 .toNanos(),
             endNanos);
+    this.threads = Design.runsPrograms(scenario) ? engine.threadNames() : List.of();
     this.outages =
         Design.runsPrograms(scenario) ? engine.outages(liveness.quietFromNanos()) : List.of();
   }
@@ -81,18 +84,31 @@ final class Checking {
     return outages.stream()
         .filter(outage -> !outage.hasRun() && (isSearch || outage.hasFailed()))
         .min(Comparator.comparing(outage -> !outage.hasFailed())) // the others may wait for it
-        .map(
-            outage -> {
-              String message = "The program never starts. " + outage.reason();
-              return new RunFailure(
-                  RunFailure.Kind.MODEL,
-                  liveness.endNanos(),
-                  outage.process().toString(),
-                  message,
-                  List.of(),
-                  new CannotEmulateException(new IllegalStateException(message)));
-            })
+        .map(outage -> refusal(outage.process(), "The program never starts. " + outage.reason()))
         .orElse(null);
+  }
+
+  /** Returns the failure of a run in which a cost matched no thread. That is no find either. */
+  @Nullable RunFailure unmatchedCost() {
+    return threads.stream()
+        .flatMap(
+            host ->
+                host
+                    .problemAmong(threads)
+                    .map(problem -> refusal(host.process(), problem))
+                    .stream())
+        .findFirst()
+        .orElse(null);
+  }
+
+  private RunFailure refusal(Address process, String message) {
+    return new RunFailure(
+        RunFailure.Kind.MODEL,
+        liveness.endNanos(),
+        process.toString(),
+        message,
+        List.of(),
+        new CannotEmulateException(new IllegalStateException(message)));
   }
 
   /** Without faults to survive, no check asks for recovery. */

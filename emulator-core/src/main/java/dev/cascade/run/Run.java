@@ -489,6 +489,10 @@ public final class Run implements AutoCloseable {
     Checks checks =
         checking.checks(failure, ending != null && ending.isWhole(), method.drawn(), series);
     failure = Checking.failure(checks, failure);
+    if (failure == null
+        && ending == Ending.COMPLETED) { // a violation may be why a thread is missing
+      failure = checking.unmatchedCost();
+    }
     if (!checks.with(Checks.Outcome.VIOLATED).isEmpty() && ending == null) {
       judges.cutShort(occurrences());
     } else if (Design.runsPrograms(scenario)) {

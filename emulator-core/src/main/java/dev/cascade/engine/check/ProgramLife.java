@@ -16,6 +16,7 @@ public final class ProgramLife {
    */
   private static final long MARGIN_NANOS = 1_000_000_000;
 
+  private final ThreadNames threads = new ThreadNames();
   private BooleanSupplier isHalted = () -> true;
   private @Nullable Failure last;
   private long startNanos = -1;
@@ -41,6 +42,10 @@ public final class ProgramLife {
   /** Names the process that runs the program now. */
   public void runBy(BooleanSupplier halted) {
     isHalted = halted;
+  }
+
+  public ThreadNames threads() {
+    return threads;
   }
 
   public void started(long nowNanos) {

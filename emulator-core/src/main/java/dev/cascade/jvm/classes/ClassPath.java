@@ -48,9 +48,10 @@ public final class ClassPath {
   /** The times of the class files that were read from folders. */
   private final Map<File, Long> times = new ConcurrentHashMap<>();
 
+  private final Map<String, Optional<String>> costProblems = new ConcurrentHashMap<>();
   private final URLClassLoader finder;
   private final List<Long> stamps;
-  private final Map<List<String>, SharedClasses> shared = new LinkedHashMap<>();
+  private final Map<List<List<String>>, SharedClasses> shared = new LinkedHashMap<>();
 
   /**
    * One element of the class path.
@@ -85,7 +86,7 @@ public final class ClassPath {
     /** Rewrites it for a fresh loader; another agent may have changed it first. */
     synchronized byte[] rewrite(byte[] file) {
       if (!Arrays.equals(file, given)) {
-        rewritten = ProgramRewriter.rewrite(file, null, false);
+        rewritten = ProgramRewriter.rewrite(file, null, false, List.of());
         given = Arrays.equals(file, bytes) ? bytes : file;
       }
       return rewritten;
@@ -189,8 +190,17 @@ public final class ClassPath {
     return List.copyOf(sources.keySet());
   }
 
+  List<Source> sources() {
+    return List.copyOf(sources.values());
+  }
+
   public boolean hasClass(String name) {
     return find(name.replace('.', '/')) != null;
+  }
+
+  /** Returns why a method cannot have a cost here, with a suggestion; empty if it can. */
+  public Optional<String> problemOfCost(String method) {
+    return costProblems.computeIfAbsent(method, new MethodSearch(this)::problemOf);
   }
 
   /** Whether it has a class whose code calls one of some methods of another. */
@@ -258,9 +268,9 @@ public final class ClassPath {
     return found;
   }
 
-  /** A package stays open to a loader, so each list of those has its own. */
+  /** A loader keeps its open packages and its methods with costs, so each choice has its own. */
   synchronized SharedClasses shared(
-      List<String> opens, Function<SharedClasses, ProgramLoader> loader) {
-    return shared.computeIfAbsent(opens, any -> new SharedClasses(this, loader));
+      List<String> opens, List<String> costed, Function<SharedClasses, ProgramLoader> loader) {
+    return shared.computeIfAbsent(List.of(opens, costed), any -> new SharedClasses(this, loader));
   }
 }

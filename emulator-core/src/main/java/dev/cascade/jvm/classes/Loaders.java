@@ -1,5 +1,6 @@
 package dev.cascade.jvm.classes;
 
+import dev.cascade.jvm.hook.CostedMethods;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.hook.JdkStatics;
@@ -40,12 +41,15 @@ public final class Loaders {
    *
    * @param api the class of Cascade that drivers call
    * @param opens as in a {@code Launch}
+   * @param costed the names of the methods that have a cost
    */
-  public Loaders(ClassPath path, boolean isShared, Class<?> api, List<String> opens) {
+  public Loaders(
+      ClassPath path, boolean isShared, Class<?> api, List<String> opens, List<String> costed) {
     this.system =
         isShared
-            ? path.shared(opens, shared -> new ProgramLoader(path, shared, api)).loader
-            : new ProgramLoader(path, null, api);
+            ? path.shared(opens, costed, shared -> new ProgramLoader(path, shared, api, costed))
+                .loader
+            : new ProgramLoader(path, null, api, costed);
     this.opens = opens;
     open(system);
   }
@@ -114,7 +118,9 @@ public final class Loaders {
       return rewriteOwn(file);
     } else if (program.shared != null) {
       program.shared.add(name, file);
-      return ProgramRewriter.rewrite(file, program.shared, true);
+      return ProgramRewriter.rewrite(file, program.shared, true, program.costed);
+    } else if (CostedMethods.areIn(name, program.costed)) { // the cache serves all programs
+      return ProgramRewriter.rewrite(file, null, false, program.costed);
     }
     ClassPath.ClassFile stored = program.path.find(name);
     return stored == null ? rewriteOwn(file) : stored.rewrite(file);
@@ -122,7 +128,7 @@ public final class Loaders {
 
   /** Rewrites a class that only the calling process has. */
   static byte[] rewriteOwn(byte[] file) {
-    return ProgramRewriter.rewrite(
-        file, GuestJvm.current().part(Loaders.class).system.shared, false);
+    ProgramLoader system = GuestJvm.current().part(Loaders.class).system;
+    return ProgramRewriter.rewrite(file, system.shared, false, system.costed);
   }
 }

@@ -12,6 +12,7 @@ import java.security.CodeSource;
 import java.security.SecureClassLoader;
 import java.util.Collections;
 import java.util.Enumeration;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
@@ -27,13 +28,17 @@ final class ProgramLoader extends SecureClassLoader implements Origins.Isolated 
   /** Null if it serves one process. */
   final @Nullable SharedClasses shared;
 
+  /** The names of the methods that have a cost. */
+  final List<String> costed;
+
   private final Class<?> api;
 
-  ProgramLoader(ClassPath path, @Nullable SharedClasses shared, Class<?> api) {
+  ProgramLoader(ClassPath path, @Nullable SharedClasses shared, Class<?> api, List<String> costed) {
     super(getPlatformClassLoader());
     this.path = path;
     this.shared = shared;
     this.api = api;
+    this.costed = costed;
     clearAssertionStatus();
     IdentityHashes.stampWith(this, 1);
     IdentityHashes.stampWith(getUnnamedModule(), 2);

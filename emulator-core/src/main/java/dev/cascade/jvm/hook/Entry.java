@@ -19,6 +19,7 @@ enum Entry {
   LEAVE_IF_DEAD("leaveIfDead", "()V"),
   LOOP("loop", "()V"),
   SPIN("spin", "()V"),
+  PAY("payForCall", "(Ljava/lang/String;)V"),
   READS_CLOCK("readsClock", "()V"),
   CREATED("createdWithoutConstructor", "(Ljava/lang/Object;)V"),
   ACCESS_MEMORY("accessMemory", "(Ljava/lang/Object;JJ)V"),

@@ -2,6 +2,7 @@ package dev.cascade.jvm.hook;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.objectweb.asm.ClassWriter;
@@ -58,7 +59,7 @@ public final class NativeCallers {
         owner,
         target.getName(),
         descriptor);
-    byte[] file = ProgramRewriter.rewrite(type.toByteArray(), null, false);
+    byte[] file = ProgramRewriter.rewrite(type.toByteArray(), null, false, List.of());
     try {
       return MethodHandles.lookup()
           .defineHiddenClass(file, true)

@@ -72,12 +72,15 @@ public final class ProgramRewriter {
    *
    * @param sharing null if the process has loaded all its classes anew
    * @param isShared false for a class of one of the program's own loaders
+   * @param costed the names of the methods that have a cost
    */
-  public static byte[] rewrite(byte[] file, @Nullable Sharing sharing, boolean isShared) {
+  public static byte[] rewrite(
+      byte[] file, @Nullable Sharing sharing, boolean isShared, List<String> costed) {
     ClassReader reader = new ClassReader(file);
     Set<String> tooLarge = new LinkedHashSet<>();
     while (true) {
       ClassNode type = Body.read(reader);
+      CostedMethods.addCalls(type, costed);
       if (isShared) {
         StaticLayout.assignFirstValues(type);
       }

@@ -7,19 +7,19 @@ import com.sun.management.VMOption;
 import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.process.Costs;
 import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Launch;
 import dev.cascade.jvm.process.Outside;
 import java.lang.reflect.Array;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The beans of the runtime and the operating system. Code takes no time, so there is no load. */
+/** The beans of the runtime and the operating system. A program without costs sees no load. */
 @Confines({
   "sun/management/VMManagementImpl",
   "com/sun/management/internal/OperatingSystemImpl",
@@ -83,7 +83,6 @@ public final class ManagementHooks {
         VM + "getTotalClassCount",
         VM + "getUnloadedClassCount",
         VM + "getTotalCompileTime",
-        SYSTEM + "getProcessCpuTime0",
         SYSTEM + "getFreeSwapSpaceSize0",
         SYSTEM + "getTotalSwapSpaceSize0"
       })
@@ -91,20 +90,37 @@ public final class ManagementHooks {
     return 0;
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {
-        "sun/management/BaseOperatingSystemImpl.getSystemLoadAverage",
-        SYSTEM + "getCpuLoad",
-        SYSTEM + "getProcessCpuLoad"
-      })
-  public static double load() {
-    return 0;
+  @Hook(at = INSTEAD, of = SYSTEM + "getProcessCpuTime0")
+  public static long cpuNanos() {
+    Costs costs = GuestJvm.current().costs();
+    return costs == null ? 0 : costs.cpuNanos();
+  }
+
+  @Hook(at = INSTEAD, of = SYSTEM + "getProcessCpuLoad")
+  public static double processLoad() {
+    Costs costs = GuestJvm.current().costs();
+    return costs == null ? 0 : costs.load().ofProcess(costs.cpuNanos());
+  }
+
+  @Hook(at = INSTEAD, of = SYSTEM + "getCpuLoad")
+  public static double hostLoad() {
+    Costs costs = GuestJvm.current().costs();
+    return costs == null ? 0 : costs.load().ofHost(costs.cpuNanos());
+  }
+
+  @Hook(at = INSTEAD, of = "sun/management/BaseOperatingSystemImpl.getSystemLoadAverage")
+  public static double loadAverage() {
+    return averages()[0];
+  }
+
+  private static double[] averages() {
+    Costs costs = GuestJvm.current().costs();
+    return costs == null ? new double[3] : costs.load().averages();
   }
 
   @Hook(at = INSTEAD, of = "jdk/internal/misc/Unsafe.getLoadAverage0")
   public static int loadAverages(Object unsafe, double[] loads, int count) {
-    Arrays.fill(loads, 0, count, load());
+    System.arraycopy(averages(), 0, loads, 0, count);
     return count;
   }
 

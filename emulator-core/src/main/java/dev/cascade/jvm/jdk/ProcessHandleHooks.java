@@ -61,7 +61,7 @@ public final class ProcessHandleHooks {
     UNSAFE.putReference(info, offset(info, "arguments"), arguments.toArray(String[]::new));
     UNSAFE.putReference(info, offset(info, "user"), "root");
     UNSAFE.putLong(info, offset(info, "startTime"), ManagementHooks.startMillis());
-    UNSAFE.putLong(info, offset(info, "totalTime"), 0);
+    UNSAFE.putLong(info, offset(info, "totalTime"), ManagementHooks.cpuNanos());
   }
 
   @Hook(at = INSTEAD, of = "com/sun/security/auth/module/UnixSystem.getUnixInfo", until = 25)

@@ -5,6 +5,7 @@ import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.process.Costs;
 import dev.cascade.jvm.process.Deadlocks;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
@@ -39,7 +40,7 @@ public final class ThreadBeanHooks {
 
   private static Stream<GuestThread> threads() {
     return GuestJvm.current().threads().all().stream()
-        .filter(one -> !ThreadHooks.isVirtual(one.thread()));
+        .filter(one -> !Threads.isVirtual(one.thread()));
   }
 
   private static Optional<GuestThread> find(long id) {
@@ -95,22 +96,26 @@ public final class ThreadBeanHooks {
   /** The id 0 stands for the caller, and the result -1 for an unknown thread. */
   @Hook(
       at = INSTEAD,
-      of = {
-        BEAN + "getThreadTotalCpuTime0",
-        BEAN + "getThreadUserCpuTime0",
-        BEAN + "getThreadAllocatedMemory0"
-      })
+      of = {BEAN + "getThreadTotalCpuTime0", BEAN + "getThreadUserCpuTime0"})
+  public static long cpuNanos(long id) {
+    return (id == 0 ? Optional.of(GuestThread.current()) : find(id))
+        .map(Costs::cpuNanosOf)
+        .orElse(-1L);
+  }
+
+  @Hook(at = INSTEAD, of = BEAN + "getThreadAllocatedMemory0")
   public static long usage(long id) {
     return id == 0 || find(id).isPresent() ? 0 : -1;
   }
 
   @Hook(
       at = INSTEAD,
-      of = {
-        BEAN + "getThreadTotalCpuTime1",
-        BEAN + "getThreadUserCpuTime1",
-        BEAN + "getThreadAllocatedMemory1"
-      })
+      of = {BEAN + "getThreadTotalCpuTime1", BEAN + "getThreadUserCpuTime1"})
+  public static void cpuNanosOfAll(long[] ids, long[] results) {
+    Arrays.setAll(results, i -> cpuNanos(ids[i]));
+  }
+
+  @Hook(at = INSTEAD, of = BEAN + "getThreadAllocatedMemory1")
   public static void usages(long[] ids, long[] results) {
     Arrays.setAll(results, i -> usage(ids[i]));
   }

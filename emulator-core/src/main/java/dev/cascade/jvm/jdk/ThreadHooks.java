@@ -67,7 +67,7 @@ public final class ThreadHooks {
       throw GuestJvm.current().refuseForeign("thread");
     }
     GuestJvm.current().threads().start(thread);
-    if (!isVirtual(thread)) {
+    if (!Threads.isVirtual(thread)) {
       GuestJvm.current().part(ThreadBeanHooks.class).countStart();
     }
   }
@@ -104,12 +104,8 @@ public final class ThreadHooks {
   public static Thread[] allThreads() {
     return GuestJvm.current().threads().all().stream()
         .map(GuestThread::thread)
-        .filter(one -> !isVirtual(one))
+        .filter(one -> !Threads.isVirtual(one))
         .toArray(Thread[]::new);
-  }
-
-  static boolean isVirtual(Thread thread) {
-    return thread.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread");
   }
 
   @Hook(at = INSTEAD, of = THREAD + "dumpThreads")

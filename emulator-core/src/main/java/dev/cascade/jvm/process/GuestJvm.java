@@ -29,6 +29,7 @@ public final class GuestJvm {
   private final Long2LongHashMap draws = new Long2LongHashMap(-1);
   private final List<Object> parts = new ArrayList<>();
   private final List<Runnable> endings = new ArrayList<>();
+  private @Nullable Costs costs;
   private @Nullable Throwable failure;
   private @Nullable Integer status;
   private long readNanos;
@@ -85,6 +86,17 @@ public final class GuestJvm {
 
   public Threads threads() {
     return threads;
+  }
+
+  /** Gives it costs, before its first turn. */
+  public void charge(List<Costs.Rule> rules, CpuThreads cpu) {
+    costs = new Costs(this, rules, cpu);
+    onEnd(cpu::cancelAll);
+  }
+
+  /** Returns null if all its code is free. */
+  public @Nullable Costs costs() {
+    return costs;
   }
 
   public Monitors monitors() {

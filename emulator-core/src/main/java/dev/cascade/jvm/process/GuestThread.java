@@ -44,6 +44,7 @@ public final class GuestThread {
 
   final HeldMonitors held = new HeldMonitors();
   @Nullable Carrier carrier;
+  Costs.@Nullable Account account;
   Timers.@Nullable Timer nextTurn;
   long deadlineNanos = NEVER;
   boolean isWoken;
@@ -105,6 +106,10 @@ public final class GuestThread {
   void live() {
     try {
       try {
+        Costs costs = jvm.costs();
+        if (costs != null) {
+          costs.payForInput(this, 1);
+        }
         thread.run();
       } catch (Throwable thrown) {
         reportUncaught(thrown);

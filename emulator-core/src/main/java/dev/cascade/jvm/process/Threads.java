@@ -50,6 +50,10 @@ public final class Threads {
     return UNSAFE.getLong(thread, ID);
   }
 
+  public static boolean isVirtual(Thread thread) {
+    return thread.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread");
+  }
+
   public long newId() {
     return nextId++;
   }
@@ -116,6 +120,11 @@ public final class Threads {
             () -> turn(thread));
   }
 
+  /** Lets a thread go on that has paid a cost. It has not slept, so it needs no wake-up. */
+  void continueAfter(GuestThread thread, long nanos) {
+    thread.nextTurn = timers.after(nanos, () -> turn(thread));
+  }
+
   private void turn(GuestThread thread) {
     if (jvm.isHalted()) {
       return;
@@ -127,6 +136,9 @@ public final class Threads {
       resume(thread);
       woken.forEach(one -> plan(one, 0));
       woken.clear();
+      if (thread.account != null) {
+        thread.account.afterTurn();
+      }
       if (thread.isDone) {
         ended(thread);
       } else {

@@ -179,6 +179,19 @@ final class Jars {
     if (!config.upgradeTo().isEmpty()) {
       check(config, true, problems);
     }
+    for (String method : JvmCosts.methodsOf(config)) {
+      try {
+        open(config, false)
+            .problemOfCost(method)
+            .filter(
+                any ->
+                    config.upgradeTo().isEmpty()
+                        || open(config, true).problemOfCost(method).isPresent())
+            .ifPresent(problem -> problems.accept(method, problem));
+      } catch (IllegalArgumentException wrongJars) {
+        return; // reported above
+      }
+    }
   }
 
   private void check(JvmConfig config, boolean isUpgraded, BiConsumer<String, String> problems) {

@@ -46,9 +46,11 @@ public record JvmConfig(
     @JsonPropertyDescription(
             "Classes in --models that implement Decoder. They name the messages of further protocols, for diagrams and the fault search.")
         List<String> decoders,
-    @JsonPropertyDescription("Cores of each host, by which the program sizes its pools.")
+    @JsonPropertyDescription("Cores of each host, which size the pools and serve the costs.")
         @JsonProperty(defaultValue = "2")
         int cores,
+    @JsonPropertyDescription("Costs of methods and threads. Other code takes no time.")
+        List<CostRule> costs,
     @JsonPropertyDescription(DiskSpace.DESCRIPTION) @Nullable DiskSpace diskSpace,
     @JsonPropertyDescription(
             "Time from an exit with an error, or in a rolling restart, until the next start.")
@@ -114,6 +116,7 @@ public record JvmConfig(
           "The httpPort (%s) must be from 1 to 65535. Maybe 8080?".formatted(httpPort));
     }
     decoders = List.copyOf(decoders);
+    costs = List.copyOf(costs);
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (%s) must be at least 1.".formatted(cores));
     }

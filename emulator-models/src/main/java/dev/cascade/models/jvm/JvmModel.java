@@ -25,6 +25,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An unchanged JVM program on each host of an entry. */
@@ -161,7 +162,7 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
 
   @Override
   public List<MetricInfo> metrics() {
-    return JvmReports.METRICS;
+    return Stream.concat(JvmReports.METRICS.stream(), JvmCosts.METRICS.stream()).toList();
   }
 
   @Override

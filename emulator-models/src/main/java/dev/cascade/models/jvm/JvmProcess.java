@@ -77,6 +77,7 @@ final class JvmProcess implements GuestJvm.Observer {
   private final JvmConfig config;
   private final JvmModel model;
   private final JvmReports reports;
+  private final JvmCosts costs;
   private final ProgramLife life;
   private final Timers timers;
   private final StartOrder startOrder;
@@ -90,6 +91,7 @@ final class JvmProcess implements GuestJvm.Observer {
     this.model = model;
     this.reports = new JvmReports(env, model.lines());
     this.life = ((LowLevel) env).life();
+    this.costs = new JvmCosts(env, config);
     this.timers = new Timers(env);
     this.startOrder = new StartOrder(env, timers, awaited);
   }
@@ -232,7 +234,11 @@ final class JvmProcess implements GuestJvm.Observer {
             env,
             launch,
             new Loaders(
-                path, config.classes() == JvmConfig.Classes.SHARED, Driver.class, config.opens()),
+                path,
+                config.classes() == JvmConfig.Classes.SHARED,
+                Driver.class,
+                config.opens(),
+                JvmCosts.methodsOf(config)),
             this);
 
     GuestJvm jvm = launcher.jvm();
@@ -243,6 +249,7 @@ final class JvmProcess implements GuestJvm.Observer {
             config.decoders().stream()
                 .<Class<? extends Decoder>>map(name -> Decoders.load(name, model.test()))
                 .toList());
+    costs.applyTo(jvm);
     jvm.add(new DriverCalls(env, model.test(), this::withdraw));
     try {
       jvm.part(ProcessFiles.class).install(filled(config.files()));

@@ -2,6 +2,7 @@ package dev.cascade.models.jvm;
 
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Action;
+import dev.cascade.node.Cost;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.JoinHost;
 import dev.cascade.node.RollingRestart;
@@ -134,6 +135,26 @@ public final class JvmProgram {
   /** Sets the cores of each host, 2 by default. */
   public JvmProgram cores(int cores) {
     return with(copy().cores(cores));
+  }
+
+  /**
+   * Gives each call of a method a cost, which the calling thread spends before the method's body.
+   *
+   * @param method such as {@code com.example.Shop.price}, or {@code com.example.Shop.price(String,
+   *     int)} for one overload
+   */
+  public JvmProgram cost(String method, Cost cost) {
+    return with(copy().costs(plus(config.costs(), List.of(CostRule.of(method, null, cost)))));
+  }
+
+  /**
+   * Gives some threads a cost for their start, and for each task, element of a blocking queue or
+   * ready channel that they take.
+   *
+   * @param thread a name in which * stands for any text, such as {@code http-nio-*-exec-*}
+   */
+  public JvmProgram threadCost(String thread, Cost cost) {
+    return with(copy().costs(plus(config.costs(), List.of(CostRule.of(null, thread, cost)))));
   }
 
   /** Limits the disk of each host, so that it can fill up. */

@@ -1,0 +1,257 @@
+package dev.cascade.models.jvm;
+
+import com.sun.management.OperatingSystemMXBean;
+import com.sun.net.httpserver.HttpServer;
+import dev.cascade.history.Invocation;
+import java.io.File;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.channels.Pipe;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.jar.JarInputStream;
+
+/**
+ * Small programs with costs. Each begins at 2 s, and prints its times in hundredths of a second.
+ */
+final class CostPrograms {
+  private static long startNanos;
+
+  private CostPrograms() {}
+
+  /** It has a bridge, and an overload. */
+  public static class Job implements Supplier<String> {
+    @Override
+    public String get() {
+      return "";
+    }
+
+    synchronized void get(String[] names, int count) {}
+  }
+
+  static final class Heir extends Job {}
+
+  interface Plan {
+    void follow();
+  }
+
+  private static void begin() throws InterruptedException {
+    Thread.sleep(Math.max(0, 2000 - System.currentTimeMillis() % 60_000));
+    startNanos = System.nanoTime();
+  }
+
+  private static void say(Object value) {
+    System.out.println("> " + value);
+  }
+
+  private static void sayNanos(long nanos) {
+    say(Math.round(nanos / 1e7));
+  }
+
+  private static void sayTime() {
+    sayNanos(System.nanoTime() - startNanos);
+  }
+
+  private static void work() {
+    Supplier<String> job = new Job();
+    var unused = job.get();
+  }
+
+  private static void fourTimes(ExecutorService pool, Runnable task) throws Exception {
+    begin();
+    for (int i = 0; i < 4; i++) {
+      pool.execute(
+          () -> {
+            task.run();
+            sayTime();
+          });
+    }
+    Thread.sleep(20_000);
+    pool.shutdown();
+  }
+
+  static void parallel() throws Exception {
+    fourTimes(Executors.newCachedThreadPool(), CostPrograms::work);
+  }
+
+  static void pooled() throws Exception {
+    fourTimes(Executors.newFixedThreadPool(1), CostPrograms::work);
+  }
+
+  static void scheduled() throws Exception {
+    fourTimes(Executors.newScheduledThreadPool(1), CostPrograms::work);
+  }
+
+  static void forked() throws Exception {
+    fourTimes(new ForkJoinPool(1), CostPrograms::work);
+  }
+
+  static void virtual() throws Exception {
+    fourTimes(
+        (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null),
+        CostPrograms::work);
+  }
+
+  static void locked() throws Exception {
+    Job job = new Job();
+    fourTimes(Executors.newCachedThreadPool(), () -> job.get(new String[0], 0));
+  }
+
+  static void busy() {
+    for (int i = 0; i < 3; i++) {
+      new Thread(
+              () -> {
+                while (!Driver.isEnding()) {
+                  Invocation<Object> operation = Driver.invoke("work");
+                  work();
+                  operation.ok("done");
+                }
+              })
+          .start();
+    }
+  }
+
+  static void inputs() throws Exception {
+    begin();
+    for (BlockingQueue<String> queue :
+        List.<BlockingQueue<String>>of(
+            new ArrayBlockingQueue<>(2),
+            new LinkedBlockingQueue<>(),
+            new LinkedBlockingDeque<>(),
+            new LinkedTransferQueue<>(),
+            new PriorityBlockingQueue<>())) {
+      queue.addAll(List.of("a", "b"));
+      var unused = queue.take() + queue.poll(0, TimeUnit.SECONDS) + queue.poll(0, TimeUnit.SECONDS);
+    }
+    sayTime();
+    Selector selector = Selector.open();
+    for (int i = 0; i < 3; i++) {
+      Pipe.open().sink().configureBlocking(false).register(selector, SelectionKey.OP_WRITE);
+    }
+    selector.select();
+    sayTime();
+  }
+
+  static void interrupted() throws Exception {
+    begin();
+    Thread worker =
+        new Thread(
+            () -> {
+              work();
+              say(Thread.interrupted());
+              LockSupport.park();
+              sayTime();
+            });
+    worker.start();
+    Thread.sleep(300);
+    worker.interrupt();
+    LockSupport.unpark(worker);
+    say(worker.getState());
+  }
+
+  static void exits() throws Exception {
+    begin();
+    sayNanos(ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos());
+    new Thread(
+            () -> {
+              work();
+              sayTime();
+            })
+        .start();
+    Thread.sleep(300);
+    if (new File("/once").mkdir()) {
+      System.exit(1);
+    }
+  }
+
+  @SuppressWarnings("deprecation") // threadId needs Java 19
+  static void beans() throws Exception {
+    begin();
+    OperatingSystemMXBean system =
+        (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+    ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    var unused = system.getProcessCpuLoad() + system.getCpuLoad();
+    work();
+    Thread worker = new Thread(CostPrograms::work);
+    worker.start();
+    Thread.sleep(300);
+    sayNanos(threads.getCurrentThreadCpuTime());
+    sayNanos(threads.getThreadUserTime(worker.getId()));
+    sayNanos(system.getProcessCpuTime());
+    say(Math.round(100 * system.getProcessCpuLoad()));
+    say(Math.round(100 * system.getCpuLoad()));
+    say(Math.round(1000 * system.getSystemLoadAverage()));
+  }
+
+  /** Loads a job from a jar inside a jar. */
+  static final class FatMain extends ClassLoader {
+    public static void main(String[] arguments) throws Exception {
+      try (JarInputStream jar = new JarInputStream(getSystemResourceAsStream("lib/inner.jar"))) {
+        jar.getNextEntry();
+        byte[] file = jar.readAllBytes();
+        Object job =
+            new FatMain().defineClass(null, file, 0, file.length).getConstructor().newInstance();
+        long start = System.nanoTime();
+        var unused = ((Supplier<?>) job).get();
+        System.out.println("> " + (System.nanoTime() - start) / 10_000_000);
+      }
+    }
+  }
+
+  /**
+   * The first host serves. The second calls once a second, and prints how many of its last ten
+   * calls succeed.
+   */
+  static void storm() throws Exception {
+    if (Driver.number() == 1) {
+      HttpServer server = HttpServer.create(new InetSocketAddress(80), 100);
+      server.setExecutor(Executors.newFixedThreadPool(2));
+      server.createContext(
+          "/",
+          exchange -> {
+            work();
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+          });
+      server.start();
+      return;
+    }
+    begin();
+    AtomicInteger served = new AtomicInteger();
+    for (int left = 50; left > 0; left--) {
+      int weight = left <= 10 ? 1 : 0;
+      new Thread(() -> served.addAndGet(call(Integer.getInteger("attempts")) ? weight : 0)).start();
+      Thread.sleep(1000);
+    }
+    say(served);
+  }
+
+  private static boolean call(int attempts) {
+    try {
+      URLConnection call = URI.create("http://app-1/").toURL().openConnection();
+      call.setReadTimeout(1000);
+      call.getInputStream().close();
+      return true;
+    } catch (IOException late) {
+      return attempts > 1 && call(attempts - 1);
+    }
+  }
+}
