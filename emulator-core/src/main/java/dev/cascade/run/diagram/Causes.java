@@ -5,6 +5,7 @@ import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.Tape;
 import dev.cascade.engine.Tape.Shown;
 import dev.cascade.engine.Tape.Taped;
+import dev.cascade.engine.check.ExplainedCondition;
 import dev.cascade.engine.check.InvariantWatch;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.history.Linearizability;
@@ -46,6 +47,7 @@ final class Causes {
   private final List<Shown> evidence = new ArrayList<>();
   private final List<Bar> operations = new ArrayList<>();
   private final Set<String> gauges = new TreeSet<>();
+  private final List<Taped> consequences = new ArrayList<>();
   private long timeNanos;
   private boolean isStandstill;
   private @Nullable Overlap overlap;
@@ -75,7 +77,7 @@ final class Causes {
 
   /** Returns the messages of all chains, those nearest to the evidence first. */
   List<Taped> nearestFirst() {
-    Set<Taped> all = new LinkedHashSet<>();
+    Set<Taped> all = new LinkedHashSet<>(consequences);
     for (int depth = 0; depth < CHAIN_MAX; depth++) {
       for (List<Taped> chain : chains) {
         if (depth < chain.size()) {
@@ -84,6 +86,11 @@ final class Causes {
       }
     }
     return List.copyOf(all);
+  }
+
+  /** Whether it follows the blamed operations forwards, in place of chains. */
+  boolean followsOperations() {
+    return !consequences.isEmpty();
   }
 
   /** The other side of a race; null if none is known. */
@@ -151,7 +158,9 @@ final class Causes {
             .filter(watch -> watch.invariant().name().equals(name))
             .toList();
     if (!watches.isEmpty()) {
-      ofInvariant(Objects.requireNonNullElse(inspection.invariants().violated(), watches.get(0)));
+      ofInvariant(
+          Objects.requireNonNullElse(inspection.invariants().violated(), watches.get(0)),
+          inspection.operations().history());
     } else if (name.equals(Checks.LINEARIZABLE)) {
       Linearizability.Judgement judgement =
           Linearizability.check(inspection.operations().modelled(), Linearizability.STEP_LIMIT);
@@ -173,7 +182,7 @@ final class Causes {
     followWithRivals(tape.behind(last));
   }
 
-  private void ofInvariant(InvariantWatch watch) {
+  private void ofInvariant(InvariantWatch watch, List<RecordedOperation> history) {
     isStandstill =
         watch.invariant().mode() == Invariant.Mode.EVENTUALLY
             || watch.invariant().mode() == Invariant.Mode.AT_END;
@@ -186,11 +195,29 @@ final class Causes {
     read.stream()
         .filter(state -> state.timeNanos() <= timeNanos)
         .forEach(state -> evidence.add(0, shown(state)));
-    if (evidence.size() == 1) {
+    if (watch.invariant().condition() instanceof ExplainedCondition) {
+      // The messages before a last check's report are only its own queries.
+      history.stream()
+          .filter(this::beginsWithEvidence)
+          .forEach(one -> consequences.addAll(Consequences.of(one, tape)));
+    }
+    if (followsOperations()) {
+      isStandstill = false;
+    } else if (evidence.size() == 1) {
       followWithRivals(tape.behind(evidence.get(0).turn()));
     } else {
       evidence.forEach(state -> chains.add(chain(tape.behind(state.turn()), 0)));
     }
+  }
+
+  /** A client's later evidence, such as a confirmation, may coincide with its next operation. */
+  private boolean beginsWithEvidence(RecordedOperation operation) {
+    return evidence.stream()
+            .filter(one -> one.who().equals(operation.client()))
+            .mapToLong(Shown::timeNanos)
+            .min()
+            .orElse(Tape.NEVER)
+        == operation.invoked().timeNanos();
   }
 
   private Shown shown(PublishedState state) {

@@ -132,7 +132,8 @@ final class Selection {
     List<Arrow> decisive =
         arrows.values().stream()
             .filter(one -> one.led() || one.first().loss() != null || causes.isStandstill())
-            .limit(DECISIVE_MAX)
+            .filter(one -> one.led() || !causes.followsOperations())
+            .limit(causes.followsOperations() ? Consequences.MESSAGES_MAX : DECISIVE_MAX)
             .toList();
     List<Arrow> drawn =
         messages.stream().flatMap(one -> Stream.ofNullable(arrows.get(one))).toList();
@@ -180,6 +181,11 @@ final class Selection {
   private List<List<Taped>> chosen(List<List<Taped>> groups, int room) {
     boolean takesRoutine = groups.size() <= room || causes.isStandstill();
     return groups.stream()
+        .filter(
+            group ->
+                !causes.followsOperations()
+                    || (interest(group) == Interest.LOST
+                        && group.get(0).role() == Caption.Role.DRAWN))
         .filter(group -> causes.overlap() == null || interest(group) == Interest.LOST)
         .filter(
             group ->

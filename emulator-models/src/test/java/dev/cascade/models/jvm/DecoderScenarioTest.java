@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.sun.net.httpserver.HttpServer;
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.fault.FaultKind;
+import dev.cascade.history.Invocation;
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.testkit.EmulationAssertions;
+import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,11 +26,13 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@OnLinux
 @Tag("incident")
 class DecoderScenarioTest {
   /** Messages of a length and a word. */
@@ -85,11 +89,50 @@ class DecoderScenarioTest {
     news.writeUTF("ORDER");
   }
 
+  /** The second host sends three words; the first confirms each, but drops the second. */
+  static void forgetful() throws Exception {
+    boolean isServer = Driver.number() == 1;
+    Thread.sleep(isServer ? 0 : 2000);
+    Socket peer = isServer ? new ServerSocket(7000).accept() : new Socket("app-1", 7000);
+    DataInputStream in = new DataInputStream(peer.getInputStream());
+    DataOutputStream out = new DataOutputStream(peer.getOutputStream());
+    for (String word : List.of("apple", "pear", "plum")) {
+      if (isServer) {
+        out.writeUTF(in.readUTF().replace("put", "got"));
+        Driver.effect(word.equals("pear") ? "ignored" : "stored", word);
+      } else {
+        Invocation<Object> sent = Driver.send("key", word);
+        out.writeUTF("put " + word);
+        var unused = in.readUTF();
+        sent.ok();
+      }
+    }
+    Thread.sleep(Long.MAX_VALUE);
+  }
+
+  @Test
+  void lostMessageIsFollowedFromItsSend() {
+    Emulation emulation =
+        Programs.emulation(
+            Programs.of(2, DecoderScenarioTest.class, "forgetful").decoding(Words.class));
+    assertThat(
+            Programs.failureOf(
+                () ->
+                    EmulationAssertions.assertThat(emulation)
+                        .under(FaultKind.pauses("app-2"))
+                        .withoutProgress()
+                        .checking(MessageCheck.noneLost("stored"))
+                        .holdsIn(1)))
+        .containsSubsequence("app-2 -> app-1 put pear", "app-1 -> app-2 got pear")
+        .doesNotContain("got apple", "put plum");
+  }
+
   private static JvmProgram program() {
     return Programs.of(2, DecoderScenarioTest.class, "shop");
   }
 
   @Test
+  @Tag("long")
   void namesCueFaultsAndLabelTheDiagram() throws IOException {
     Emulation emulation = Programs.emulation(program().decoding(Words.class));
     String failure =

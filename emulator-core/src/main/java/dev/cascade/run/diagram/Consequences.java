@@ -1,0 +1,58 @@
+package dev.cascade.run.diagram;
+
+import dev.cascade.engine.Tape;
+import dev.cascade.engine.Tape.Taped;
+import dev.cascade.history.RecordedOperation;
+import dev.cascade.node.Address;
+import dev.cascade.node.Caption;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Follows an operation forwards, also beyond its answer: through a broker to a consumer, say. */
+final class Consequences {
+  /** Enough for a request, two transactions, and a record between them. */
+  static final int MESSAGES_MAX = 16;
+
+  /** The time within which a process reacts to a message; a guess, above a sync or a linger. */
+  private static final long REACTION_NANOS = 50_000_000;
+
+  private Consequences() {}
+
+  /** Returns the first messages that are no routine, in the order of their sending. */
+  static List<Taped> of(RecordedOperation operation, Tape tape) {
+    long fromNanos = operation.invoked().timeNanos();
+    RecordedOperation.Point ended = operation.ended();
+    long untilNanos = ended == null ? Long.MAX_VALUE : Math.max(ended.timeNanos(), fromNanos + 1);
+    Set<Taped> all = new LinkedHashSet<>();
+    Map<Address, Long> handledNanos = new TreeMap<>();
+    for (Taped one : tape.messages()) {
+      boolean isClients = one.from().toString().equals(operation.client());
+      // A turn runs all threads that are ready, but has one cause, which may be an unrelated poll.
+      Taped cause = tape.behind(one.cause());
+      boolean follows =
+          cause == null || cause.sentNanos() < fromNanos
+              ? isSoonAfter(one, handledNanos.get(one.from()))
+              : all.contains(cause);
+      if (one.sentNanos() >= fromNanos && (isClients ? one.sentNanos() < untilNanos : follows)) {
+        all.add(one);
+        if (one.handled() != null) {
+          handledNanos.put(one.to(), one.handledNanos());
+        }
+      }
+    }
+    return all.stream()
+        .filter(one -> one.role() == Caption.Role.DRAWN)
+        .limit(MESSAGES_MAX)
+        .toList();
+  }
+
+  private static boolean isSoonAfter(Taped message, @Nullable Long nanos) {
+    return nanos != null
+        && nanos <= message.sentNanos()
+        && message.sentNanos() < nanos + REACTION_NANOS;
+  }
+}
