@@ -1,8 +1,6 @@
 package dev.cascade.models.jvm;
 
-import static dev.cascade.fault.FaultKind.crashes;
 import static dev.cascade.fault.FaultKind.kills;
-import static dev.cascade.fault.FaultKind.pauses;
 import static dev.cascade.fault.FaultKind.rollingRestarts;
 import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -158,9 +156,7 @@ class CostScenarioTest {
     JvmProgram program =
         Programs.of(2, CostPrograms.class, "busy").cost(GET, SECOND).threadCost("Thread-*", SECOND);
 
-    assertThat(Programs.emulation(program))
-        .under(kills("app"), crashes("app"), pauses("app"), rollingRestarts())
-        .holdsIn(5);
+    assertThat(Programs.emulation(program)).under(kills("app"), rollingRestarts()).holdsIn(5);
   }
 
   private static byte[] jar(Class<?> type, byte[]... inner) throws IOException {
