@@ -12,6 +12,7 @@ import dev.cascade.node.Dependency;
 import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.node.Reference;
 import dev.cascade.run.JournalEntry;
+import dev.cascade.run.ObservedGraph;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.result.LoadRequests;
 import dev.cascade.scenario.graph.SystemGraph;
@@ -117,7 +118,7 @@ final class RunSeries {
 
   SystemGraph graph() {
     if (graph == null) {
-      graph = SystemGraph.of(result.scenario());
+      graph = ObservedGraph.of(result);
     }
     return graph;
   }

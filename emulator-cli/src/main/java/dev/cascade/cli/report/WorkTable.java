@@ -78,7 +78,7 @@ final class WorkTable {
       case "shed" -> "rejected, or dropped by a full queue";
       case "lost" -> "lost on a link, or with its server";
       case WorkCounts.UNFINISHED -> "may still be answered";
-      default -> "no request: timers, gossip, control, clients";
+      default -> "not traced to a request: timers, gossip, control, clients, JVM programs";
     };
   }
 }

@@ -21,7 +21,7 @@ final class WorkLines {
       add(end.word() + meaning(end, work), work.of(end));
     }
     add(WorkCounts.UNFINISHED, work.unfinished());
-    add(WorkCounts.OWN + " (timers, background work)", work.own());
+    add(WorkCounts.OWN + " (not traced to a request)", work.own());
     Map<Cause, Amount> causes = new TreeMap<>();
     work.accounts().forEach((key, amount) -> causes.merge(key.cause(), amount, Amount::plus));
     causes.forEach(

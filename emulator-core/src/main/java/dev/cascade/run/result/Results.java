@@ -10,6 +10,7 @@ import dev.cascade.property.Result;
 import dev.cascade.run.Checks;
 import dev.cascade.run.Ending;
 import dev.cascade.run.MissedFault;
+import dev.cascade.run.ObservedGraph;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import dev.cascade.scenario.GuessedValue;
@@ -145,7 +146,7 @@ public record Results(
         findings.unmeasured(),
         scenario.guesses(),
         failure == null ? null : Failure.of(failure),
-        SystemGraph.of(scenario));
+        ObservedGraph.of(result));
   }
 
   /** The title, or else the scenario's name. */

@@ -89,6 +89,8 @@ final class ModelClients {
   }
 
   void handle(Object message) {
+    env.serve(null); // the program that this wakes may work for any request
+
     if (message instanceof HttpRequest request) {
       connect(request, null, link -> link.send(request, request));
     } else if (message instanceof KeptRequest kept) {

@@ -36,11 +36,12 @@ import org.jspecify.annotations.Nullable;
 final class ModelConnection {
   static final MetricInfo CALLS =
       MetricInfo.counter(
-          "jvm_http_calls_total",
-          "The program's requests and failed connects to models, by outcome: success, error, timeout if it gave up, refused or reset.",
-          "node",
-          "target",
-          "outcome");
+              "jvm_http_calls_total",
+              "The program's requests and failed connects to models, by outcome: success, error, timeout if it gave up, refused or reset.",
+              "service",
+              "target",
+              "outcome")
+          .role(MetricInfo.Role.CALLS);
 
   /** Only the program knows its timeouts. */
   private static final Duration UNTIL_CLOSED = Duration.ofDays(365);
@@ -107,8 +108,8 @@ final class ModelConnection {
       env.metrics()
           .counter(
               CALLS.name(),
-              "node",
-              env.host().name(),
+              "service",
+              env.host().entry(),
               "target",
               target,
               "outcome",

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.fault.FaultKind;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.models.balancer.BalancerModel;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.node.Model;
 import dev.cascade.run.Emulation;
+import dev.cascade.run.ObservedGraph;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.DrawnSteps;
@@ -18,6 +20,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.testkit.EmulationAssertions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -199,6 +202,7 @@ class BridgeScenarioTest {
     assertThat(seen.stream().map(line -> line.split(":", 2)[1]).distinct()).hasSize(connections);
   }
 
+  @Tag("long")
   @Test
   void announcedCloseFailsNoRequest() {
     RunResult run =
@@ -247,7 +251,9 @@ class BridgeScenarioTest {
             entry(
                 "proxy",
                 new BalancerModel(),
-                "target: app, healthCheck: {" + path + " interval: 1s, timeout: 500ms}"),
+                "target: app, preset: haproxy, healthCheck: {"
+                    + path
+                    + " interval: 1s, timeout: 500ms}"),
             users("target: proxy, path: /"));
     assertThat(outcomes(run, ENDED)).isEqualTo("success=2");
   }
@@ -311,6 +317,7 @@ class BridgeScenarioTest {
             "request timed out",
             "PUT /echo?a=%20 [x, y] long from proxy-1",
             "200 [a=1, b=2] same.");
+    assertThat(ObservedGraph.of(one).calledBy("client")).containsExactly("api", "app", "proxy");
     assertThat(outcomes(one, "jvm_http_calls_total")).isEqualTo("error=1, success=2, timeout=1");
     assertThat(
             emulation(null, entries)
@@ -344,6 +351,50 @@ class BridgeScenarioTest {
   }
 
   @Test
+  void refusesAStream() {
+    assertRefused(
+        emulation(
+            null,
+            app(1, "server").entry(),
+            entry(
+                "users",
+                new LoadModel(),
+                "executor: constant-vus, vus: 1, target: app, path: /, stream: {reconnect: {base: 1s, max: 1s}}")),
+        "for a stream");
+  }
+
+  @Tag("long")
+  @Test
+  void searchRepeatsItsRunsUnderAllFaults() {
+    Emulation emulation =
+        emulation(
+            null,
+            app(2, "server")
+                .restartAfter(Duration.ofSeconds(1))
+                .readyAfter(Duration.ofSeconds(1))
+                .entry(),
+            entry(
+                "proxy",
+                new BalancerModel(),
+                "target: app, preset: envoy, upstreamIdleTimeout: 5s, healthCheck: {}"),
+            entry(
+                "users",
+                new LoadModel(),
+                "executor: constant-arrival-rate, rate: 5/s, timeout: 2s, target: proxy, path: /slow"),
+            api(true),
+            rawClient("GET /slow HTTP/1.1~~"));
+    EmulationAssertions.assertThat(emulation)
+        .under(
+            FaultKind.kills("app"),
+            FaultKind.crashes("app"),
+            FaultKind.pauses("app"),
+            FaultKind.partitions("app"),
+            FaultKind.kills("api"),
+            FaultKind.kills("client"))
+        .holdsIn(30);
+  }
+
+  @Test
   void rejectsSettingsThatCannotWork() {
     assertThatThrownBy(
             () -> run(null, program("app", 1, "server").entry(), users("target: app, path: /")))
@@ -374,7 +425,7 @@ class BridgeScenarioTest {
             entry(
                 "proxy",
                 new BalancerModel(),
-                "target: shop, upstreamIdleTimeout: 60s, healthCheck: {}"),
+                "target: shop, preset: haproxy, retries: {max: 0}, upstreamIdleTimeout: 60s, healthCheck: {}"),
             users(
                 "target: proxy, path: POST /orders, headers: {Content-Type: application/json}, body: '{}'"));
     assertThat(outcomes(run, ENDED))
