@@ -3,7 +3,6 @@ package dev.cascade.jvm.decode;
 import dev.cascade.jvm.tcp.Label;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -61,10 +60,8 @@ public final class Conversation {
       if (direction.leftBytes == 0) {
         Decoder.Message message = decode(candidates, rest, isFromClient);
         if (message == null) {
-          direction.held =
-              candidates.isEmpty()
-                  ? NOTHING
-                  : Arrays.copyOfRange(rest.array(), rest.position(), rest.limit());
+          direction.held = new byte[candidates.isEmpty() ? 0 : rest.remaining()];
+          rest.get(direction.held);
           break;
         }
         direction.current = Label.decoded(message.type(), message.text(), message.role());
@@ -101,7 +98,7 @@ public final class Conversation {
       } catch (Exception | AssertionError | LinkageError | StackOverflowError thrown) {
         throw Decoders.failure(
             decoder.getClass(),
-            "on %d B from a %s. Maybe return null for bytes of another protocol?"
+            "on %d B from a %s.\nMaybe return null for bytes of another protocol?"
                 .formatted(visible, isFromClient ? "client" : "server"),
             thrown);
       }

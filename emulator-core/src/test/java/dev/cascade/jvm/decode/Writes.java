@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 /** The writes on one connection, with the role and text that each must get. */
 record Writes(String title, List<Write> all) {
+  @SuppressWarnings("ArrayRecordComponent") // writes are never compared
   record Write(boolean isFromClient, byte[] bytes, String expected) {}
 
   /** Takes bytes and names in turn; the bytes begin with > for a client, and have | for CRLF. */
