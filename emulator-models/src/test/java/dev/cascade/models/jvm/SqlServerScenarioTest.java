@@ -127,15 +127,16 @@ class SqlServerScenarioTest {
     assertThat(process.inputReader().lines()).contains("0 answers differ");
   }
 
-  @Test
+  @ParameterizedTest
   @Tag("long")
-  void servesTwoSpringServicesThatMigrateAtOnce() throws Exception {
+  @ValueSource(strings = {"validate", "update"})
+  void servesTwoSpringServicesThatMigrateAtOnce(String schemaMode) throws Exception {
     JvmProgram shop =
         JvmProgram.of("shop", 2)
             .main("shop.Shop")
             .file("/sql/V1__shop.sql", Files.readString(SOURCES.resolve("jpa/V1__shop.sql")))
             .property("spring.flyway.locations", "filesystem:/sql")
-            .property("spring.jpa.hibernate.ddl-auto", "validate")
+            .property("spring.jpa.hibernate.ddl-auto", schemaMode)
             .property("spring.datasource.username", "shop")
             .property("spring.datasource.url", DB.postgresUrl());
 
@@ -183,6 +184,7 @@ class SqlServerScenarioTest {
   }
 
   @ParameterizedTest
+  @Tag("long")
   @CsvSource(
       delimiter = '|',
       textBlock =

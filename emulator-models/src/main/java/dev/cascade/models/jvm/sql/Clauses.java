@@ -54,7 +54,7 @@ final class Clauses {
   Clauses(Session session, Sql sql, List<String> parameters) {
     this.session = session;
     this.sql = sql;
-    this.parameters = parameters;
+    this.parameters = new ArrayList<>(parameters);
   }
 
   /** Returns a query with the statement's columns, if it has a RETURNING. */
@@ -74,7 +74,9 @@ final class Clauses {
   }
 
   Result run() throws SQLException {
-    String text = locked(sql.text());
+    boolean locksRows =
+        List.of("update", "delete").contains(sql.verb()) || sql.text().contains(" for update");
+    String text = locksRows ? locked(sql.text()) : sql.text();
     UnaryOperator<String> part = Sql.clauses(RETURNING, text).orElse(null);
     return run(
         part == null
@@ -93,14 +95,12 @@ final class Clauses {
 
   /** Takes the locks of a query and its subqueries, and returns one for just the locked rows. */
   private String locked(String text) throws SQLException {
-    if (!text.contains(" for update")) {
-      return text;
-    }
+
     String outline = Sql.outline(text);
     StringBuilder inner = new StringBuilder(text);
     for (int end = outline.lastIndexOf(')'); end > 0; end = outline.lastIndexOf(')', end - 1)) {
       int start = outline.lastIndexOf('(', end) + 1;
-      inner.replace(start, end, locked(text.substring(start, end)));
+      inner.replace(start, end, evaluated(locked(text.substring(start, end))));
     }
     if (!outline.contains(" for update") || !PARTIAL_LOCK.matcher(outline).find()) {
       return inner.toString();
@@ -116,6 +116,31 @@ final class Clauses {
                 () ->
                     new UnsupportedSqlException(
                         "H2 would lock other rows than PostgreSQL. Maybe lock one table, without an offset?")));
+  }
+
+  /**
+   * Replaces an independent subquery by its rows. H2 would repeat it after a wait for a lock, and
+   * so hide that two pollers claim one row.
+   */
+  private String evaluated(String text) throws SQLException {
+    if (!text.strip().startsWith("select ") || sql.verb().equals("with")) {
+      return text;
+    }
+    Result found;
+    try {
+      found = run(text);
+    } catch (SQLException error) {
+      if (error.getErrorCode() == Errors.UNKNOWN_COLUMN) {
+        return text; // it depends on the outer row
+      }
+      throw error;
+    }
+    if (found.rows().isEmpty()) {
+      return "select * from (" + text + ") where false";
+    }
+    parameters.add(found.asValues());
+    return "select * from ($%d) found(%s)"
+        .formatted(parameters.size(), quoted(found.columns().stream().map(Result.Column::name)));
   }
 
   /** H2 alone locks all matches before it sorts, which would leave none for a second poller. */

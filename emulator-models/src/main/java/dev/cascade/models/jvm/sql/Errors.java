@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 /** Translates the codes of org.h2.api.ErrorCode to those of PostgreSQL's manual, appendix A. */
 final class Errors {
   static final int DUPLICATE_KEY = 23505;
+  static final int UNKNOWN_COLUMN = 42122;
   static final int LOCK_TIMEOUT = 50200;
 
   private static final Pattern CONSTRAINT =
@@ -34,8 +35,9 @@ final class Errors {
           case 42101, 42111, 90035 -> "42P07";
           case 42102, 42103, 42104, 90036 -> "42P01";
           case 42121 -> "42701";
-          case 42122 -> "42703";
+          case UNKNOWN_COLUMN -> "42703";
           case LOCK_TIMEOUT -> "55P03";
+          case 90045 -> "42710";
           case 90053 -> "21000";
           case 90057 -> "42704";
           default -> throw refusal(error);

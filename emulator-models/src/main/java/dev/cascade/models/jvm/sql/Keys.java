@@ -13,21 +13,15 @@ final class Keys {
   /** Gives the table and the parent of each foreign key, and a query for its orphans. */
   private static final String FOREIGN_KEYS =
       """
-      select c.table_name, p.table_name,
-        'select 1 from ' || quote_ident(c.table_schema) || '.' || quote_ident(c.table_name)
-        || ' c where (' || listagg('c.' || quote_ident(c.column_name), ',')
+      select fktable_name, pktable_name,
+        'select 1 from ' || quote_ident(fktable_schem) || '.' || quote_ident(fktable_name)
+        || ' c where (' || listagg('c.' || quote_ident(fkcolumn_name), ',')
         || ') is not null and not exists (select 1 from '
-        || quote_ident(p.table_schema) || '.' || quote_ident(p.table_name) || ' p where '
-        || listagg('p.' || quote_ident(p.column_name) || '=c.' || quote_ident(c.column_name), ' and ')
+        || quote_ident(pktable_schem) || '.' || quote_ident(pktable_name) || ' p where '
+        || listagg('p.' || quote_ident(pkcolumn_name) || '=c.' || quote_ident(fkcolumn_name), ' and ')
         || ') limit 1'
-      from information_schema.referential_constraints r
-      join information_schema.key_column_usage c
-        on c.constraint_schema = r.constraint_schema and c.constraint_name = r.constraint_name
-      join information_schema.key_column_usage p
-        on p.constraint_schema = r.unique_constraint_schema
-        and p.constraint_name = r.unique_constraint_name
-        and p.ordinal_position = c.position_in_unique_constraint
-      group by r.constraint_name, c.table_schema, c.table_name, p.table_schema, p.table_name
+      from compat.foreign_keys
+      group by fk_name, fktable_schem, fktable_name, pktable_schem, pktable_name
       """;
 
   private volatile @Nullable List<List<@Nullable String>> known;

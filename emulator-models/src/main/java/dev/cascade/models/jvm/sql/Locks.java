@@ -6,7 +6,7 @@ import java.util.List;
 /** Advisory locks, and the waits that H2 does not do itself. Sessions are known by their ids. */
 final class Locks {
   /** A waiting statement starts anew this often, and then sees its timeouts. Less costs CPU. */
-  static final int SLICE_MILLIS = 100;
+  private static final int SLICE_MILLIS = 100;
 
   /** Ends an attempt that must wait. It is an error because H2 ignores a listener's exceptions. */
   static final class Blocked extends Error {
@@ -47,6 +47,10 @@ final class Locks {
   synchronized void release(int session, long mark) {
     holds.removeIf(
         hold -> hold.session() == session && hold.number() > mark && hold.endsWithTransaction());
+    wake();
+  }
+
+  synchronized void wake() {
     releases++;
     notifyAll();
   }
@@ -66,8 +70,9 @@ final class Locks {
       if (releases == seen) {
         wait(SLICE_MILLIS);
       }
-    } catch (InterruptedException unexpected) {
-      throw new IllegalStateException(unexpected);
+    } catch (InterruptedException cancelled) {
+      // The caller reports it. A set flag would close H2's file.
+
     }
   }
 }

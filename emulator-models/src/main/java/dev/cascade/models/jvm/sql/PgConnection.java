@@ -28,6 +28,9 @@ final class PgConnection {
   private static final int SSL_REQUEST = 80877103;
   private static final int GSS_REQUEST = 80877104;
 
+  /** PostgreSQL's default max_connections. */
+  private static final int MAX_CONNECTIONS = 100;
+
   /** A longer message ends its connection; the disk would hold only a few. */
   private static final int MAX_MESSAGE_BYTES = 64 << 20;
 
@@ -115,6 +118,11 @@ final class PgConnection {
       } else if (!name.equals("user") && !name.equals("database")) {
         session.settings.set(name, value, false);
       }
+    }
+    if (session.database.sessions.size() > MAX_CONNECTIONS) {
+      send('E', "SFATAL", "C53300", "Mtoo many clients", "");
+      flush();
+      return false;
     }
     send('R', 0);
     for (String name :

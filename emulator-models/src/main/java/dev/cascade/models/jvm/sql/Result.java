@@ -6,6 +6,8 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The answer to a statement. It has columns only if the statement returns rows. */
@@ -36,6 +38,17 @@ record Result(String verb, long count, List<Column> columns, List<List<@Nullable
           new Column(described.getColumnLabel(i), PgType.named(described.getColumnTypeName(i))));
     }
     return columns;
+  }
+
+  /** Returns the rows, at least one, as SQL. */
+  String asValues() {
+    return rows.stream()
+        .map(
+            row ->
+                IntStream.range(0, row.size())
+                    .mapToObj(i -> PgType.literal(columns.get(i).type().oid, row.get(i)))
+                    .collect(Collectors.joining(",", "(", ")")))
+        .collect(Collectors.joining(",", "values ", ""));
   }
 
   /** Returns the text of CommandComplete. */

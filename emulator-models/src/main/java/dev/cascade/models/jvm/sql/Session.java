@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A connection to H2 with PostgreSQL's rules for transactions, errors and waits. */
 final class Session implements AutoCloseable {
@@ -53,6 +54,7 @@ final class Session implements AutoCloseable {
   final Database database;
   final Connection connection;
   final SessionSettings settings = new SessionSettings();
+  private final Thread thread = Thread.currentThread();
   private final Deque<Mark> marks = new ArrayDeque<>();
   private Status status = Status.IDLE;
   private String applied = "";
@@ -73,9 +75,7 @@ final class Session implements AutoCloseable {
     this.database = database;
     id = database.lastSessionId.incrementAndGet();
     connection =
-        database.store.connect(
-            ";NON_KEYWORDS=KEY,VALUE,YEAR,MONTH,DAY,HOUR,MINUTE,SECOND;LOCK_TIMEOUT="
-                + Locks.SLICE_MILLIS);
+        database.store.connect(";NON_KEYWORDS=KEY,VALUE,YEAR,MONTH,DAY,HOUR,MINUTE,SECOND");
     connection.setAutoCommit(false);
     database.sessions.put(id, this);
     CURRENT.set(this);
@@ -96,6 +96,9 @@ final class Session implements AutoCloseable {
 
   void cancel() {
     isCancelled = true;
+    if (isWaiting && thread.getState() == Thread.State.TIMED_WAITING) {
+      thread.interrupt(); // nothing else ends H2's wait for a row
+    }
   }
 
   Result h2(String verb, String sql) throws SQLException {
@@ -204,10 +207,17 @@ final class Session implements AutoCloseable {
   private void applySettings() throws SQLException {
     String path = settings.get("search_path");
     String zone = settings.get("timezone");
-    if (applied.equals(path + zone)) {
+    int patience =
+        Stream.of("lock_timeout", "statement_timeout")
+            .mapToInt(settings::millis)
+            .filter(millis -> millis > 0)
+            .min()
+            .orElse(Integer.MAX_VALUE);
+    if (applied.equals(path + zone + patience)) {
       return;
     }
-    applied = path + zone;
+    applied = path + zone + patience;
+    h2("set lock_timeout " + patience);
     List<String> schemas = new ArrayList<>();
     for (String name : (path + ",pg_catalog,compat").replaceAll("[\" ]", "").split(",", -1)) {
       if (h2(
@@ -262,6 +272,7 @@ final class Session implements AutoCloseable {
     long startNanos = System.nanoTime();
     Locks locks = database.locks;
     isCancelled = false;
+    isWaiting = true; // other threads run only while this one waits
     try {
       while (true) {
         long seen = locks.releases();
@@ -274,11 +285,12 @@ final class Session implements AutoCloseable {
           if (!isBlocked && !isWorthRepeating(error, sql, seen)) {
             throw error;
           }
+          // A change of the schema has committed, which ends the savepoint.
           if ((Boolean) Store.call(Store.call(connection, "getSession"), "hasPendingTransaction")) {
             h2("rollback to savepoint attempt");
           }
           locks.undo(id, mark);
-          isWaiting = true;
+
           if (isBlocked) {
             locks.awaitRelease(seen);
           }
@@ -399,6 +411,8 @@ final class Session implements AutoCloseable {
       if (mayHaveOrphans && hasLocks) {
         database.keys.refuseOrphans(this);
       }
+      database.locks.wake(); // H2 wakes its waiters before commit returns
+
       connection.commit();
     } else if (definitions > 0) {
       throw new UnsupportedSqlException(PARTIAL_MIGRATION);

@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 
 /** The embedded H2 and its file. H2 is reached by reflection, as its version is the user's. */
 final class Store {
@@ -21,7 +22,7 @@ final class Store {
    */
   private static final String SETTINGS =
       ";MODE=PostgreSQL;DATABASE_TO_LOWER=TRUE;DEFAULT_NULL_ORDERING=HIGH"
-          + ";WRITE_DELAY=0;REUSE_SPACE=FALSE;MAX_COMPACT_TIME=0;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0;OPTIMIZE_REUSE_RESULTS=0";
+          + ";WRITE_DELAY=0;REUSE_SPACE=FALSE;MAX_COMPACT_TIME=0;DB_CLOSE_ON_EXIT=FALSE;TRACE_LEVEL_FILE=0;QUERY_CACHE_SIZE=0";
 
   /** DatabaseEventListener.STATE_STATEMENT_START. */
   private static final int STATEMENT_START = 5;
@@ -96,7 +97,9 @@ final class Store {
   Result execute(Connection connection, String verb, String sql) throws SQLException {
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
-      starts.set(new int[1]);
+      if (!List.of("create", "alter", "drop").contains(verb)) { // these run statements of their own
+        starts.set(new int[1]);
+      }
       boolean hasRows = statement.execute(sql);
       starts.remove(); // reading the columns runs statements too
       return hasRows

@@ -17,3 +17,23 @@ select table_schema nspname, table_name relname, column_name attname, ordinal_po
   0 typbasetype, 'b' typtype
 from information_schema.columns left join compat.types t on t.name = lower(data_type)
 where table_schema not in ('information_schema', 'pg_catalog', 'compat');
+
+-- The same for getIndexInfo, and the first columns of getImportedKeys.
+create view compat.indexes as
+select table_catalog table_cat, table_schema table_schem, table_name, not is_unique non_unique,
+  null index_qualifier, regexp_replace(index_name, '_INDEX_\w+$', '') index_name, 3 type,
+  ordinal_position, column_name, left(ordering_specification, 1) asc_or_desc
+from information_schema.index_columns;
+
+create view compat.foreign_keys as
+select p.table_catalog pktable_cat, p.table_schema pktable_schem, p.table_name pktable_name,
+  p.column_name pkcolumn_name, c.table_catalog fktable_cat, c.table_schema fktable_schem,
+  c.table_name fktable_name, c.column_name fkcolumn_name, c.ordinal_position key_seq,
+  r.constraint_name fk_name
+from information_schema.referential_constraints r
+join information_schema.key_column_usage c
+  on c.constraint_schema = r.constraint_schema and c.constraint_name = r.constraint_name
+join information_schema.key_column_usage p
+  on p.constraint_schema = r.unique_constraint_schema
+  and p.constraint_name = r.unique_constraint_name
+  and p.ordinal_position = c.position_in_unique_constraint;
