@@ -119,6 +119,9 @@ abstract class Pollable implements Descriptor {
       hasTime = thread.await(untilNanos, parks ? Thread.State.WAITING : Thread.State.RUNNABLE);
     }
     watches.forEach(Watch::stop);
+    if (!hasTime) {
+      thread.polledInVain();
+    }
   }
 
   private static boolean hasEvent(List<Watch> watches) {
@@ -130,11 +133,17 @@ abstract class Pollable implements Descriptor {
     return false;
   }
 
-  /** The deadline of a poll; a negative time has none. */
+  /**
+   * The deadline of a poll; a negative time has none. Linux lets it end a thousandth late, by 100
+   * ms at most, and programs that then test for "longer than" rely on that.
+   */
   static long deadline(long millis) {
-    return millis < 0
-        ? GuestThread.NEVER
-        : GuestThread.current().deadlineAfter(TimeUnit.MILLISECONDS.toNanos(millis));
+    if (millis <= 0) {
+      return millis < 0 ? GuestThread.NEVER : 0;
+    }
+    long end = GuestThread.current().deadlineAfter(TimeUnit.MILLISECONDS.toNanos(millis));
+    long slackMillis = Math.min(millis / 1000, 100);
+    return end == GuestThread.NEVER ? end : end + TimeUnit.MILLISECONDS.toNanos(slackMillis);
   }
 
   /** Returns a result without progress. Time passes for a program that asks again and again. */

@@ -29,6 +29,9 @@ public final class GuestThread {
 
   private static final long SPIN_NANOS_MAX = 1_000_000;
 
+  /** Empty polls in a longest step; a guess. Each costs a whole round of an event loop. */
+  private static final int EMPTY_POLLS = 10;
+
   /** A woken thread wins one of this many races for a lock; a guess. */
   private static final int RACES = 8;
 
@@ -223,6 +226,13 @@ public final class GuestThread {
     leaveIfDead();
     if (++spins > SPINS) {
       giveWay();
+    }
+  }
+
+  /** Counts a poll that found nothing. Deep in a busy wait, it stands for many rounds. */
+  public void polledInVain() {
+    if (spinNanos == SPIN_NANOS_MAX) {
+      spins += SPINS / EMPTY_POLLS;
     }
   }
 

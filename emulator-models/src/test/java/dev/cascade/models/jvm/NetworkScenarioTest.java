@@ -18,6 +18,7 @@ import dev.cascade.testkit.EmulationAssertions;
 import java.io.IOException;
 import java.net.ProxySelector;
 import java.net.URI;
+import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,41 @@ class NetworkScenarioTest {
 
   private static List<String> results(ScenarioBuilder scenario) {
     return results(Emulation.of(scenario).run());
+  }
+
+  public static void pollsForASecond() throws Exception {
+    try (Selector selector = Selector.open()) {
+      int polls = 0;
+      for (long end = System.nanoTime() + 1_000_000_000; System.nanoTime() < end; polls++) {
+        selector.selectNow();
+      }
+      System.out.println(polls < 20_000 ? "cheap" : polls + " polls");
+    }
+  }
+
+  /**
+   * Kafka's producer does that during a retry. Seven steps have 1,000 polls, and the others about
+   * 10.
+   */
+  @Test
+  void longBusyWaitOnASelectorTakesFewRounds() {
+    assertThat(Programs.log(Programs.of(1, NetworkScenarioTest.class, "pollsForASecond")))
+        .contains("app-1 cheap");
+  }
+
+  public static void selectsFor30Seconds() throws Exception {
+    try (Selector selector = Selector.open()) {
+      long start = System.nanoTime();
+      selector.select(30_000);
+      System.out.println((System.nanoTime() - start) / 1_000_000);
+    }
+  }
+
+  /** After exactly 30,000 ms, Kafka's follower would wait for another timeout. */
+  @Test
+  void longSelectEndsAThousandthLate() {
+    assertThat(Programs.log(Programs.of(1, NetworkScenarioTest.class, "selectsFor30Seconds")))
+        .contains("app-1 30030");
   }
 
   /** Each is the second, the host and the text. */
