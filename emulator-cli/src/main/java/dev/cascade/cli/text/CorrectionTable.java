@@ -656,6 +656,22 @@ public final class CorrectionTable {
               "In a search, a plain process's JDK clocks and random numbers follow the emulation.",
               run -> survives(run).onlyIf(run.hasOwnModel()).noSetting()),
 
+          // ---- after 0.5: Kafka's clients
+          new Row(
+              FIFTH,
+              "idempotence",
+              "A producer's retry writes no batch twice.",
+              run -> run.entries("producer").oldDefaults("idempotence=false")),
+          new Row(
+              FIFTH,
+              "a consumer's batches",
+              "A consumer fetches only between batches, and leaves its group as soon as maxPollInterval is over.",
+              run ->
+                  run.settings()
+                      .having("broker")
+                      .having("cpu", "hold", "calls", "takes", "endpoints")
+                      .noSetting()),
+
           // ---- after 0.5: gauges
           new Row(
               FIFTH,

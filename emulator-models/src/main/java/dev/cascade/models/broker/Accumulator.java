@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,7 @@ final class Accumulator {
 
   private final TreeMap<Long, Batch> incomplete = new TreeMap<>(); // unsent or sent, oldest first
   private final TreeMap<Integer, TreeMap<Long, Batch>> unsent = new TreeMap<>(); // none is empty
+  private final TreeMap<Integer, TreeSet<Long>> open = new TreeMap<>(); // incomplete, by partition
   private long numbers;
   private int sticky;
   private int stickyRecords; // records without a key that the sticky partition still gets
@@ -79,6 +81,7 @@ final class Accumulator {
       }
       batch = new Batch(numbers++, partition, now);
       incomplete.put(batch.number, batch);
+      openBeside(batch).add(batch.number);
       enqueue(batch);
     }
     batch.items.add(item);
@@ -150,7 +153,17 @@ final class Accumulator {
   /** Frees the memory of a batch; false if it has been removed before. */
   boolean remove(Batch batch) {
     dequeue(batch);
+    openBeside(batch).remove(batch.number);
     return incomplete.remove(batch.number) != null;
+  }
+
+  /** Returns the identity of an incomplete batch. */
+  ProducerStates.BatchId id(String producer, Batch batch) {
+    return new ProducerStates.BatchId(producer, batch.number, openBeside(batch).first());
+  }
+
+  private TreeSet<Long> openBeside(Batch batch) {
+    return open.computeIfAbsent(batch.partition, none -> new TreeSet<>());
   }
 
   @Nullable Batch oldest() {

@@ -36,10 +36,10 @@ import org.jspecify.annotations.Nullable;
  * state       message or timer      what happens                                       next state
  * JOINING     Joined                has its partitions, fetches their records          WAITING
  * WAITING     Fetched               buffers the records, then poll()                   see poll()
- * PROCESSING  Fetched               buffers the records, fetches ahead                 PROCESSING
+ * PROCESSING  Fetched               buffers the records                                PROCESSING
  *             Done                  next record to the child; after the last, poll()   see poll()
  *             Failed                rewinds to it, or past it after its last attempt   see poll()
- *             Beat, poll() overdue  drops partitions, must join; leaves if not static  PROCESSING
+ *             poll() is overdue     drops partitions, must join; leaves if not static  PROCESSING
  * any         Beat                  sends a Heartbeat, if it is in a generation
  *             answer: rebalance     must join; if WAITING, calls poll()
  *             answer: was removed   drops its partitions; must join, as above
@@ -52,8 +52,9 @@ import org.jspecify.annotations.Nullable;
  *             none are buffered     auto-commits, fetches                              WAITING
  * </pre>
  *
- * <p>This actor is Kafka's client, with a thread of its own: heartbeats and fetches go on while its
- * child processes records. It takes part in a rebalance only in poll(), as in Kafka.
+ * <p>This actor is Kafka's client, with a thread of its own: heartbeats go on while its child
+ * processes records. It sends fetches and takes part in a rebalance only in poll(), as Kafka's
+ * ClassicKafkaConsumer does (4.0).
  */
 final class Consumer extends AbstractBehavior<WireMessage> {
   private enum Beat implements WireMessage {
@@ -75,6 +76,8 @@ final class Consumer extends AbstractBehavior<WireMessage> {
   private enum Due implements WireMessage {
     /** The sleep after a failed record is over. */
     POLL,
+    /** The batch may have taken longer than maxPollInterval. */
+    POLL_LIMIT,
     /** The coordinator has answered no heartbeat for a session's timeout. */
     SILENCE,
     /** The member has left its group. */
@@ -215,26 +218,18 @@ final class Consumer extends AbstractBehavior<WireMessage> {
   private void onClusterChanged() {
     if (!Objects.equals(cluster.known(), routed) && state != State.CLOSING) {
       routed = cluster.known();
-      fetch();
+      fetchIfWaiting();
     }
   }
 
   // ---- membership
 
   private Behavior<WireMessage> onBeat() {
+    checkPollInterval();
     if (generation < 0) {
       return this; // joins, or has left
     }
-    boolean tooLong =
-        state == State.PROCESSING
-            && env.nowNanos() - lastPollNanos > config.maxPollInterval().toNanos();
-    if (tooLong) {
-      meter.exceeded.increment();
-      lose();
-      if (!config.staticMembership()) { // else its session has to end first
-        ask(replyTo -> new Wire.LeaveGroup(group, member, replyTo), outcome -> {});
-      }
-    } else if (coordinator.isSearching()) {
+    if (coordinator.isSearching()) {
       coordinator.search(); // the broker that was asked may be silent
     } else {
       int asked = generation;
@@ -246,6 +241,26 @@ final class Consumer extends AbstractBehavior<WireMessage> {
       timers.startSingleTimer(RetryDue.BEAT, RETRY_BACKOFF.multipliedBy(2));
     }
     return this;
+  }
+
+  /**
+   * Leaves the group if the batch has taken too long. Kafka's heartbeat thread checks that after
+   * each retry.backoff.ms, so a limit that ends before the next heartbeat gets a timer.
+   */
+  private void checkPollInterval() {
+    if (state != State.PROCESSING || generation < 0) {
+      return;
+    }
+    long restNanos = config.maxPollInterval().toNanos() - (env.nowNanos() - lastPollNanos);
+    if (restNanos < 0) {
+      meter.exceeded.increment();
+      lose();
+      if (!config.staticMembership()) { // else its session has to end first
+        ask(replyTo -> new Wire.LeaveGroup(group, member, replyTo), outcome -> {});
+      }
+    } else if (restNanos <= config.heartbeatInterval().toNanos()) {
+      timers.startSingleTimer(Due.POLL_LIMIT, RETRY_BACKOFF.plusNanos(restNanos));
+    }
   }
 
   private void onBeatAnswered(int asked, Outcome outcome) {
@@ -345,7 +360,7 @@ final class Consumer extends AbstractBehavior<WireMessage> {
     }
     switch (due) {
       case JOIN -> join();
-      case FETCH -> fetch();
+      case FETCH -> fetchIfWaiting();
       case BEAT -> onBeat();
     }
     return this;
@@ -378,6 +393,7 @@ final class Consumer extends AbstractBehavior<WireMessage> {
     state = batch.isEmpty() ? State.WAITING : State.PROCESSING;
     if (!batch.isEmpty()) {
       processor.tell(batch.element());
+      checkPollInterval();
     }
     fetch();
   }
@@ -445,6 +461,7 @@ final class Consumer extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onDue(Due due) {
     switch (due) {
       case POLL -> poll();
+      case POLL_LIMIT -> checkPollInterval();
       case SILENCE -> onSilence();
       case STOP -> {}
     }
@@ -513,6 +530,12 @@ final class Consumer extends AbstractBehavior<WireMessage> {
 
   // ---- records
 
+  private void fetchIfWaiting() {
+    if (state == State.WAITING) {
+      fetch();
+    }
+  }
+
   /** Fetches from each leader the partitions that have no buffered records. */
   private void fetch() {
     TreeSet<Integer> buffered = new TreeSet<>();
@@ -575,8 +598,6 @@ final class Consumer extends AbstractBehavior<WireMessage> {
     noteRecords();
     if (state == State.WAITING) {
       poll();
-    } else if (state == State.PROCESSING) {
-      fetch();
     }
   }
 

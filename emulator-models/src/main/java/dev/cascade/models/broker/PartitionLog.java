@@ -2,6 +2,7 @@ package dev.cascade.models.broker;
 
 import dev.cascade.node.ImmutableValue;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,23 +35,32 @@ final class PartitionLog {
   private final Label[] labels; // like appended, or empty until a record has a label
   private final long start;
   private final long end;
+  private final ProducerStates producers;
 
-  private PartitionLog(Retention retention, long[] appended, Label[] labels, long start, long end) {
+  private PartitionLog(
+      Retention retention,
+      long[] appended,
+      Label[] labels,
+      long start,
+      long end,
+      ProducerStates producers) {
     this.labels = labels;
     this.retention = retention;
     this.appended = appended;
     this.start = start;
     this.end = end;
+    this.producers = producers;
   }
 
   /** Returns an empty log. */
   static PartitionLog empty(Topic topic) {
-    return new PartitionLog(retention(topic), new long[FIRST_CAPACITY], new Label[0], 0, 0);
+    return new PartitionLog(
+        retention(topic), new long[FIRST_CAPACITY], new Label[0], 0, 0, ProducerStates.NONE);
   }
 
   /** Returns the log under a topic's present limits, which may have changed since it was stored. */
   PartitionLog under(Topic topic) {
-    return new PartitionLog(retention(topic), appended, labels, start, end);
+    return new PartitionLog(retention(topic), appended, labels, start, end, producers);
   }
 
   private static Retention retention(Topic topic) {
@@ -102,7 +112,7 @@ final class PartitionLog {
       Arrays.fill(labelled, 0, written - beforeWrap, label);
     }
     long first = Math.max(start, newEnd - room.length);
-    return new PartitionLog(retention, room, labelled, first, newEnd)
+    return new PartitionLog(retention, room, labelled, first, newEnd, producers)
         .retain(Stamp.appendedNanos(stamp));
   }
 
@@ -115,16 +125,52 @@ final class PartitionLog {
     return longer;
   }
 
+  /** Returns the log with a producer's batch appended, unless that is a duplicate. */
+  PartitionLog append(Wire.Batch batch) {
+    ProducerStates.BatchId id = batch.id();
+    if (id == null) {
+      return append(batch.stamps());
+    }
+    return producers.isDuplicate(id)
+        ? this
+        : append(
+            batch.stamps(),
+            List.of(new ProducerStates.Entry(id, end, end + batch.stamps().count())));
+  }
+
+  /** Returns the log with records appended, among which are these idempotent batches. */
+  PartitionLog append(Stamps records, List<ProducerStates.Entry> batches) {
+    PartitionLog longer = append(records);
+    return new PartitionLog(
+        retention,
+        longer.appended,
+        longer.labels,
+        longer.start,
+        longer.end,
+        producers.with(batches));
+  }
+
+  ProducerStates producers() {
+    return producers;
+  }
+
   /** Returns an empty log that starts at the given offset. */
   PartitionLog restartAt(long offset) {
-    return new PartitionLog(retention, new long[FIRST_CAPACITY], new Label[0], offset, offset);
+    return new PartitionLog(
+        retention, new long[FIRST_CAPACITY], new Label[0], offset, offset, ProducerStates.NONE);
   }
 
   /** Returns the log truncated to the given end offset. */
   PartitionLog truncate(long newEnd) {
     return newEnd >= end
         ? this
-        : new PartitionLog(retention, appended, labels, Math.min(start, newEnd), newEnd);
+        : new PartitionLog(
+            retention,
+            appended,
+            labels,
+            Math.min(start, newEnd),
+            newEnd,
+            producers.truncate(newEnd));
   }
 
   private Label label(long offset) {
@@ -164,7 +210,9 @@ final class PartitionLog {
     while (first < end && now - Stamp.appendedNanos(at(first)) > retention.nanos()) {
       first++;
     }
-    return first == start ? this : new PartitionLog(retention, appended, labels, first, end);
+    return first == start
+        ? this
+        : new PartitionLog(retention, appended, labels, first, end, producers);
   }
 
   /** Returns the offset to read next: the given one, if the partition has it. */
@@ -192,7 +240,19 @@ final class PartitionLog {
 
   /** Records from an offset on, before a limit, and at least one if there is any. */
   Stamps records(long first, long limit, long maxBytes) {
-    long last = Math.min(limit, first + Math.max(1, maxBytes / retention.recordBytes()));
+    return between(first, Math.min(limit, endOfRead(first, maxBytes)));
+  }
+
+  /** Records for a follower. If it led with a part of a batch, a retry would repeat that part. */
+  Stamps wholeBatches(long first, long maxBytes) {
+    return between(first, producers.boundary(Math.min(end, endOfRead(first, maxBytes))));
+  }
+
+  private long endOfRead(long first, long maxBytes) {
+    return first + Math.max(1, maxBytes / retention.recordBytes());
+  }
+
+  private Stamps between(long first, long last) {
     long[] records = new long[(int) Math.max(0, last - first)];
     for (int i = 0; i < records.length; i++) {
       records[i] = at(first + i);

@@ -349,8 +349,7 @@ final class PartitionReplicas {
     Stamps records =
         departs
             ? Stamps.of()
-            : log.log()
-                .records(first, log.end(), config.replication().replicaFetchMaxBytes().bytes());
+            : log.log().wholeBatches(first, config.replication().replicaFetchMaxBytes().bytes());
     long last = first + records.count();
     return new ReplicaWire.Batch(
         end.topic(),
@@ -363,7 +362,8 @@ final class PartitionReplicas {
         log.highWatermark(),
         log.groups().stream()
             .filter(record -> record.offset() >= first && record.offset() < last)
-            .toList());
+            .toList(),
+        log.log().producers().between(first, last));
   }
 
   /** Returns the in-sync replica changes to request for the partitions that this broker leads. */

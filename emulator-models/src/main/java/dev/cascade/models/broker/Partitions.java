@@ -65,7 +65,7 @@ final class Partitions {
 
   /** Appends a producer's batch; false if this broker does not lead the partition. */
   boolean append(String topic, Wire.Batch batch) {
-    return append(topic, batch.partition(), log -> log.append(batch.stamps()));
+    return append(topic, batch.partition(), log -> log.append(batch));
   }
 
   private boolean append(String topic, int partition, UnaryOperator<PartitionLog> change) {

@@ -67,6 +67,7 @@ final class Producer extends AbstractBehavior<WireMessage> {
   private final Env<WireMessage> env;
   private final TimerScheduler<WireMessage> timers;
   private final String name;
+  private final String producerId;
   private final ProducerConfig config;
   private final ClusterClient cluster;
   private final Metrics.Counter sent;
@@ -88,6 +89,7 @@ final class Producer extends AbstractBehavior<WireMessage> {
     this.env = env;
     this.timers = timers;
     this.name = name;
+    this.producerId = env.self() + "@" + env.monotonicNanos();
     this.config = config;
     String[] labels = {"producer", name, "topic", config.topic()};
     this.sent = env.metrics().counter(SENT.name(), labels);
@@ -232,7 +234,9 @@ final class Producer extends AbstractBehavior<WireMessage> {
       long[] stamps = batch.items.stream().mapToLong(Item::stamp).toArray();
       parts.add(
           new Wire.Batch(
-              batch.partition, new Stamps(stamps, batch.items.stream().map(Item::label).toList())));
+              batch.partition,
+              new Stamps(stamps, batch.items.stream().map(Item::label).toList()),
+              config.numbersBatches() ? batches.id(producerId, batch) : null));
       if (!known.acknowledges()) {
         succeed(batches, batch);
       }

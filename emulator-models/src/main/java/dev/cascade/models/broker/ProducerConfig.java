@@ -2,9 +2,11 @@ package dev.cascade.models.broker;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationText;
+import dev.cascade.scenario.Settings;
 import java.time.Duration;
 
 /** Producers of one topic, one for each replica, with the defaults of Kafka 4.0's Java producer. */
@@ -45,7 +47,11 @@ public record ProducerConfig(
         @JsonPropertyDescription(
             "Time after which a batch fails, all retries included. The default is that of Kafka's"
                 + " delivery.timeout.ms.")
-        Duration deliveryTimeout) {
+        Duration deliveryTimeout,
+    @JsonUnwrapped ProducerExtras extras) {
+  /** Kafka's MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION_FOR_IDEMPOTENCE. */
+  private static final int MAX_IDEMPOTENT_IN_FLIGHT = 5;
+
   public ProducerConfig {
     Durations.requirePositive("requestTimeout", requestTimeout);
     if (linger.isNegative() || maxBlock.isNegative()) {
@@ -71,5 +77,33 @@ public record ProducerConfig(
                   DurationText.format(linger),
                   DurationText.format(requestTimeout)));
     }
+  }
+
+  /** Producers with the defaults of all further settings. */
+  public ProducerConfig(
+      String broker,
+      String topic,
+      Duration linger,
+      Size batchSize,
+      Size bufferMemory,
+      Duration maxBlock,
+      int maxInFlight,
+      Duration requestTimeout,
+      Duration deliveryTimeout) {
+    this(
+        broker,
+        topic,
+        linger,
+        batchSize,
+        bufferMemory,
+        maxBlock,
+        maxInFlight,
+        requestTimeout,
+        deliveryTimeout,
+        Settings.defaults(ProducerExtras.class));
+  }
+
+  boolean numbersBatches() {
+    return extras.idempotence() && maxInFlight <= MAX_IDEMPOTENT_IN_FLIGHT;
   }
 }

@@ -82,6 +82,11 @@ record ReplicaLog(
     return with(log.append(stamps));
   }
 
+  /** Returns the log with a producer's batch appended, unless that is a duplicate. */
+  ReplicaLog append(Wire.Batch batch) {
+    return with(log.append(batch));
+  }
+
   /** Returns the log with a batch of records that have one label. */
   ReplicaLog append(long stamp, Label label, int records) {
     return with(log.append(stamp, label, records));
@@ -95,7 +100,7 @@ record ReplicaLog(
   /** Returns the log with a batch from the leader appended. */
   ReplicaLog copy(ReplicaWire.Batch batch) {
     PartitionLog before = batch.first() == end() ? log : log.restartAt(batch.first());
-    PartitionLog longer = before.append(batch.appendedNanos());
+    PartitionLog longer = before.append(batch.appendedNanos(), batch.idempotent());
     List<EpochStart> known =
         batch.epochs().stream().filter(one -> one.offset() < longer.end()).toList();
     long mark = Math.min(longer.end(), Math.max(highWatermark, batch.highWatermark()));

@@ -259,7 +259,8 @@ final class ReplicaServer extends IoThreads {
           new ReplicaManager.Append(
               topic.name(),
               partition,
-              (log, now) -> log.append(batch.stamps()),
+              (log, now) ->
+                  topic.acks().equals(Acks.ALL) ? log.append(batch) : log.append(batch.stamps()),
               topic.acks(),
               refusal -> {
                 if (!isTaken(topic, batch.stamps().count(), refusal)) {

@@ -110,6 +110,7 @@ final class ReplicaWire {
    *     batch has no records; else negative
    * @param first offset of the first record
    * @param epochs all epochs in the leader's log
+   * @param idempotent the producers' batches among the records that may be sent again
    */
   record Batch(
       String topic,
@@ -120,11 +121,13 @@ final class ReplicaWire {
       Stamps appendedNanos,
       List<ReplicaLog.EpochStart> epochs,
       long highWatermark,
-      List<GroupRecord> groups) {
+      List<GroupRecord> groups,
+      List<ProducerStates.Entry> idempotent) {
     static final long COPY = -1;
 
     Batch {
       epochs = List.copyOf(epochs);
+      idempotent = List.copyOf(idempotent);
       groups = List.copyOf(groups);
     }
 

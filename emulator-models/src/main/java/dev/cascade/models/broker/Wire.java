@@ -6,6 +6,7 @@ import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Messages between Java clients and brokers, excluding the HTTP requests that publish. */
 final class Wire {
@@ -61,8 +62,12 @@ final class Wire {
   /** The number of a group's coordinator, or {@link PartitionState#NO_LEADER}. */
   record CoordinatorFound(int broker) implements Small {}
 
-  /** A producer's records for one partition, with the timestamps that it gave them. */
-  record Batch(int partition, Stamps stamps) {}
+  /**
+   * A producer's records for one partition, with the timestamps that it gave them.
+   *
+   * @param id null without idempotence
+   */
+  record Batch(int partition, Stamps stamps, ProducerStates.@Nullable BatchId id) {}
 
   /** Appends a batch to each of several partitions of one leader: Kafka's Produce request. */
   record Write(String topic, List<Batch> batches, int recordBytes, ReplyTo replyTo)

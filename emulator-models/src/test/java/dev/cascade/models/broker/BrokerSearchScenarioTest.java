@@ -144,7 +144,9 @@ class BrokerSearchScenarioTest {
 
   @Test
   void noAcknowledgedRecordIsLostUnderAllFaults() {
-    search("all", allKinds("broker", "shop", "billing")).holdsIn(runs(3));
+    search("all", allKinds("broker", "shop", "billing"))
+        .always("one offset a record", world -> world.agree(Item.class, Item::label))
+        .holdsIn(runs(3));
   }
 
   /**

@@ -9,6 +9,7 @@ import dev.cascade.models.Scenarios;
 import dev.cascade.run.Emulation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A producer and a group of consumers whose brokers die or freeze (issue 33). */
@@ -157,6 +158,32 @@ class ClientsScenarioTest {
       assertThat(consumed(run.advanceTo(ofSeconds(34)))).isEqualTo(before);
       assertThat(sent(run)).isGreaterThan(before + 10 * 23 / 2);
       assertThat(consumed(run.advanceTo(ofSeconds(42)))).isEqualTo(sent(run));
+    }
+  }
+
+  /** The thawed leader finds requests that have timed out, and then gets their retries. */
+  @ParameterizedTest
+  @CsvSource({
+    "1, all, true, false",
+    "1, all, false, true",
+    "3, all, true, false",
+    "3, 1, true, true"
+  })
+  void idempotenceWritesARetriedBatchOnce(
+      int copies, String acks, boolean idempotence, boolean hasDuplicates) {
+    String freeze =
+        "  - {name: freeze, at: 5s, action: pause, target: kafka-1/broker, duration: 4s}\n";
+    try (Emulation run =
+        Scenarios.start(
+            SPEC + freeze + CLOSE.formatted(9),
+            TOPIC + "replicationFactor=" + copies,
+            TOPIC + "acks=" + acks,
+            "topology.shop.requestTimeout=2s",
+            "topology.shop.idempotence=" + idempotence)) {
+      run.advanceTo(ofSeconds(13));
+
+      assertThat(run.counter("producer_record_retries_total")).isPositive();
+      assertThat(Math.signum(consumed(run) - sent(run))).isEqualTo(hasDuplicates ? 1 : 0);
     }
   }
 

@@ -25,7 +25,38 @@ class ReplicaLogTest {
             leader.log().records(follower.end(), leader.end(), Long.MAX_VALUE),
             leader.epochs(),
             leader.highWatermark(),
-            leader.groups()));
+            leader.groups(),
+            leader.log().producers().between(follower.end(), leader.end())));
+  }
+
+  private static Wire.Batch pair(String producer, long number, long oldestOpen) {
+    return new Wire.Batch(
+        0, Stamps.of(1, 2), new ProducerStates.BatchId(producer, number, oldestOpen));
+  }
+
+  @Test
+  void aNewLeaderWritesOnlyTheBatchesThatItLacks() {
+    ReplicaLog next = copied(empty(), empty().lead(0).append(pair("a", 1, 0))).lead(1);
+
+    assertThat(next.append(pair("a", 1, 1)).end()).isEqualTo(2);
+    assertThat(next.append(pair("a", 0, 0)).end()).as("overtaken").isEqualTo(4);
+    assertThat(next.append(pair("b", 1, 1)).end()).as("another producer").isEqualTo(4);
+    assertThat(next.truncate(0, next.epochs()).append(pair("a", 1, 1)).end()).isEqualTo(2);
+  }
+
+  @Test
+  void forgetsCompletedBatchesAndStillRejectsThem() {
+    ReplicaLog log = empty().append(pair("a", 0, 0)).append(pair("a", 1, 1));
+
+    assertThat(log.log().producers().entries()).hasSize(1);
+    assertThat(log.append(pair("a", 0, 0)).end()).isEqualTo(4);
+  }
+
+  @Test
+  void aFollowerGetsNoPartOfABatch() {
+    ReplicaLog log = empty().append(pair("a", 0, 0)).append(pair("a", 1, 0));
+
+    assertThat(log.log().wholeBatches(0, 1).count()).isEqualTo(2);
   }
 
   @Test
@@ -88,6 +119,7 @@ class ReplicaLogTest {
                     leader.log().records(leader.log().start(), leader.end(), Long.MAX_VALUE),
                     leader.epochs(),
                     0,
+                    List.of(),
                     List.of()));
 
     assertThat(follower.log().start()).isEqualTo(15);

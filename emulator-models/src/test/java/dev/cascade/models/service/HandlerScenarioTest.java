@@ -223,7 +223,8 @@ class HandlerScenarioTest {
     try (Emulation run =
         Trigger.RECORD.runBeside(
             "{name: producer, model: producer, config: {broker: kafka, topic: orders}}\n  - {name: cache, model: cache}",
-            "calls: [{target: db, path: /row, cache: {target: cache, ttl: 1h}}]",
+            // Without the hold, a record's look-up races with the fill of the one before.
+            "hold: 10ms, calls: [{target: db, path: /row, cache: {target: cache, ttl: 1h}}]",
             "topology.kafka.config.topics.orders.replicationFactor=3",
             "load.users.keys={count: 3}",
             "load.users.target=" + target)) {
