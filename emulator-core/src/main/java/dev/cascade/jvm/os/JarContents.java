@@ -5,6 +5,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -12,6 +15,29 @@ import java.util.zip.ZipFile;
 /** Lists jars and folders of classes. */
 public final class JarContents {
   private JarContents() {}
+
+  /**
+   * Returns the manifest of a jar that has a main class.
+   *
+   * @throws IllegalArgumentException for any other file
+   */
+  public static Attributes ofExecutable(Path path) {
+    try (JarFile jar = new JarFile(path.toFile())) {
+      Manifest manifest = jar.getManifest();
+      if (manifest == null
+          || !manifest.getMainAttributes().containsKey(Attributes.Name.MAIN_CLASS)) {
+        throw new IllegalArgumentException(
+            "The jar (%s) names no Main-Class. Maybe it is the plain jar, and not the repackaged one?"
+                .formatted(path));
+      }
+      return manifest.getMainAttributes();
+    } catch (IOException unreadable) {
+      throw new IllegalArgumentException(
+          "The jar (%s) cannot be read. Maybe build it first? Maven packages it only after the phase test."
+              .formatted(path.toAbsolutePath()),
+          unreadable);
+    }
+  }
 
   /** Returns a question for a user who has named a class that they lack. */
   public static String adviceFor(String type, List<Path> jars) {

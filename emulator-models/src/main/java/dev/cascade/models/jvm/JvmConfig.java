@@ -134,13 +134,18 @@ public record JvmConfig(
     checkFiles(files.keySet());
   }
 
-  private static void checkOpens(String opened) {
-    String[] parts = opened.split("/", 2);
-    if (parts.length < 2
-        || ModuleLayer.boot()
+  /** Takes a module and a package, with a slash between them. */
+  static boolean isPackageOfJdk(String name) {
+    String[] parts = name.split("/", 2);
+    return parts.length == 2
+        && ModuleLayer.boot()
             .findModule(parts[0])
             .filter(module -> module.getPackages().contains(parts[1]))
-            .isEmpty()) {
+            .isPresent();
+  }
+
+  private static void checkOpens(String opened) {
+    if (!isPackageOfJdk(opened)) {
       throw new IllegalArgumentException(
           "The opens (%s) names no package of this JDK. Maybe a module and a package, as in java.base/java.nio?"
               .formatted(opened));

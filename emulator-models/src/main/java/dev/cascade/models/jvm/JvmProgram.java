@@ -1,6 +1,7 @@
 package dev.cascade.models.jvm;
 
 import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.jvm.os.JarContents;
 import dev.cascade.node.Action;
 import dev.cascade.node.Cost;
 import dev.cascade.node.DiskSpace;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.jar.Attributes;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +82,23 @@ public final class JvmProgram {
   /** Sets the main class. If the jars lack it, its own jar or folder is put before them. */
   public JvmProgram main(Class<?> type, String... arguments) {
     return locating(type).main(type.getName(), arguments);
+  }
+
+  /**
+   * Starts a jar as {@code java -jar} does, such as the fat jar of Spring Boot.
+   *
+   * @throws IllegalArgumentException if it cannot be read, or names no main class
+   */
+  public JvmProgram executableJar(String path, String... arguments) {
+    Attributes manifest = JarContents.ofExecutable(Path.of(path));
+    Stream<String> opened =
+        Stream.of("Add-Opens", "Add-Exports")
+            .map(manifest::getValue)
+            .filter(Objects::nonNull)
+            .flatMap(list -> Stream.of(list.split(" ")));
+    return jars(path)
+        .main(manifest.getValue(Attributes.Name.MAIN_CLASS).strip(), arguments)
+        .opens(opened.filter(JvmConfig::isPackageOfJdk).toArray(String[]::new));
   }
 
   /** Sets a main class that the test need not have. */

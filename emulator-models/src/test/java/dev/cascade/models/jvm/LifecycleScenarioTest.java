@@ -25,6 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
 import javax.tools.ToolProvider;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
@@ -230,6 +232,27 @@ class LifecycleScenarioTest {
       assertThat(Programs.log(Programs.of(1, Publisher.class, "version").jars(jar)))
           .contains("app-1 " + version);
     }
+  }
+
+  @Test
+  void executableJarBringsItsMainClassAndOpens() throws IOException {
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+    Path jar = folder.resolve("app.jar");
+    JvmProgram program = app(1, "serves").property("id", "7").environment("NAME", "jar");
+    assertThatThrownBy(() -> program.executableJar(jar.toString()))
+        .hasMessageContaining("build it first");
+    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+    assertThatThrownBy(() -> program.executableJar(jar.toString()))
+        .hasMessageContaining("no Main-Class");
+
+    manifest.getMainAttributes().putValue("Main-Class", Programs.Main.class.getName());
+    manifest.getMainAttributes().putValue("Add-Opens", "no.such/thing java.base/java.nio");
+    new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+
+    assertThat(
+            Programs.log(program.executableJar(jar.toString(), Apps.class.getName(), "settings")))
+        .contains("app-1 [7, jar, 2, true]");
   }
 
   @Test
