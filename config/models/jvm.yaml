@@ -38,8 +38,33 @@ files: {}
 # Packages of the JDK that are open to reflection, as java.base/java.nio. (a list, each a text)
 opens: []
 
-# Cores of each host, by which the program sizes its pools. (a whole number)
+# Port at which the program takes HTTP/1.1 from loads, balancers and calls. If absent, they cannot
+# target it. (a whole number)
+# httpPort:
+
+# Classes in --models that implement Decoder. They name the messages of further protocols, for
+# diagrams and the fault search. (a list, each a text)
+decoders: []
+
+# Cores of each host, which size the pools and serve the costs. (a whole number)
 cores: 2
+
+# Costs of methods and threads. Other code takes no time. (a list, each a mapping)
+costs: []
+
+#   Method that pays for each call, as com.example.Shop.price, or as com.example.Shop.price(String,
+#   int) for one overload. (a text)
+#   method:
+
+#   Name of the threads that pay for their start, and for each task, element of a blocking queue or
+#   ready channel that they take. A * stands for any text. (a text)
+#   thread:
+
+#   CPU time of each payment, on the host's cores. (a duration such as 500ms)
+#   cpu: 0s
+
+#   Time for which the thread then blocks, as in a read from a socket. (a duration such as 500ms)
+#   blocks: 0s
 
 # The disk of each host; it never fills up if absent. (a mapping)
 # diskSpace:
@@ -55,10 +80,27 @@ cores: 2
 # assumption: the start of a container and a JVM. (a duration such as 500ms)
 restartAfter: 5s
 
-# Time from a start until the host counts as recovered, for atOnce and for the next step of a
-# rolling restart. The default is an assumption: an election and a short catch-up. (a duration such
-# as 500ms)
-readyAfter: 5s
+# Sign that the program serves. Drawn faults, and programs without such a sign, wait for the first
+# one. (a mapping)
+# readyWhen:
+
+#   TCP port on which it listens. (a whole number)
+#   port:
+
+#   Text within a line that it prints. (a text)
+#   line:
+
+#   Whether it stands for a server that was set up long ago: all other programs wait for it, and its
+#   files are synced when it is first ready. (true or false)
+#   infrastructure: false
+
+# Time from that sign, or else from a start, until the host counts as ready, also for atOnce and a
+# rolling restart. If absent, none after a sign, and 5 s after a start. (a duration such as 500ms)
+# readyAfter:
+
+# Whether the program starts only near the end of the run, when all is quiet, to examine the system.
+# (true or false)
+lastCheck: false
 
 # Time that shutdown hooks have after SIGTERM; the default is that of Kubernetes. (a duration such
 # as 500ms)

@@ -267,6 +267,10 @@ headers: {}
 #   uniform, exponential, lognormal, mixture, histogram, hdr-log)
 #   lifetime:
 
+# Text of each POST, PUT and PATCH request, in UTF-8, which only a JVM program reads. {request}
+# stands for the request's number, which its retries keep. (a text)
+# body:
+
 # Timeout of a whole request, retries and waits included; none if absent. (a duration such as 500ms)
 # totalTimeout:
 

@@ -36,3 +36,7 @@ requestTimeout: 30s
 # Time after which a batch fails, all retries included. The default is that of Kafka's
 # delivery.timeout.ms. (a duration such as 500ms)
 deliveryTimeout: 2m
+
+# Makes a leader write a batch only once, however often it is sent. Needs acks all and a maxInFlight
+# of at most 5. The default is that of Kafka's enable.idempotence. (true or false)
+idempotence: true
