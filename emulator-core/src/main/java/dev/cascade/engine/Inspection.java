@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Passes what a shard's processes do to invariants, the history, and the drawing of faults. */
@@ -126,9 +127,9 @@ public final class Inspection {
     return programs;
   }
 
-  /** Whether a whole program has yet to give its first sign of readiness. */
-  public boolean isAnyProgramStartingUp() {
-    return programs.values().stream().anyMatch(ProgramLife::isStartingUp);
+  /** Whether any whole program passes a test. */
+  public boolean hasProgram(Predicate<ProgramLife> test) {
+    return !programs.isEmpty() && programs.values().stream().anyMatch(test);
   }
 
   public OperationLog operations() {

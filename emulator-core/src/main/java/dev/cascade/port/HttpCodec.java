@@ -175,7 +175,7 @@ public final class HttpCodec {
                     one.getKey().toLowerCase(Locale.ROOT),
                     one.getValue(),
                     (old, added) -> old + "\n" + added));
-    OF_ONE_HOP.forEach(headers::remove);
+    headers.keySet().removeAll(OF_ONE_HOP);
     if (!isForHead) {
       headers.remove(LENGTH);
     }

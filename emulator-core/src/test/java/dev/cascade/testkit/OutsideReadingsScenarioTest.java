@@ -196,7 +196,11 @@ class OutsideReadingsScenarioTest {
   @Test
   void queueOfALibrarysThreadWarns() throws InterruptedException {
     BlockingQueue<String> jobs = new LinkedBlockingQueue<>();
-    Thread worker = new Thread(() -> Uninterruptibles.takeUninterruptibly(jobs));
+    Thread worker =
+        new Thread(
+            () -> {
+              var unused = Uninterruptibles.takeUninterruptibly(jobs);
+            });
     worker.setDaemon(true);
     worker.start();
     while (LockSupport.getBlocker(worker) == null) {

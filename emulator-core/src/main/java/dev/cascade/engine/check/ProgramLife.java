@@ -27,6 +27,7 @@ public final class ProgramLife {
   private @Nullable Supplier<String> missingSign;
 
   private boolean wasReady;
+  private boolean hasSign;
 
   private record Failure(
       long startNanos, long lifeNanos, boolean isError, Supplier<String> words) {}
@@ -64,6 +65,7 @@ public final class ProgramLife {
   /** Notes that the program does not serve until {@link #ready}. */
   public void awaitsSign(Supplier<String> words) {
     missingSign = words;
+    hasSign = true;
   }
 
   public void ready() {
@@ -74,6 +76,11 @@ public final class ProgramLife {
 
   public boolean wasReady() {
     return wasReady;
+  }
+
+  /** Whether it has a sign of readiness, and is down or has yet to give that. */
+  public boolean isUnready() {
+    return missingSign != null || (hasSign && isHalted.getAsBoolean());
   }
 
   /** Whether it has yet to give its first sign of readiness. */

@@ -34,7 +34,7 @@ final class Consequences {
       // A turn runs all threads that are ready, but has one cause, which may be an unrelated poll.
       Taped cause = tape.behind(one.cause());
       boolean follows =
-          cause == null || cause.sentNanos() < fromNanos
+          (cause == null || cause.sentNanos() < fromNanos)
               ? isSoonAfter(one, handledNanos.get(one.from()))
               : all.contains(cause);
       if (one.sentNanos() >= fromNanos && (isClients ? one.sentNanos() < untilNanos : follows)) {

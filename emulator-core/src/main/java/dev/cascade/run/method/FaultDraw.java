@@ -2,6 +2,7 @@ package dev.cascade.run.method;
 
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.check.UsersWrites;
 import dev.cascade.fault.FaultSpace;
@@ -57,6 +58,7 @@ final class FaultDraw {
   private int cuesLeft;
   private int place = FIRST_PLACE;
   private long interruptedNanos = -1;
+  private final boolean awaitsRestarts;
   private boolean isSystemUp;
 
   FaultDraw(
@@ -74,6 +76,7 @@ final class FaultDraw {
     this.choice = new FaultChoice(scenario, random, calm, engine, periodNanos, untilNanos);
     this.lottery = new EffectLottery(engine.random("drawn effects"), fromNanos, periodNanos);
     this.salt = random.nextLong();
+    this.awaitsRestarts = engine.random("drawn waits").chance(2.0 / 3);
     List<String> own = Design.ownEntries(scenario);
     this.transactional =
         scenario.topology().stream()
@@ -112,11 +115,15 @@ final class FaultDraw {
                 .longestWindowNanos();
   }
 
-  /** No fault falls before all programs have been ready. */
+  /**
+   * No fault falls before all programs have been ready. Most runs also wait after a restart, whose
+   * rare messages would attract all further faults.
+   */
   private boolean mustWait(long nowNanos) {
-    boolean isStartingUp = !isSystemUp && engine.inspection().isAnyProgramStartingUp();
+    boolean isStartingUp = !isSystemUp && engine.inspection().hasProgram(ProgramLife::isStartingUp);
     isSystemUp = !isStartingUp && nowNanos > 0; // at first, some hosts have yet to boot
-    return isStartingUp;
+    return isStartingUp
+        || (awaitsRestarts && engine.inspection().hasProgram(ProgramLife::isUnready));
   }
 
   List<DrawnFault> drawn() {

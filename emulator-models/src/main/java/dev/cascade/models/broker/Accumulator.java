@@ -7,6 +7,7 @@ import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -162,7 +163,7 @@ final class Accumulator {
     return new ProducerStates.BatchId(producer, batch.number, openBeside(batch).first());
   }
 
-  private TreeSet<Long> openBeside(Batch batch) {
+  private NavigableSet<Long> openBeside(Batch batch) {
     return open.computeIfAbsent(batch.partition, none -> new TreeSet<>());
   }
 

@@ -17,7 +17,11 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +118,27 @@ class ReadinessScenarioTest {
     assertThat(run.findings().checks().drawn())
         .isNotEmpty()
         .allMatch(fault -> fault.at().toSeconds() >= 27);
+  }
+
+  /** A restart takes 7 s, and a third of the runs do not wait for it. */
+  @Test
+  void onlySomeRunsHitAServerThatIsStillStarting() {
+    Emulation emulation =
+        Programs.emulation(server("listensLate").waitingForPort(80))
+            .with(ScenarioPatch.EMPTY.set("survives", FaultSpace.of(kills())));
+    Set<Boolean> waited = new TreeSet<>();
+    for (long seed = 1; seed <= 40 && waited.size() < 2; seed++) {
+      List<Duration> times =
+          emulation.withSeed(seed).run().findings().checks().drawn().stream()
+              .map(fault -> fault.at())
+              .toList();
+      if (times.size() > 2) {
+        waited.add(
+            IntStream.range(1, times.size())
+                .allMatch(i -> times.get(i).minus(times.get(i - 1)).toSeconds() >= 7));
+      }
+    }
+    assertThat(waited).containsExactly(false, true);
   }
 
   @Test

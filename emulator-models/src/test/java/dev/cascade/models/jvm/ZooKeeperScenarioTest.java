@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 /** A real ensemble keeps what it has confirmed through a power cut, unless it skips its syncs. */
 @OnLinux
 class ZooKeeperScenarioTest {
-  /** Linux has written the first snapshot by then, which ZooKeeper does not sync. */
-  private static final String POWER_CUT = "{at: 45s, action: crash, target: zk, duration: 1s}";
+  /** It comes before Linux writes anything back by age. */
+  private static final String POWER_CUT = "{at: 30s, action: crash, target: zk, duration: 1s}";
 
   /** Counts up in the root node. Each request has a new session, which accepts an older server. */
   static final class Counter {
@@ -54,14 +54,16 @@ class ZooKeeperScenarioTest {
 
   @Test
   void keepsConfirmedWrites() {
-    survivesPowerCut(RealSystems.zooKeeper());
+    survivesPowerCut(ZooKeeperEnsemble.of(3).program());
   }
 
   @Test
   @Tag("incident")
   void losesThemWithoutSync() {
     assertThatThrownBy(
-            () -> survivesPowerCut(RealSystems.zooKeeper().property("zookeeper.forceSync", "no")))
+            () ->
+                survivesPowerCut(
+                    ZooKeeperEnsemble.of(3).program().property("zookeeper.forceSync", "no")))
         .hasMessageContaining("\"linearizable\" is violated");
   }
 }

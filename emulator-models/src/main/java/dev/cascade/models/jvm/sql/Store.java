@@ -30,7 +30,10 @@ final class Store {
   private final Path name;
   private final Connection keeper;
   private final Object pages;
+
+  @SuppressWarnings("ThreadLocalUsage") // a process has one store
   private final ThreadLocal<int[]> starts = new ThreadLocal<>();
+
   private long syncedVersion = -1;
 
   /** Opens or creates the database with this path, which has no extension. */
