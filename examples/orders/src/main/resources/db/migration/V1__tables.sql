@@ -1,0 +1,5 @@
+create table orders (id varchar(40) primary key, customer varchar(40) not null);
+create table charges (place bigserial primary key, order_id varchar(40) not null);
+
+create table outbox (place bigserial primary key, order_id varchar(40) not null, customer varchar(40) not null);
+create table handled (order_id varchar(40) primary key);

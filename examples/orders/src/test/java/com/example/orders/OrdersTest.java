@@ -1,0 +1,44 @@
+package com.example.orders;
+
+import static dev.cascade.models.jvm.MessageCheck.inOrder;
+import static dev.cascade.models.jvm.MessageCheck.noneLost;
+import static dev.cascade.models.jvm.MessageCheck.noneTwice;
+import static dev.cascade.fault.FaultKind.kills;
+import static dev.cascade.testkit.EmulationAssertions.assertThat;
+import static java.time.Duration.ofSeconds;
+
+import dev.cascade.models.jvm.JvmProgram;
+import dev.cascade.models.jvm.Kafka;
+import dev.cascade.models.jvm.SqlServer;
+import dev.cascade.run.Emulation;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.testkit.FaultSearchAssert;
+import org.junit.jupiter.api.Test;
+
+class OrdersTest {
+  static FaultSearchAssert search(JvmProgram service) {
+    var kafka = Kafka.cluster(3);
+    var db = SqlServer.named("db");
+    var orders = service
+        .property("spring.kafka.bootstrap-servers", kafka.address())
+        .property("spring.datasource.url", db.postgresUrl())
+        .waitingForLine("partitions assigned");
+    var customer = JvmProgram.of("customer", 1).main(Customer.class);
+    var audit = JvmProgram.of("audit", 1).main(Audit.class, db.postgresUrl(), kafka.address());
+    var scenario = Scenario.named("orders").duration(ofSeconds(75))
+        .entry(kafka.entry()).entry(db.entry()).entry(orders.entry())
+        .entry(customer.entry()).entry(audit.asLastCheck().entry());
+    return assertThat(Emulation.of(scenario))
+        .under(kills("orders"))
+        .perRun(6).progressWithin(ofSeconds(30)).shrinkingIn(3)
+        .checking(noneLost("stored", "announced"), noneLost("charged"))
+        .checking(noneTwice("charged"), inOrder("charged"));
+  }
+
+  @Test
+  void eachOrderIsChargedOnce() {
+    var service = JvmProgram.of("orders", 2)
+        .main(OrdersApplication.class, "--orders.outbox=true", "--orders.idempotent=true");
+    search(service).holdsIn(Integer.getInteger("runs", 3));
+  }
+}
