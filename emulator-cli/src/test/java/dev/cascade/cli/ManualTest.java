@@ -173,6 +173,21 @@ class ManualTest {
   }
 
   @Test
+  void guideToServicesQuotesItsExample() throws IOException {
+    Path example = ROOT.resolve("examples/orders");
+    StringBuilder sources = new StringBuilder(Files.readString(example.resolve("pom.xml")));
+    for (String name : List.of("OrdersTest", "Customer", "Audit")) {
+      sources.append(
+          Files.readString(example.resolve("src/test/java/com/example/orders/" + name + ".java")));
+    }
+    String page = Files.readString(ROOT.resolve("docs/guide/services.md"));
+
+    assertThat(Pattern.compile("(?s)```(?:java|xml)(.*?)```").matcher(page).results())
+        .isNotEmpty()
+        .allSatisfy(block -> assertThat(sources).containsIgnoringWhitespaces(block.group(1)));
+  }
+
+  @Test
   void theGuideCanBeReadInAnHour() throws IOException {
     String readme = Files.readString(ROOT.resolve("README.md"));
     List<MatchResult> chapters =

@@ -16,8 +16,8 @@ class BugsTest {
   // Written steps, as the exact times of found ones hold for only one release of the JDK.
   private static final String CUT =
       "{at: 20s, action: partition, target: orders, against: kafka, duration: 4s}";
-  private static final String KILL =
-      "{at: 23s, action: crash, target: orders-1/orders, duration: 1s}";
+  private static final String POWER_CUT =
+      "{at: 23s, action: crash, target: orders-1, duration: 1s}";
 
   private static FaultSearchAssert search(String cure) {
     return OrdersTest.search(JvmProgram.of("orders", 2).main(OrdersApplication.class, cure));
@@ -31,7 +31,7 @@ class BugsTest {
 
   @Test
   void replaysAnOrderThatIsNeverAnnounced() {
-    assertThat(failureOf(NO_OUTBOX, CUT, KILL))
+    assertThat(failureOf(NO_OUTBOX, CUT, POWER_CUT))
         .containsIgnoringWhitespaces("is stored, but not announced");
   }
 
