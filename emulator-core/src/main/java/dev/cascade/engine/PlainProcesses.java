@@ -80,7 +80,7 @@ final class PlainProcesses implements Sentry.Emulator {
     return machine().allowed().contains(caller);
   }
 
-  /** What the run shows about times and threads from outside it. */
+  /** Returns the signs of times and threads from outside the run. */
   List<Usage> usage() {
     Set<String> allowed = new TreeSet<>();
     machines.values().forEach(machine -> allowed.addAll(machine.allowed()));

@@ -30,7 +30,7 @@ public final class PropertyHooks {
   /** In falling order, so that a longer match comes first. */
   private static final Map<String, Sharing> BY_PREFIX = new TreeMap<>(Comparator.reverseOrder());
 
-  /** What it means for a process that the JDK reads a property into shared state. */
+  /** The effect on a process of a property that the JDK reads into shared state. */
   public enum Sharing {
     /** It has the real JVM's value, and may set no other. */
     FIXED,

@@ -94,7 +94,7 @@ class NetworkScenarioTest {
     }
   }
 
-  /** After exactly 30,000 ms, Kafka's follower would wait for another timeout. */
+  /** Kafka's follower would wait for another timeout if it took exactly 30,000 ms. */
   @Test
   void longSelectEndsAThousandthLate() {
     assertThat(Programs.log(Programs.of(1, NetworkScenarioTest.class, "selectsFor30Seconds")))
