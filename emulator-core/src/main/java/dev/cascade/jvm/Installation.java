@@ -45,6 +45,7 @@ import dev.cascade.jvm.net.InterfaceHooks;
 import dev.cascade.jvm.net.NameHooks;
 import dev.cascade.jvm.net.PollHooks;
 import dev.cascade.jvm.net.SocketHooks;
+import dev.cascade.jvm.process.ConstantKeys;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.IdentityHashes;
@@ -71,6 +72,7 @@ public final class Installation implements ClassFileTransformer {
           Outside.class,
           Statics.class,
           IdentityHashes.class,
+          ConstantKeys.class,
           // Classes
           LoadingHooks.class,
           SharingHooks.class,
@@ -216,6 +218,7 @@ public final class Installation implements ClassFileTransformer {
     var unused = AgentHooks.transformed(null, SEEN, SEEN, SEEN, null);
     IdentityHashes.stamp(SEEN);
     IdentityHashes.stampIdentity(SEEN);
+    var unusedKey = ConstantKeys.keyToHash(String.class, new ConcurrentHashMap<>());
   }
 
   /** To read a class's file is much cheaper than to have the JVM transform the class. */

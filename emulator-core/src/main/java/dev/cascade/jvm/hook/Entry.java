@@ -25,6 +25,7 @@ enum Entry {
   ACCESS_MEMORY("accessMemory", "(Ljava/lang/Object;JJ)V"),
   STAMP("stamp", "(Ljava/lang/Object;)V"),
   STAMP_IDENTITY("stampIdentity", "(Ljava/lang/Object;)V"),
+  KEY_TO_HASH("keyToHash", "(Ljava/lang/Object;Ljava/lang/Object;)Ljava/lang/Object;"),
   BEGIN_INITIALIZER("beginInitializer", "(Ljava/lang/Class;)V"),
   END_INITIALIZER("endInitializer", "()V"),
   AWAIT_INITIALIZER("awaitInitializer", "(Ljava/lang/Class;)V"),

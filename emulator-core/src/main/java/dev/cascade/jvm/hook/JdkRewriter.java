@@ -91,7 +91,7 @@ public final class JdkRewriter {
       return !table.bodiesOf(name).isEmpty();
     }
     ClassReader reader = new ClassReader(file);
-    if (usesHookedMember(reader)) {
+    if (TableKeys.isView(name) || usesHookedMember(reader)) {
       return true;
     }
     MonitorScan scan = new MonitorScan(isInitialized);
@@ -188,6 +188,7 @@ public final class JdkRewriter {
 
   private void rewrite(Body body, AbstractInsnNode node) {
     if (node instanceof MethodInsnNode call) {
+      TableKeys.rewrite(body, call);
       Calls.rewrite(table, body, call, true);
     } else if (node instanceof FieldInsnNode field) {
       Integer slot = JdkStatics.slot(field.owner, field.name);

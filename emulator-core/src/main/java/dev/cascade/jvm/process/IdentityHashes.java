@@ -93,6 +93,7 @@ public final class IdentityHashes {
     Carrier carrier = Carrier.current();
     if (carrier != null
         && object != null
+        && !(object instanceof ConstantKeys.Alias)
         && !(object instanceof String || object instanceof Integer || object instanceof Long)) {
       stampIfNew(carrier, object, 0);
     }
@@ -163,8 +164,17 @@ public final class IdentityHashes {
     }
   }
 
+  /** The hash that a class or an enum constant gets, unless a real thread is first. */
+  static int ofConstant(Object constant) {
+    return (int) hashFor(valueFor(null, constant, 0));
+  }
+
+  private static long hashFor(long value) {
+    return value == 0 ? 0 : Math.max(PLACEHOLDER + 1, Hash64.mix(value) & HASH_BITS);
+  }
+
   private static void write(@Nullable Object base, long offset, long header, long value) {
-    long hash = value == 0 ? 0 : Math.max(PLACEHOLDER + 1, Hash64.mix(value) & HASH_BITS);
+    long hash = hashFor(value);
     if (hash != hashIn(header)
         && !UNSAFE.compareAndSetLong(
             base, offset, header, (header & ~(HASH_BITS << SHIFT)) | (hash << SHIFT))
