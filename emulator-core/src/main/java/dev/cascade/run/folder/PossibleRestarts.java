@@ -1,21 +1,29 @@
 package dev.cascade.run.folder;
 
+import dev.cascade.engine.agent.Origins;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.GaugeSeries;
 import dev.cascade.metrics.Series;
 import dev.cascade.metrics.SeriesStore;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunJournal;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.YamlParser;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ticks in which a gauge may have ended and begun again, which releases up to 0.5 did not
- * store: those with a step, a counted end of a process, or an event on the gauge's host.
+ * store: those with a step, a counted end of a process, or an event on the gauge's host. A user's
+ * model may restart its processes without any of these.
  */
 final class PossibleRestarts {
   /** The counters of those releases for the end of a process. */
@@ -33,8 +41,11 @@ final class PossibleRestarts {
     this.store = store;
   }
 
-  static void mark(SeriesStore store, List<JournalEntry> journal) {
+  static void mark(SeriesStore store, List<JournalEntry> journal, ScenarioSource scenario) {
     PossibleRestarts possible = new PossibleRestarts(store);
+    if (namesOwnModel(YamlParser.parse(scenario, new Problems()), ModelCatalog.load())) {
+      possible.everywhere.set(0, store.ticks());
+    }
     journal.forEach(possible::add);
     store.series().forEach(possible::add);
     Map<String, List<Integer>> ticks = new TreeMap<>();
@@ -44,6 +55,17 @@ final class PossibleRestarts {
             ticks.computeIfAbsent(String.valueOf(gauge.key().label("host")), possible::on));
       }
     }
+  }
+
+  private static boolean namesOwnModel(@Nullable Tree tree, ModelCatalog models) {
+    if (tree instanceof Tree.Mapping mapping) {
+      String name = mapping.text("model");
+      return (name != null && models.find(name).map(Origins::runsUsersProcesses).orElse(true))
+          || mapping.entries().values().stream()
+              .anyMatch(one -> namesOwnModel(one.value(), models));
+    }
+    return tree instanceof Tree.Sequence list
+        && list.items().stream().anyMatch(one -> namesOwnModel(one, models));
   }
 
   /** At the instant of a tick, a step follows it, and an event can be on either side. */

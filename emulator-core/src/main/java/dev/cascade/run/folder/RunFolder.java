@@ -15,6 +15,7 @@ import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Exposed;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioSource;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.FileNotFoundException;
@@ -196,7 +197,8 @@ public final class RunFolder {
             return SeriesFile.read(
                 in,
                 () -> ModelCatalog.load().allMetrics(),
-                store -> PossibleRestarts.mark(store, journal()));
+                store ->
+                    PossibleRestarts.mark(store, journal(), ScenarioSource.file(scenarioFile())));
           }
         });
   }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,14 +38,27 @@ class PossibleRestartsTest {
         folder.resolve("journal.jsonl"), "{%s,'name':'x'}".formatted(entry).replace('\'', '"'));
     writeSeries(format, counter);
 
+    assertThat(truthsWith("[]")).containsExactly(truths.split(" "));
+  }
+
+  @Test
+  void eachOldTickIsUnknownWithAnOwnModel() throws IOException {
+    Files.writeString(folder.resolve("journal.jsonl"), "");
+    writeSeries(2, "jobs_total");
+
+    assertThat(truthsWith("[{name: a, model: supervisor}]"))
+        .containsExactly("UNKNOWN", "UNKNOWN", "UNKNOWN");
+  }
+
+  private Stream<String> truthsWith(String topology) throws IOException {
+    Files.writeString(folder.resolve("scenario.yaml"), "spec: {topology: %s}".formatted(topology));
     Readings readings = new Readings(RunFolder.at(folder).series().store(), 0);
     Expression isUp =
         Expression.condition(
             "sum(gauge('up')) >= 1",
             new Vocabulary(List.of(MetricInfo.gauge("up", "Whether it runs.")), List.of()));
 
-    assertThat(Stream.of(0, 1, 2).map(tick -> isUp.judge(readings, tick).worst().name()))
-        .containsExactly(truths.split(" "));
+    return Stream.of(0, 1, 2).map(tick -> isUp.judge(readings, tick).worst().name());
   }
 
   private void writeSeries(int format, String counter) throws IOException {
