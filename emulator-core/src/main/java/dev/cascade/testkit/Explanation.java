@@ -6,6 +6,7 @@ import dev.cascade.run.WholeFiles;
 import dev.cascade.run.diagram.FailurePage;
 import dev.cascade.run.diagram.MessageLines;
 import dev.cascade.run.diagram.SpaceTime;
+import dev.cascade.study.explore.ClassSharing;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,7 +23,7 @@ final class Explanation {
   Explanation(RunResult run, String violated) {
     this.run = run;
     try {
-      diagram = run.isOpenToTrials() ? SpaceTime.of(run, violated) : null;
+      diagram = run.isOpenToTrials() ? ClassSharing.diagramOf(run, violated) : null;
     } catch (UnsupportedScenarioException differs) {
       obstacle = String.valueOf(differs.getMessage());
     } catch (RuntimeException | AssertionError | OutOfMemoryError failed) {

@@ -2,9 +2,14 @@ package dev.cascade.study.explore;
 
 import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.check.ProgramModel;
+import dev.cascade.run.Run;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.UnsupportedScenarioException;
+import dev.cascade.run.diagram.SpaceTime;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +17,32 @@ import org.jspecify.annotations.Nullable;
  * Makes the runs of whole programs cheaper by sharing their classes. Fresh classes define what is
  * right.
  */
-final class ClassSharing {
+public final class ClassSharing {
   private ClassSharing() {}
+
+  /** Draws a violation with shared classes, unless that repeat differs from the run. */
+  public static SpaceTime diagramOf(RunResult run, String violated) {
+    Scenario cheaper = in(run.scenario()).orElse(null);
+    // The repeat for a property ends early, so it cannot be compared.
+    if (cheaper == null || run.findings().checks().named(violated).isEmpty()) {
+      return SpaceTime.of(run, violated);
+    }
+    Run.Check isSame =
+        new Run.Check() {
+          @Override
+          public void onEnd(RunResult repeat) {
+            if (difference(Look.of(repeat, 0, List.of()), Look.of(run, 0, List.of())).isPresent()) {
+              throw new UnsupportedScenarioException("The repeat differs.");
+            }
+          }
+        };
+    try {
+      return SpaceTime.of(
+          cheaper, violated, Objects.requireNonNull(run.firstViolation(violated)), isSame);
+    } catch (UnsupportedScenarioException differs) {
+      return SpaceTime.of(run, violated);
+    }
+  }
 
   /** Returns the cheaper scenario; empty if it has no program for which the choice is open. */
   static Optional<Scenario> in(Scenario scenario) {
