@@ -193,6 +193,11 @@ public final class FaultSearchAssert {
    * @param faults steps in YAML, as the failure's message has them
    */
   public void holdsWith(long seed, String... faults) {
+    new Warnings().printAll(passingWith(seed, faults));
+  }
+
+  /** Returns the warnings about real clocks and threads in a run that holds, or throws. */
+  List<String> passingWith(long seed, String... faults) {
     Scenario scenario =
         prepared(FaultSpaceCopy.of(space.build()).draw(false).build())
             .with(DrawnSteps.adding(List.of(faults)))
@@ -201,7 +206,7 @@ public final class FaultSearchAssert {
     try (OutsideCheck outside = new OutsideCheck(search)) {
       RunResult run = runOnce(search.variant(seed));
       requireHolds(scenario, run, faults);
-      new Warnings().printAll(outside.warningsOf(run));
+      return outside.warningsOf(run);
     }
   }
 

@@ -4,6 +4,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.util.concurrent.SettableFuture;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.cascade.engine.agent.RealThreads;
 import dev.cascade.fault.FaultKind;
@@ -24,6 +25,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -340,6 +342,51 @@ class OutsideReadingsScenarioTest {
       pool.shutdownNow();
       pool.awaitTermination(1, TimeUnit.MINUTES);
     }
+  }
+
+  @Test
+  void taskThatIsNotYetDueWarnsIfItSharesAnObject() {
+    Poller poller = new Poller();
+    var pool = Executors.newSingleThreadScheduledExecutor();
+    try {
+      var unused = pool.schedule(poller::take, 1, TimeUnit.DAYS);
+
+      assertThat(warnings(env -> poller.hasJob)).contains("shares a " + Poller.class.getName());
+      assertThat(warnings(env -> pool.isShutdown())).isEmpty();
+      assertThat(
+              warnings(
+                  env -> {
+                    env.allow(Poller.class.getName());
+                    return poller.hasJob;
+                  }))
+          .isEmpty();
+    } finally {
+      pool.shutdownNow();
+    }
+  }
+
+  @Test
+  void threadWithoutOwnCodeWarnsIfItSharesAnObject() throws InterruptedException {
+    SettableFuture<String> job = SettableFuture.create();
+    Thread worker = new Thread(new FutureTask<>(job::get), "library");
+    worker.start();
+    try {
+      assertThat(warnings(env -> job.isDone())).contains("(library) shares a", "SettableFuture");
+    } finally {
+      job.set("done");
+      worker.join();
+    }
+  }
+
+  @Test
+  void singleRunNamesTheReadingThatItCannotCheck() {
+    String deadline = inAMinute().toString();
+
+    assertThat(search(env -> Instant.now().toString().compareTo(deadline) > 0).passingWith(1))
+        .singleElement()
+        .asString()
+        .contains("(OutsideReadingsScenarioTest.java:", "holdsIn");
+    assertThat(search(env -> deadline).passingWith(1)).isEmpty();
   }
 
   @Nested

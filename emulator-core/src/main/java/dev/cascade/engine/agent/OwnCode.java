@@ -41,6 +41,17 @@ final class OwnCode {
   }
 
   boolean reaches(Class<?> type) {
+    return reached().contains(type.getName());
+  }
+
+  /** The own classes, and those of libraries that they name. */
+  Stream<Class<?>> classes() {
+    return reached().stream()
+        .<Class<?>>flatMap(name -> find(name).stream())
+        .filter(Origins::isUsers);
+  }
+
+  private Set<String> reached() {
     if (reached.isEmpty()) {
       List<Class<?>> open = new ArrayList<>(roots);
       while (!open.isEmpty()) {
@@ -51,7 +62,7 @@ final class OwnCode {
         }
       }
     }
-    return reached.contains(type.getName());
+    return reached;
   }
 
   private static List<String> namedBy(Class<?> type) {

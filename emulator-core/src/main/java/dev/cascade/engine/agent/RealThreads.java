@@ -3,19 +3,23 @@ package dev.cascade.engine.agent;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.Timer;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /**
  * Finds real threads that run a test's own code during its search. Hooks show the short tasks of
- * pools; stacks show the methods that are older than the agent.
+ * pools; stacks show the methods that are older than the agent. Any other thread matters if it
+ * shares a mutable object with that code.
  */
 public final class RealThreads implements AutoCloseable {
   private static final List<String> RUNNERS =
@@ -30,8 +34,8 @@ public final class RealThreads implements AutoCloseable {
   private final Set<String> callers = new TreeSet<>();
   private final OwnCode code;
   private final List<Sample> earlier = new ArrayList<>();
-  private final Set<List<StackTraceElement>> stacks =
-      Collections.synchronizedSet(new LinkedHashSet<>());
+  private final Map<List<StackTraceElement>, Thread> stacks =
+      Collections.synchronizedMap(new LinkedHashMap<>());
 
   @SuppressWarnings("ThreadLocalUsage") // each search counts anew
   private final ThreadLocal<long[]> polls = ThreadLocal.withInitial(() -> new long[1]);
@@ -82,7 +86,7 @@ public final class RealThreads implements AutoCloseable {
     if (!thread.equals(searcher)
         && Long.bitCount(++polls.get()[0]) <= 2
         && stacks.size() < STACKS_MAX) {
-      stacks.add(List.of(thread.getStackTrace()));
+      stacks.put(List.of(thread.getStackTrace()), thread);
     }
   }
 
@@ -91,7 +95,7 @@ public final class RealThreads implements AutoCloseable {
     Map<String, String> places = new TreeMap<>();
     Stream.concat(
             earlier.stream().filter(Sample::isActive).map(Sample::stack),
-            List.copyOf(stacks).stream())
+            List.copyOf(stacks.keySet()).stream())
         .flatMap(stack -> entryOf(stack).stream())
         .forEach(
             frame ->
@@ -100,6 +104,60 @@ public final class RealThreads implements AutoCloseable {
                     frame.getFileName()
                         + (frame.getLineNumber() < 0 ? "" : ":" + frame.getLineNumber())));
     return places;
+  }
+
+  /**
+   * Finds the threads without a place that can reach a mutable object of the processes: a library's
+   * thread, or a pool whose task is not yet due.
+   *
+   * @param models the objects that hold the code of the processes
+   * @return their names, by the class of the first shared object
+   */
+  public Map<String, String> sharing(List<?> models) {
+    Map<String, String> names = new TreeMap<>();
+    List<Object> held = null;
+    for (Sample one : earlier) {
+      Set<Object> reached = Collections.newSetFromMap(new IdentityHashMap<>());
+      if (one.thread().isAlive() && !isJudged(one)) {
+        reached.addAll(ObjectGraph.mutableFrom(List.of(one.thread()), RealThreads::isFollowed));
+      }
+      if (!reached.isEmpty()) {
+        held = held == null ? heldBy(models) : held;
+        held.stream()
+            .filter(reached::contains)
+            .findFirst()
+            .ifPresent(
+                shared -> names.putIfAbsent(shared.getClass().getName(), one.thread().getName()));
+      }
+    }
+    return names;
+  }
+
+  /** A process that hands a task to a pool is refused, so a pool in a field shares nothing. */
+  private List<Object> heldBy(List<?> models) {
+    return ObjectGraph.mutableFrom(
+        Stream.<Object>concat(models.stream(), code.classes().flatMap(ObjectGraph::staticsOf))
+            .toList(),
+        one ->
+            !(one instanceof Executor || one instanceof Thread || one instanceof Timer)
+                && (isFollowed(one)
+                    || Origins.isCascades(
+                        one.getClass().getName(), one.getClass().getProtectionDomain())));
+  }
+
+  private static boolean isFollowed(Object object) {
+    return ObjectGraph.isContainer(object) || Origins.isUsers(object.getClass());
+  }
+
+  /** Whether a thread runs tests, or has a place. */
+  private boolean isJudged(Sample sample) {
+    return sample.thread().equals(searcher)
+        || sample.stack().stream().anyMatch(this::runsTests)
+        || (sample.isActive() && entryOf(sample.stack()).isPresent())
+        || List.copyOf(stacks.entrySet()).stream()
+            .anyMatch(
+                seen ->
+                    seen.getValue().equals(sample.thread()) && entryOf(seen.getKey()).isPresent());
   }
 
   private Optional<StackTraceElement> entryOf(List<StackTraceElement> stack) {

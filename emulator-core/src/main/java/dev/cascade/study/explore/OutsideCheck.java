@@ -72,11 +72,23 @@ public final class OutsideCheck implements AutoCloseable {
 
   /** Returns the warnings for a single run. It is not repeated, as its test may count effects. */
   public List<String> warningsOf(RunResult run) {
-    return ofThreads(
-        run.findings().checks().usage().stream()
-            .filter(one -> one.topic() == Usage.Topic.ALLOWED)
-            .map(Usage::subject)
-            .toList());
+    List<String> allowed = subjects(run, Usage.Topic.ALLOWED);
+    List<String> warnings = ofThreads(allowed);
+    if (!allowed.contains(CLOCKS)) {
+      for (String place : subjects(run, Usage.Topic.CLOCK)) {
+        warnings.add(
+            "A process reads a JDK clock%s. One run cannot show whether that is compared with a real time; holdsIn checks it. If that gives no warning, call env.allow(\"%s\")."
+                .formatted(place, CLOCKS));
+      }
+    }
+    return warnings;
+  }
+
+  private static List<String> subjects(RunResult run, Usage.Topic topic) {
+    return run.findings().checks().usage().stream()
+        .filter(one -> one.topic() == topic)
+        .map(Usage::subject)
+        .toList();
   }
 
   /** Adds its warnings to a search that found nothing. The condition can end the repeats early. */
@@ -103,6 +115,16 @@ public final class OutsideCheck implements AutoCloseable {
                   warnings.add(
                       "A real thread runs your code (%s), whose work the search does not test. If a process feeds it, use a child actor. If it cannot affect the result, call env.allow(\"%s\")."
                           .formatted(place, method));
+                }
+              });
+      threads
+          .sharing(search.scenario().topology())
+          .forEach(
+              (type, thread) -> {
+                if (!allowed.contains(type)) {
+                  warnings.add(
+                      "A real thread (%s) shares a %s with your code, and the search does not test its work. If a process feeds it, use a child actor. If it cannot affect the result, call env.allow(\"%s\")."
+                          .formatted(thread, type, type));
                 }
               });
     }
