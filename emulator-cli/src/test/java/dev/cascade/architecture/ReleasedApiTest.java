@@ -53,6 +53,15 @@ class ReleasedApiTest {
   }
 
   @Test
+  void listsTheRecipesAndDecodersButNotTheRuntime() throws Exception {
+    assertThat(ApiListing.apiTypes())
+        .contains("dev.cascade.models.jvm.Kafka", "dev.cascade.models.jvm.MessageCheck")
+        .filteredOn(type -> type.startsWith("dev.cascade.jvm."))
+        .containsExactly(
+            "dev.cascade.jvm.decode.Decoder", "dev.cascade.jvm.decode.Decoder$Message");
+  }
+
+  @Test
   void writtenOutBuildersKeepEveryComponent() {
     HostSpec host =
         new HostSpec(
