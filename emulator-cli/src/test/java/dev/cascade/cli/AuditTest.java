@@ -135,7 +135,7 @@ class AuditTest {
         .hasSize(1 + OutputOptions.parse(other.out()).at("/runs").asInt());
   }
 
-  @Tag("incident")
+  @Tag("long")
   @Test
   void aChangeIsNotJudgedByTheFaultsOfOnlySomeParts() {
     String old = new Cli(folder).file("old.yaml", SYSTEM);
@@ -165,6 +165,7 @@ class AuditTest {
     assertThat(said.out()).contains("the time ran out");
   }
 
+  @Tag("long")
   @Test
   void headroomSaysThatItRestsOnGuesses() {
     String guessed =

@@ -130,6 +130,7 @@ class BatchIT {
     assertThat(cli.runs().resolve("queue")).isDirectoryNotContaining("glob:**unfinished*");
   }
 
+  @Tag("long")
   @Test
   void killedSweepHasItsRowsAndContinues() throws Exception {
     List<String> sweep =

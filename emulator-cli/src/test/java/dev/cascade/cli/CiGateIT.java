@@ -145,6 +145,7 @@ class CiGateIT {
         .contains("audit --baseline=" + inOrigin("git rev-parse first"));
   }
 
+  @Tag("long")
   @Test
   void gitLabJobWritesItsReportsAndKeepsOneComment() throws Exception {
     JsonNode job = read(ROOT.resolve("integrations/gitlab-ci.yml")).get("cascade");

@@ -67,7 +67,7 @@ class CommandsTest {
     assertThat(Path.of(said.out().strip())).hasBinaryContent(written);
   }
 
-  @Tag("incident")
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"--runs", "--out"})
   void commandsThatLookAtARunTakeItsPlaceByEitherName(String option) {

@@ -63,6 +63,7 @@ class CommittedCorrectionsTest {
         .doesNotContain(".patch");
   }
 
+  @Tag("long")
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void boundVariableIsJudgedWithOldOrNewFacts(boolean areOld) throws Exception {

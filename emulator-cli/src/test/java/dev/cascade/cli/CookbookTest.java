@@ -89,7 +89,7 @@ class CookbookTest {
     assertThat(said.code()).as(said.out() + said.err()).isZero();
   }
 
-  @Tag("incident")
+  @Tag("long")
   @Test
   void everyKeywordLeadsToItsRecipe() throws IOException {
     List<MatchResult> rows =

@@ -8,11 +8,13 @@ import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drawn faults and violated checks are the same in other JVMs. */
 class FaultSearchIT {
+  @Tag("long")
   @Test
   void twoJvmsFindTheSameRunAndItReplays(@TempDir Path folder) throws IOException {
     Cli cli = new Cli(folder);

@@ -290,6 +290,7 @@ class GateScenarioTest {
         .containsExactly(Comparison.Verdict.PASSED);
   }
 
+  @Tag("long")
   @Test
   void moreWorkersAreWorseIfTheirPoolsExceedTheDatabase() {
     JsonNode report =

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -234,8 +236,15 @@ class GateVerdictsScenarioTest {
     judges(change);
   }
 
+  /** Every fourth change; all of them with -Pfull. */
+  static Stream<Change> sample() {
+    List<Change> all = changes().toList();
+    int step = Boolean.getBoolean("cascade.full") ? 1 : 4;
+    return IntStream.range(0, all.size()).filter(row -> row % step == 0).mapToObj(all::get);
+  }
+
   @ParameterizedTest
-  @MethodSource("changes")
+  @MethodSource("sample")
   void judges(Change change) throws IOException {
     GateRun run = GateRun.of(folder, change.files(), change.before(), change.after());
 

@@ -226,6 +226,7 @@ class ImportMetricsTest {
         .isCloseTo(peak, withinPercentage(3));
   }
 
+  @Tag("long")
   @Test
   void saysThatItPredictsBadlyAndTheAuditRepeatsIt() throws IOException {
     shop(step -> isPeak(step) ? 0.9 : 0.030);
@@ -304,6 +305,7 @@ class ImportMetricsTest {
     assertThat(named(scenario, "cart").has("errorRate")).isFalse();
   }
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -61,6 +61,7 @@ class ManyRunsIT {
     assertThat(series()).isEqualTo(seriesOfOne).hasSize(8);
   }
 
+  @Tag("long")
   @Test
   void aKilledWorkerChangesNothing() {
     String[] sweep = {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,6 +47,7 @@ class OwnModelIT {
         EXAMPLE.resolve("src/main/resources/META-INF/services/dev.cascade.node.Model"), services);
   }
 
+  @Tag("long")
   @Test
   void scenarioWithItRunsAndReplaysInAnotherJvm() throws IOException, InterruptedException {
     Cli.Said said = cli.keeping("run", SCENARIO, "-q", "--models", classes);

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class PekkoApplicationIT {
     models = PekkoShop.build(jars);
   }
 
+  @Tag("long")
   @Test
   void twoJvmsGiveTheHashOfOne() throws IOException {
     Cli.Said one = run(PekkoShop.scenario());
@@ -81,6 +83,7 @@ class PekkoApplicationIT {
     assertThat(said.out()).contains("shop.yaml:11:").containsIgnoringWhitespaces(message);
   }
 
+  @Tag("long")
   @Test
   void aFailedRunNamesNoDefaultsOfEarlierReleases() throws IOException {
     Cli.Said said = run(PekkoShop.scenario().replace("within: 10s", "within: 2s"), "-o", "json");

@@ -49,6 +49,7 @@ class RealSystemsScenarioTest {
   }
 
   /** The times are the users' own, in milliseconds, in the busiest period of the saved metrics. */
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"shop, 29, 183", "parcels, 26, 169"})
   void savedMetricsPredictWhatUsersSawAtThePeak(String system, double p50, double p99)
@@ -86,6 +87,7 @@ class RealSystemsScenarioTest {
     assertThat(1000 * predicted.get("p99").asDouble()).isCloseTo(p99, withinPercentage(25));
   }
 
+  @Tag("long")
   @Test
   void metricsGiveTracedOperationsTheLoadOfThePeak() throws IOException {
     Path out = folder.resolve("both");

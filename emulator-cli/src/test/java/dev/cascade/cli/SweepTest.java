@@ -234,7 +234,7 @@ class SweepTest {
   /**
    * Without a trigger it stays good at 5/s for hours, tips over at 9.5/s, and is back at 1/s only.
    */
-  @Tag("incident")
+  @Tag("long")
   @Test
   void retryStormFallsAtAHigherLoadThanItComesBackAt() throws IOException {
     JsonNode sweep =

@@ -569,7 +569,8 @@ class FactsTest {
     if (isTraced) {
       writeTraces();
     }
-    for (int seed = 0; seed < Integer.getInteger("cascade.facts", 40); seed++) {
+    int seeds = Integer.getInteger("cascade.facts", Boolean.getBoolean("cascade.full") ? 40 : 10);
+    for (int seed = 0; seed < seeds; seed++) {
       String facts = generated("FILE", new Random(seed));
       try {
         state(facts);

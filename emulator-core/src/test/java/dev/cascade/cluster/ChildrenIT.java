@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worker JVMs that belong to the one that started them. */
@@ -75,6 +76,7 @@ class ChildrenIT {
     }
   }
 
+  @Tag("long")
   @Test
   void aChildEndsWhenItsParentIsKilled() {
     try (TestJvm parent = TestJvm.start(Starter.class)) {

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -117,6 +118,7 @@ class CutIT {
     return jvm;
   }
 
+  @Tag("long")
   @Test
   void aCoordinatorThatIsCutOffGoesOnAloneAndFindsTheOthersAgain() {
     Path keys = scratch.resolve("keys");

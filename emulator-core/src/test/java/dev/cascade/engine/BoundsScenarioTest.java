@@ -53,7 +53,7 @@ class BoundsScenarioTest {
                 }));
   }
 
-  @Tag("incident")
+  @Tag("long")
   @Test
   void aProcessHasAsManyConnectionsAsFileDescriptors() {
     World world =

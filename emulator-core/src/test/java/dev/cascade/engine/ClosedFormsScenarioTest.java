@@ -284,6 +284,7 @@ class ClosedFormsScenarioTest {
     assertSojourn(load, runs, 1 + load / (2 * (1 - load)));
   }
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "4, 0.3", "4, 0.5", "4, 0.7", "4, 0.9", "4, 0.95",
@@ -306,6 +307,7 @@ class ClosedFormsScenarioTest {
   }
 
   /** Capacities are chosen to reject a few percent of customers; one queue is overloaded. */
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"0.3, 3", "0.5, 4", "0.7, 6", "0.9, 10", "0.95, 10", "1.5, 10"})
   void mm1k(double load, int places) {

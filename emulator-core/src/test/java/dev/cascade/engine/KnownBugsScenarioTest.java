@@ -45,7 +45,7 @@ class KnownBugsScenarioTest {
   }
 
   /** Runs of a program under PCT of its depth: each is an engine of its own. */
-  @Tag("incident")
+  @Tag("long")
   @ParameterizedTest
   @MethodSource("programs")
   void prioritiesOnTheEngineAreThoseEnumerated(Program program) {

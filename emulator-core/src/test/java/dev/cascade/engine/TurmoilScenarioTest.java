@@ -24,7 +24,7 @@ class TurmoilScenarioTest {
   private static final Duration LONG = Duration.ofSeconds(1);
 
   static LongStream seeds() {
-    return LongStream.rangeClosed(1, 4 * Long.getLong("cascade.seeds", 5)); // 20 with -Pfull
+    return LongStream.rangeClosed(1, Boolean.getBoolean("cascade.full") ? 20 : 2);
   }
 
   private record Result(

@@ -63,7 +63,7 @@ class AssertionsByDefinitionScenarioTest {
             "SSSSSF--------",
             "SSSSSSSSSSSSSF",
             "SSSSSF-SSSSSSS"),
-        Stream.generate(() -> draw(random)).limit(Boolean.getBoolean("cascade.full") ? 500 : 20));
+        Stream.generate(() -> draw(random)).limit(Boolean.getBoolean("cascade.full") ? 500 : 5));
   }
 
   private static String draw(RandomStream random) {

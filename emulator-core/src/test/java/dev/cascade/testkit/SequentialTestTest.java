@@ -27,7 +27,7 @@ class SequentialTestTest {
    * At a confidence of 0.95, at most 50 of 1,000 tests are expected to be wrong; more than 80 come
    * by chance less than once in 10,000 times (binomial).
    */
-  @Tag("incident")
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"0.5, 0.5", "0.9, 0.9", "0.95, 0.95", "0.8, 0.82", "0.3, 0.25"})
   void lookingAfterEveryRunIsNoMoreOftenWrongThanPromised(double truth, double rate) {

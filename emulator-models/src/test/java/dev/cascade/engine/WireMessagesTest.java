@@ -55,9 +55,15 @@ class WireMessagesTest {
     assertThat(typesThatCross()).hasSizeGreaterThan(100);
   }
 
+  /** Valid settings for an Apply take longer to find than all other samples, so it needs -Pfull. */
+  static Stream<Class<?>> typesOfThisTier() {
+    boolean isFull = Boolean.getBoolean("cascade.full");
+    return typesThatCross().filter(type -> isFull || !type.getName().endsWith("ApiServer$Apply"));
+  }
+
   @Slow
   @ParameterizedTest
-  @MethodSource("typesThatCross")
+  @MethodSource("typesOfThisTier")
   void isTheSameInAnotherJvm(Class<?> type) {
     List<Object> samples = SAMPLES.of(type);
 

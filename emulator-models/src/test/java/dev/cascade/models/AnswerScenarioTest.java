@@ -16,6 +16,7 @@ import dev.cascade.scenario.ScenarioFile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -89,6 +90,7 @@ class AnswerScenarioTest {
         .isEqualTo(told.at(harm.to(), "total('" + FAILED + "')"));
   }
 
+  @Tag("long")
   @Test
   void emptyCacheIsToldAsAnOutageThatDoesNotEnd() {
     Told told = Told.of("cold-cache", "", "duration=5m30s");
@@ -104,6 +106,7 @@ class AnswerScenarioTest {
   }
 
   /** This scenario has no requests, so the summary reports the property's measurement. */
+  @Tag("long")
   @Test
   void gossipWithoutUsersIsToldByItsProperty() {
     Told told = Told.of("gossip-mesh", "cut-off");
@@ -158,6 +161,7 @@ class AnswerScenarioTest {
         .isEmpty();
   }
 
+  @Tag("long")
   @Test
   void answerIsTheSameInEachRun() {
     assertThat(Told.of("three-services", "timeout", BRIEF).answer())

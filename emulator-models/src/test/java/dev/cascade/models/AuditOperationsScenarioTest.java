@@ -168,6 +168,7 @@ class AuditOperationsScenarioTest {
         .contains("no request reaches 7 of its 9 parts");
   }
 
+  @Tag("long")
   @Test
   void findsNoneOfThemWithSoundSettings() {
     AuditReport report =

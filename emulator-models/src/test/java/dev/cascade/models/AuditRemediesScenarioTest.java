@@ -48,6 +48,7 @@ class AuditRemediesScenarioTest {
   }
 
   /** Two calls a second fill six threads in 3 s, and half of them in 1.5 s. */
+  @Tag("long")
   @Test
   void addsTheMissingTimeoutAndNoBulkhead() {
     String spec =

@@ -174,6 +174,7 @@ class AuditScenarioTest {
         .holds(property);
   }
 
+  @Tag("long")
   @Test
   void findsSharedThreadsBeforeSinglePointsOfFailure() {
     AuditReport report = run(Audit.of(emulation(SHOP)).remedies(1));
@@ -249,6 +250,7 @@ class AuditScenarioTest {
   }
 
   /** While store stands still, 225 requests wait in web; recs then needs 22 s for them. */
+  @Tag("long")
   @Test
   void namesThePartThatABacklogFloods() {
     String system =
@@ -297,6 +299,7 @@ class AuditScenarioTest {
   }
 
   /** The findings take 34 runs, and a remedy is checked against 17 experiments. */
+  @Tag("long")
   @Test
   void namesTheCandidatesIfTheBudgetEndsBeforeARemedyIsConfirmed() {
     Finding first = run(Audit.of(emulation(SHOP)).budget(56)).findings().get(0);

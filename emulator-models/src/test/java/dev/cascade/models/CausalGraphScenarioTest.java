@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.engine.census.Census;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
@@ -33,6 +34,7 @@ import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,6 +43,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The causal graph tells decisions and loops, and no loop where there is none (issue 66). */
 class CausalGraphScenarioTest {
   @Slow
+  @Sampled({1, 4, 5, 6, 11, 25})
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',
@@ -95,6 +98,7 @@ class CausalGraphScenarioTest {
   }
 
   @Slow
+  @Sampled(2)
   @ParameterizedTest
   @ValueSource(strings = {"mechanisms/readiness", "mechanisms/large-job", "outages/gossip-flaps"})
   void censusDoesNotDependOnShards(String name) throws IOException {
@@ -113,7 +117,7 @@ class CausalGraphScenarioTest {
     assertThat(three).isNotEmpty().isEqualTo(one);
   }
 
-  @Slow
+  @Tag("long")
   @Test
   void secondBranchOfAChainDoesNotCauseTheEndOfTheFirst() throws IOException {
     List<Fact> facts =

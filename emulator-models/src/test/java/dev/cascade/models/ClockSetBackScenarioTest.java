@@ -2,6 +2,7 @@ package dev.cascade.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Ending;
@@ -38,6 +39,7 @@ class ClockSetBackScenarioTest {
   }
 
   @Slow
+  @Sampled({1, 3, 4})
   @ParameterizedTest
   @ValueSource(
       strings = {

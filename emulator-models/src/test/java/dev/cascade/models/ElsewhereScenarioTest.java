@@ -34,15 +34,10 @@ class ElsewhereScenarioTest {
 
   @TempDir private Path runs;
 
-  /** With -Pfull all scenarios; else a sample that has most models. */
+  /** With -Pfull all scenarios; else a sample. */
   static List<String> files() throws IOException {
     if (!Boolean.getBoolean("cascade.full")) {
-      return List.of(
-          "lost-orders.yaml",
-          "gossip-poisoning.yaml",
-          "journald-restart.yaml",
-          "torn-classifier.yaml",
-          "version-rollback.yaml");
+      return List.of("lost-orders.yaml", "journald-restart.yaml");
     }
     try (Stream<Path> files = Files.list(ShippedScenariosScenarioTest.FOLDER)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The answer for small systems whose episodes, causes and bottlenecks follow from arithmetic. */
@@ -227,6 +228,7 @@ class EpisodesScenarioTest {
         .containsExactly(List.of("first"), List.of("second"));
   }
 
+  @Tag("long")
   @Test
   void tellsSlowMinutesApartFromLaterErrors() {
     Answer answer =
@@ -555,6 +557,7 @@ class EpisodesScenarioTest {
     }
   }
 
+  @Tag("long")
   @Test
   void answerIsTheSameOnOneThreadAndOnSeveral() {
     RunResult result = run(TOGETHER, "duration=2m");

@@ -2,6 +2,7 @@ package dev.cascade.models;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
@@ -46,6 +47,7 @@ class HandMadeStepScenarioTest {
   }
 
   @Slow
+  @Sampled({2, 3, 4, 5})
   @ParameterizedTest
   @CsvSource({
     "three-services, database, 130, 130",

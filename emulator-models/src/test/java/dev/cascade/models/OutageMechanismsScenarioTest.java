@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.property.Result;
 import dev.cascade.run.Emulation;
@@ -71,6 +72,7 @@ class OutageMechanismsScenarioTest {
 
   /** The event is the step of a loop, and so repeats. */
   @Slow
+  @Sampled(3)
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "kafka-heap, container-oom-killed",
@@ -98,6 +100,7 @@ class OutageMechanismsScenarioTest {
   }
 
   @Slow
+  @Sampled
   @ParameterizedTest(name = "{0}")
   @CsvSource({"zookeeper-herd", "snapshot-loop"})
   void coordinationStoreFailsAndIsCured(String name) throws IOException {

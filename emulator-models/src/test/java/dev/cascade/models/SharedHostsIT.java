@@ -321,6 +321,7 @@ class SharedHostsIT {
     return scratch + File.pathSeparator + System.getProperty("java.class.path");
   }
 
+  @Tag("long")
   @Test
   void aNodeOfAnotherVersionIsLeftOutAndBothSidesAreTold() throws IOException {
     Process same = start(System.getProperty("java.class.path"), Lender.class);

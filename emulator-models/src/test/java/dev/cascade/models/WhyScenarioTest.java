@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The causes carried by messages explain each shipped incident. */
@@ -143,6 +144,7 @@ class WhyScenarioTest {
     assertThat(buy.perSecond()).isGreaterThan(2 * Objects.requireNonNull(buy.perSecondBefore()));
   }
 
+  @Tag("long")
   @Test
   void targetsThatTheAutoscalerBroughtAreChecked() {
     Why why = why(scenario("healthcheck-storm", "8m"), "small-service-loses-no-connection");

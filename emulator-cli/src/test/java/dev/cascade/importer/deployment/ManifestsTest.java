@@ -69,7 +69,7 @@ class ManifestsTest {
         .hasMessageContaining("16 MiB");
   }
 
-  @Tag("incident")
+  @Tag("long")
   @Test
   void damagedFilesAreReadOrRefused() {
     Random random = new Random(36);

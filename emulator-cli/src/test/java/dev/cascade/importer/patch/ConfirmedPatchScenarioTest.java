@@ -75,6 +75,7 @@ class ConfirmedPatchScenarioTest {
     return FindingCopy.of(finding).remedies(List.of(remedy)).build();
   }
 
+  @Tag("long")
   @Test
   void confirmsAPauseButNotALongerGracePeriod() throws IOException {
     Project project = new Project(top).file("web.yaml", MANIFESTS);

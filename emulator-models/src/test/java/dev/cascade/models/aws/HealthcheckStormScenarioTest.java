@@ -178,6 +178,7 @@ class HealthcheckStormScenarioTest {
         });
   }
 
+  @Tag("long")
   @Test
   void beforeTheFifthServiceEightNodesAreHarmless() {
     forSeeds(
@@ -239,6 +240,7 @@ class HealthcheckStormScenarioTest {
     };
   }
 
+  @Tag("long")
   @Test
   void withTheLocalPolicyOnlyNodesWithAPodPassChecksOn() {
     forSeeds(
@@ -251,6 +253,7 @@ class HealthcheckStormScenarioTest {
                 .isCloseTo(expectedRate(2), withPercentage(2)));
   }
 
+  @Tag("long")
   @Test
   void withoutOneZonesLoadBalancerNodesAQuarterOfTheChecksIsGone() {
     String[] settings = with(ARRIVED, "configuration.zoneFails=true", "configuration.window=2m");
@@ -290,6 +293,7 @@ class HealthcheckStormScenarioTest {
         });
   }
 
+  @Tag("long")
   @Test
   void aGroupOfItsOwnKeepsTheChecksConstantWhileTheOtherGroupGrows() {
     String[] settings = with(ARRIVED, "duration=7m", "configuration.window=1m");

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A search for faults under which three brokers and a group of consumers lose a record. */
@@ -164,6 +165,7 @@ class BrokerSearchScenarioTest {
             "{at: 26s, action: partition, target: {hosts: [broker-1, broker-2]}, against: {hosts: [broker-3, broker-controller]}, duration: 60s}");
   }
 
+  @Tag("long")
   @Test
   void findsALostRecordIfOnlyTheLeaderAcknowledges() {
     Counterexample found = search("1", FaultKind.partitions("broker")).shrinkingIn(1).failsIn(100);

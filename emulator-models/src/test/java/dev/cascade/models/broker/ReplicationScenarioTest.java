@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The effect of broker failures on partitions, records and groups. */
@@ -201,6 +202,7 @@ class ReplicationScenarioTest {
    * With acks=1 the old one acknowledges a third of all records, those of clients that ask it, and
    * loses them when it hears of the other. With all it acknowledges nothing.
    */
+  @Tag("long")
   @Test
   void aLeaderThatIsCutOffLosesWhatItAcknowledges() {
     for (Acks acks : List.of(Acks.LEADER, Acks.ALL)) {
@@ -250,6 +252,7 @@ class ReplicationScenarioTest {
   }
 
   /** Members and offsets are on other brokers, too: a group goes on where it was. */
+  @Tag("long")
   @Test
   void aGroupMovesToAnotherCoordinatorWithoutARebalance() {
     Topic topic = Topic.of("orders", 6).replicas(3, Acks.ALL, 2);

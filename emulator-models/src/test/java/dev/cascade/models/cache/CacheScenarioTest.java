@@ -16,7 +16,6 @@ import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Interval;
-import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
@@ -27,6 +26,7 @@ import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -104,8 +104,7 @@ class CacheScenarioTest {
    * found L T times on average; while it is fetched and put in, d, others miss it, too: 1 + L d
    * misses. There is room for all.
    */
-  @Slow
-  @Sampled
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({"100, 20, 0", "100, 20, 50", "5, 1, 200"})
   void itemsThatExpireAreFoundAsOftenAsTheyAreAskedForInTheirTime(
@@ -144,7 +143,7 @@ class CacheScenarioTest {
   }
 
   /** 10,000 keys by Zipf's law and room for 500: Che's hit rate, as in {@link HitRateTest}. */
-  @Slow
+  @Tag("long")
   @Test
   void lookingAsideFindsWhatFitsInto() {
     double[] rates = new double[10];

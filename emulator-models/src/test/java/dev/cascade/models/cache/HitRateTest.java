@@ -7,6 +7,7 @@ import dev.cascade.models.keys.KeyDistribution;
 import dev.cascade.models.keys.Keys;
 import dev.cascade.models.memcache.CacheSet;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.random.RandomStream;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,7 @@ class HitRateTest {
 
   /** All keys are equally likely to be cached: any policy's hit rate is capacity / keys. */
   @Slow
+  @Sampled
   @ParameterizedTest
   @CsvSource({"1000, 100", "1000, 700"})
   void uniformKeysAreFoundInProportionToTheRoom(int keys, int items) {
@@ -94,6 +96,7 @@ class HitRateTest {
    * requests): 0.005 are added to the interval of the sample.
    */
   @Slow
+  @Sampled
   @ParameterizedTest
   @CsvSource({
     "10000, 0.8, 500, LRU",

@@ -113,7 +113,7 @@ class DnsScenarioTest {
    * A client looks up a record that the resolver has had for a random part of its time to live T,
    * and keeps it for its own time K: (T + K) / 2 on average, T + K at the most.
    */
-  @Slow
+  @Tag("long")
   @Test
   void aCacheTimeOfTheClientsOwnAddsToTheTtl() {
     double[] failed = new double[8];

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.metrics.SeriesKey;
 import dev.cascade.metrics.SeriesStore;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.property.Result;
 import dev.cascade.run.Emulation;
@@ -275,6 +276,7 @@ class TornClassifierScenarioTest {
   }
 
   /** The check reads a whole copy (209, 217), or a torn one that still names the nodes. */
+  @Sampled(3)
   @ParameterizedTest
   @ValueSource(longs = {209, 213, 214, 217})
   void seedWithoutTheOutagePasses(long seed) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.node.Address;
 import dev.cascade.random.RandomStream;
@@ -84,6 +85,7 @@ class DisseminationTest {
   }
 
   /** Shows that {@link #epidemic} is a yardstick: SWIM's formula describes it. */
+  @Sampled
   @ParameterizedTest(name = "{0} members")
   @ValueSource(ints = {30, 100, 1000, 10_000})
   void contactsAtRandomTimesSpreadNewsAsSwimsFormulaSaysButForChance(int members) {
@@ -103,6 +105,7 @@ class DisseminationTest {
         Arguments.of(LARGEST, 1, 20));
   }
 
+  @Sampled
   @ParameterizedTest(name = "{0} members")
   @MethodSource("pools")
   void newsOnPingsAndAcksSpreadAsByPeriodicContacts(int members, int pools, int news) {

@@ -2,6 +2,7 @@ package dev.cascade.models.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
@@ -33,6 +34,7 @@ class GossipChurnScenarioTest {
     }
   }
 
+  @Sampled(2)
   @ParameterizedTest(name = "{0}")
   @CsvSource({"base, true", "redeployed-with-new-key, false"})
   void theDeadReturnWhileSomebodyMissedTheirDeathAndOthersForgotThem(

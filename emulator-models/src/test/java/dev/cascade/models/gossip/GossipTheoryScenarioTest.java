@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.MetricVocabulary;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,6 +112,7 @@ class GossipTheoryScenarioTest {
   }
 
   /** The first suspicion comes one interval after the first probe without an answer. */
+  @Sampled
   @ParameterizedTest(name = "{0} members")
   @ValueSource(ints = {10, 50})
   void aDeadMemberIsProbedAboutOneIntervalAfterItsDeath(int members) {
@@ -127,6 +130,7 @@ class GossipTheoryScenarioTest {
   }
 
   /** Members that were started together probe together, so that each probe comes on a tick. */
+  @Tag("long")
   @Test
   void inLockstepADeadMemberIsProbedOnAWholeTick() {
     ScenarioFile file = shortLived("configuration.members=50", "configuration.phases=lockstep");

@@ -2,6 +2,7 @@ package dev.cascade.models.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import java.util.List;
 import java.util.stream.Stream;
@@ -19,6 +20,7 @@ class HistoryTest {
   /** So few marks that they are given anew many times. */
   private static final int SHORT_WINDOW = 1024;
 
+  @Sampled(3)
   @ParameterizedTest(name = "{0} agents, {1} s, loss {3}, {4}")
   @CsvSource({
     "12, 1500, 2000, 0.2, LIFEGUARD, true, 117, 2acf96527ae88617",

@@ -8,6 +8,7 @@ import dev.cascade.models.logs.LogConfig;
 import dev.cascade.models.logs.WhenFull;
 import dev.cascade.models.logs.Writers;
 import dev.cascade.models.records.Level;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
@@ -93,6 +94,7 @@ class StreamScenarioTest {
    * three, 1.5 GB and 50 min for four, 1.8 GB and 75 min for five. The 5 % tolerance covers records
    * in progress and the last call of ten megabytes.
    */
+  @Sampled(3)
   @ParameterizedTest
   @ValueSource(ints = {3, 4, 5})
   void applicationsThatShareAShardFallBehindInAFlood(int applications) {

@@ -7,6 +7,7 @@ import dev.cascade.models.http.Retries;
 import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.network.HostSet;
@@ -75,6 +76,7 @@ class MetastableFailureScenarioTest {
         TestWorld.entry("users", new LoadModel(), load, 1));
   }
 
+  @Sampled
   @ParameterizedTest
   @MethodSource("seeds")
   void fiveHundredAndSixtyAttemptsAndNoGoodputUntilLoadFallsBelowHalfTheCapacity(long seed) {

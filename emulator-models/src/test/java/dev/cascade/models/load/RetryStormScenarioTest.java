@@ -112,6 +112,7 @@ class RetryStormScenarioTest {
                 new Backoff(Duration.ofSeconds(300), Duration.ofHours(1), Jitter.EQUAL))));
   }
 
+  @Sampled(2)
   @ParameterizedTest(name = "{0}")
   @MethodSource("remedies")
   void atFivePerSecondItRecoversWith(String remedy, QueueSpec queue, Retries retries) {

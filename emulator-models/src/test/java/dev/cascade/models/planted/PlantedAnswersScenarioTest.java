@@ -27,7 +27,8 @@ class PlantedAnswersScenarioTest {
    * The single seeds once got a false answer: one slow second, a draining backlog, a paused caller,
    * a pool that fills last, a paused full pool.
    */
-  private static final String SAMPLE = "1..6,6023,6032,6151,8141,9099";
+  private static final String SAMPLE =
+      (Boolean.getBoolean("cascade.full") ? "1..6" : "1") + ",6023,6032,6151,8141,9099";
 
   private static long[] seeds() {
     return Stream.of(System.getProperty(SEEDS, SAMPLE).split(",", -1))

@@ -10,6 +10,7 @@ import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.service.ConcurrencyLimit.Algorithm;
 import dev.cascade.models.world.Interval;
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.HostSpec.CpuDiscipline;
@@ -146,6 +147,7 @@ class AsyncTheoryScenarioTest {
    * c threads and a limit of K, including queued requests: M/M/c/K. The probability of n requests
    * is proportional to a^n / (1 · 2 ··· c · c ···); arrivals that find K are lost.
    */
+  @Sampled
   @ParameterizedTest
   @CsvSource({"1, 5, 12", "4, 10, 45"})
   void aLimitBeforeThreadsLosesWhatAQueueOfItsLengthLoses(

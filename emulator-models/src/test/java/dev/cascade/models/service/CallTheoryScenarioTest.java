@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,6 +131,7 @@ class CallTheoryScenarioTest {
    * at t &gt; d with probability exp(-t / m) exp(-(t - d) / m), and a second one is made with
    * probability exp(-d / m).
    */
+  @Tag("long")
   @Test
   void hedgingCutsTheTailAsTwoAttemptsDo() {
     double mean = 0.1;

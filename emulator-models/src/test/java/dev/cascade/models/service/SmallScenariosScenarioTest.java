@@ -37,7 +37,7 @@ class SmallScenariosScenarioTest {
     return result;
   }
 
-  @Sampled({1, 6, 11, 16, 21})
+  @Sampled({1, 6, 16})
   @ParameterizedTest
   @CsvSource({
     "three-services, timeout",
@@ -72,6 +72,7 @@ class SmallScenariosScenarioTest {
   }
 
   /** Without the trigger there is no outage: nothing else in the files brings it about. */
+  @Sampled
   @ParameterizedTest
   @CsvSource({
     "three-services, method.slow.enabled=false, home-works",

@@ -2,6 +2,7 @@ package dev.cascade.models.validation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -31,6 +33,7 @@ class RecordedMeasurementsScenarioTest {
         one, unused -> new Comparison(one, one.recorded(Case.MEASURED), one.predict()));
   }
 
+  @Sampled({1, 9, 17, 25, 33, 41, 49, 57})
   @ParameterizedTest(name = "{0}")
   @MethodSource("cases")
   void predictsWhatWasMeasured(Case one) {
@@ -46,6 +49,7 @@ class RecordedMeasurementsScenarioTest {
         .containsExactlyInAnyOrderElementsOf(one.setup().misses());
   }
 
+  @Tag("long")
   @Test
   void pagesShowTheResults() throws IOException {
     List<Comparison> all =

@@ -102,6 +102,7 @@ class LargeAuditScenarioTest {
     }
   }
 
+  @Tag("long")
   @Test
   void besideABaselineRunsOnlyWhatMeetsTheChange() {
     String fewer =

@@ -11,6 +11,7 @@ import dev.cascade.study.audit.result.AuditReport;
 import dev.cascade.study.audit.result.Finding;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Findings that share a cause or an id (issue 68). */
@@ -66,6 +67,7 @@ class RelatedFindingsScenarioTest {
     assertThat(report.caveats()).singleElement().asString().contains("an untried fault");
   }
 
+  @Tag("long")
   @Test
   void laterFindingWithTheSameLimitNamesTheEarlier() {
     List<Finding> findings =
@@ -87,6 +89,7 @@ class RelatedFindingsScenarioTest {
     assertThat(report.caveats()).singleElement().asString().contains("spreads/web: several");
   }
 
+  @Tag("long")
   @Test
   void gateWarnsIfANewFindingTakesTheIdOfAnUnlistedOne() {
     AuditReport report =

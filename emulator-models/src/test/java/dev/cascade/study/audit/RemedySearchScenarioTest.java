@@ -2,6 +2,7 @@ package dev.cascade.study.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.world.Sampled;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.study.audit.result.Finding;
@@ -30,6 +31,7 @@ class RemedySearchScenarioTest {
     }
   }
 
+  @Sampled
   @ParameterizedTest
   @CsvSource({"web, load.users", "tiles, topology.web.endpoints.map.calls.tiles"})
   void secondHostComesWithAWayAroundTheDeadOne(String part, String caller) {
@@ -71,6 +73,7 @@ class RemedySearchScenarioTest {
   }
 
   /** A probe that waits 5 s still kills a pod whose users would wait 20 s. */
+  @Sampled
   @ParameterizedTest
   @CsvSource({"3s, 3, timeout", "20s, 3, type", "3s, 10, type"})
   void livenessProbeGetsNoPatienceThatOnlyPutsOffTheKill(

@@ -131,6 +131,7 @@ class UnreadChangesTest {
     return "services:\n  web: {image: acme/web, ports: [80], %s}\n".formatted(keys);
   }
 
+  @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "11, 12, command of Deployment web",

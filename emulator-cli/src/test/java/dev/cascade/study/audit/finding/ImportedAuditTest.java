@@ -104,6 +104,7 @@ class ImportedAuditTest {
             GuessTopic.WORK);
   }
 
+  @Tag("long")
   @Test
   void cascadeAsksForTheTimeoutOfItsPath() throws IOException {
     AuditReport report = audit(PATHS, "postgres", 100);
@@ -146,6 +147,7 @@ class ImportedAuditTest {
             });
   }
 
+  @Tag("long")
   @Test
   void assumedSystemGetsNoPairsAndOnlyTheNamedFaults() throws IOException {
     AuditReport report = audit("services: {web: {rate: about 4/s}}", "web", 100);

@@ -11,6 +11,7 @@ import dev.cascade.study.audit.result.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 class PlantedPairsScenarioTest {
   private static final String SEEDS = "cascade.pairs";
 
+  @Tag("long")
   @Test
   void eachWeaknessHasOneFindingOfItsOwn() {
     long[] seeds =
