@@ -41,6 +41,8 @@ final class Bill {
   /** When the client's time-out closes the request's connection; 0 on the way back. */
   long closesAtNanos;
 
+  @Nullable Runnable onHangup;
+
   /** The last local turn that served the request, and thus the cause of later work on it. */
   long turn;
 

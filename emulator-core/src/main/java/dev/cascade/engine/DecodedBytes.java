@@ -7,7 +7,13 @@ public interface DecodedBytes {
   /** Returns the name by which the fault search sorts it; null if no decoder knows the bytes. */
   @Nullable String cue();
 
-  /** The same for any message. */
+  /**
+   * Returns the method and path if an HTTP request begins here; empty for a client's other bytes,
+   * and null for the rest.
+   */
+  @Nullable String route();
+
+  /** Returns the cue of any message. */
   static @Nullable String cueOf(Object message) {
     return message instanceof DecodedBytes bytes ? bytes.cue() : null;
   }

@@ -10,6 +10,7 @@ import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WireMessage;
 import dev.cascade.time.Event;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +51,7 @@ final class Handshakes {
       if (wasFull) {
         process.fullMailbox().turnAway(request);
       } else {
+        noteConnection(process, request);
         answer(host, request, new Handshake.Completed());
       }
       return false;
@@ -67,10 +69,28 @@ final class Handshakes {
         && bill(request).cause.purpose() == Purpose.CONNECTION;
   }
 
+  private static void noteConnection(ProcessQueue server, Message handshake) {
+    if (precedesConnection(handshake)) {
+      ReplyTo connection = connection(handshake);
+      server.firstConnections =
+          server.firstConnections == null ? new TreeMap<>() : server.firstConnections;
+      server.firstConnections.merge(connection.client(), connection.connection(), Math::min);
+    }
+  }
+
+  private static boolean knows(HostRuntime host, ProcessQueue process, ReplyTo connection) {
+    if (connection.client().hostKey() != host.key()) { // a JVM program probes its server
+      return process.firstConnections != null
+          && process.firstConnections.getOrDefault(connection.client(), Long.MAX_VALUE)
+              <= connection.connection();
+    }
+    OpenRequest open = host.connections().find(connection.connection());
+    return open != null && !open.isOrphan();
+  }
+
   /** Answers a keepalive probe for a process, whether that still runs or not. */
-  void probed(HostRuntime host, Message request, KeepaliveProbe probe) {
-    OpenRequest open = host.connections().find(probe.connection().connection());
-    if (open == null || open.isOrphan()) {
+  void probed(HostRuntime host, ProcessQueue process, Message request, KeepaliveProbe probe) {
+    if (!knows(host, process, probe.connection())) {
       shard.ledger().dropOnArrival(host, request, "connection-closed");
       transport.refused(request);
     } else {

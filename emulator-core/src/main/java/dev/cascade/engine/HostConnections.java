@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.EphemeralPorts;
+import dev.cascade.node.Hangup;
 import dev.cascade.node.ReplyTo;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,6 +43,12 @@ final class HostConnections {
   private final Set<ProcessQueue> takers = new LinkedHashSet<>(0);
 
   private final Map<ProcessQueue, Set<ReplyTo>> broken = new LinkedHashMap<>(0);
+
+  /**
+   * The requests whose {@link Hangup} has come, which may still be queued; the last {@link #MAX}.
+   */
+  private final Set<ReplyTo> hungUp = new LinkedHashSet<>(0);
+
   private long next;
   private long lastConnectNanos = -1;
   private int connectsThen;
@@ -151,6 +158,23 @@ final class HostConnections {
   @Nullable Bill bill(ProcessQueue actor, ReplyTo connection) {
     Map<ReplyTo, Bill> open = actor.top().owed;
     return open == null ? null : open.get(connection);
+  }
+
+  void hangUp(ProcessQueue server, Hangup hangup) {
+    if (!hungUp.add(hangup.connection())) {
+      return;
+    }
+    if (hungUp.size() > MAX) {
+      hungUp.remove(hungUp.iterator().next());
+    }
+    Bill bill = bill(server, hangup.connection());
+    if (bill != null && bill.onHangup != null) {
+      bill.onHangup.run();
+    }
+  }
+
+  boolean hasHungUp(ReplyTo connection) {
+    return !hungUp.isEmpty() && hungUp.contains(connection);
   }
 
   /** Whether a process has reached its limit of accepted connections. */

@@ -8,6 +8,7 @@ import dev.cascade.engine.census.Tally;
 import dev.cascade.node.Address;
 import dev.cascade.node.Fallible;
 import dev.cascade.node.Fin;
+import dev.cascade.node.Hangup;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
@@ -224,12 +225,26 @@ final class OpenRequest {
   private void timeOut() {
     boolean goesOn = !orphan && halfOpenUntilNanos > host.nowNanos() && retransmit.isQueued();
     long nextNanos = retransmit.timeNanos();
+    hangUp();
     end(new Outcome.TimedOut(connectTimeout == null ? timeout : connectTimeout), null);
     if (goesOn) {
       orphan = true;
       host.connections().open(connection().connection(), this);
       host.shard().schedule(host, retransmit, nextNanos);
       host.shard().schedule(host, timedOut, halfOpenUntilNanos);
+    }
+  }
+
+  /** Lets a JVM program see that its client has left. */
+  private void hangUp() {
+    Shard shard = host.shard();
+    if (!shard.machines().kernels.isEmpty()
+        && host.isUp()
+        && !orphan
+        && purpose != Purpose.CONNECTION
+        && request instanceof TcpRequest
+        && shard.machines().kernels.containsKey(shard.transport().peer(server).host().entry())) {
+      shard.transport().datagram(host, connection().client(), server, new Hangup(connection()));
     }
   }
 
@@ -256,6 +271,7 @@ final class OpenRequest {
 
   /** Abandons the request because its client has stopped. */
   void abandon() {
+    hangUp();
     close(true);
     span("gone", null);
     host.shard().work().ended(why, End.GIVEN_UP);

@@ -33,6 +33,7 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
@@ -307,7 +308,30 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel {
   }
 
   @Override
+  public void onHangup(ReplyTo connection, Runnable listener) {
+    Bill bill = bill(connection);
+    if (host.connections().hasHungUp(connection)) {
+      listener.run();
+    } else if (bill != null) {
+      bill.onHangup = listener;
+    }
+  }
+
+  @Override
+  public List<Address> jvmPrograms() {
+    return shard.machines().kernels.keySet().stream()
+        .sorted()
+        .flatMap(
+            entry -> shard.directory().hosts().stream().filter(one -> one.entry().equals(entry)))
+        .map(one -> Address.of(one.name(), one.entry()))
+        .toList();
+  }
+
+  @Override
   public long closesAtNanos(ReplyTo connection) {
+    if (host.connections().hasHungUp(connection)) {
+      return monotonicNanos();
+    }
     Bill bill = bill(connection);
     return bill == null || bill.closesAtNanos == 0 ? Long.MAX_VALUE : bill.closesAtNanos;
   }

@@ -111,6 +111,9 @@ final class ProcessQueue
   /** Keys of the servers to which a top-level process has a shared connection; lookups only. */
   @Nullable LongHashSet sharedWith;
 
+  /** The number of each JVM program's first connection; lower ones led to an earlier process. */
+  @Nullable Map<Address, Long> firstConnections;
+
   /** Requests of this process that have no outcome yet. */
   int openRequests;
 

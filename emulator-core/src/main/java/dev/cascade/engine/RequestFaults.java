@@ -104,6 +104,37 @@ final class RequestFaults {
     return (!message.wasHeld && holds(host, message, hop)) || fails(host, message, hop);
   }
 
+  /** Ends the run if an error or a delay is aimed at these bytes, which it cannot affect. */
+  void refuseBetweenPrograms(ProcessQueue kernel, Message message) {
+    String route =
+        !byStep.isEmpty() && message.payload instanceof DecodedBytes bytes ? bytes.route() : null;
+    if (route == null) {
+      return;
+    }
+    Hop hop = shard.transport().hop(message);
+    String caller = hop.from().host().entry();
+    for (InForce one : byStep.values()) {
+      RequestFault fault = one.fault();
+      String path = fault.path();
+      if (!(fault.effect() instanceof RequestFault.Slow)
+          && affected.getOrDefault(one.step(), 0L) < fault.count()
+          && hop.leads(fault.callers(), fault.servers())
+          && (route.isEmpty()
+              ? path == null && !caller.equals(hop.to().host().entry())
+              : path == null || PathPattern.matches(path, route))) {
+        shard
+            .guard()
+            .unplanned(
+                kernel,
+                new CannotEmulateException(
+                    new IllegalStateException(
+                        "The step (%s) cannot affect the requests of (%s):\nerror and delay do not act between two JVM programs. Maybe use latency or\npartition, put a balancer between them, or name other callers with against?"
+                            .formatted(one.step(), caller))));
+        return;
+      }
+    }
+  }
+
   /** Whether a request may have a slowdown; if not, servers need not look for its bill. */
   boolean hasEverSlowed() {
     return hasEverSlowed;

@@ -10,6 +10,7 @@ import dev.cascade.network.Network;
 import dev.cascade.node.Address;
 import dev.cascade.node.Fin;
 import dev.cascade.node.Handshake;
+import dev.cascade.node.Hangup;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.node.LingeringClose;
@@ -399,12 +400,18 @@ final class Transport {
     shard.enter(host);
     if (message.kind == Message.Kind.REPLY) {
       answer(host, message);
+    } else if (message.payload instanceof Hangup hangup) {
+      shard.ledger().handled();
+      host.connections().hangUp(process, hangup);
     } else if (message.kind != Message.Kind.REQUEST) {
+      if (process.isKernel) {
+        shard.requestFaults().refuseBetweenPrograms(process, message);
+      }
       if (!shard.inboxes().take(message)) {
         process.accept(message);
       }
     } else if (message.payload instanceof KeepaliveProbe probe) {
-      handshakes.probed(host, message, probe);
+      handshakes.probed(host, process, message, probe);
     } else if (message.payload instanceof LingeringClose close) {
       handshakes.closing(host, process, message, close);
     } else if (process.isPortClosed

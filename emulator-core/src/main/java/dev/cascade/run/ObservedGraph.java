@@ -4,6 +4,7 @@ import dev.cascade.engine.census.Census;
 import dev.cascade.engine.census.Sign;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.node.Dependency;
+import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.graph.SystemGraph;
 import dev.cascade.scenario.graph.SystemGraph.Edge;
@@ -34,6 +35,7 @@ public final class ObservedGraph {
       String to = row.sign().other().entry();
       if (row.sign().what() == Sign.What.ASKED
           && programs.contains(from)
+          && !row.sign().subject().equals(KeepaliveProbe.class.getSimpleName()) // servers probe too
           && declared.node(to) != null) {
         edges.add(new Edge(from, to, Dependency.Kind.CALLS, List.of()));
       }

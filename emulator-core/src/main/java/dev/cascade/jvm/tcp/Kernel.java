@@ -168,7 +168,7 @@ public final class Kernel {
     }
     unconfirmed.accept(unconfirmedMessages);
     if (end.isPaired()) {
-      if (!socket.isConnected()) {
+      if (!socket.isConnected() || socket.error() == Socket.Failure.TIMED_OUT) {
         send(socket.peer(), new Rst(end.other(), 0));
       }
     } else if (end.isServer()) {

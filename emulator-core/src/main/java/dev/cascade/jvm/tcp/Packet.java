@@ -8,6 +8,8 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import dev.cascade.random.Hash64;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A packet between two kernels. A connection is named by the request that opened it. */
@@ -61,6 +63,17 @@ public sealed interface Packet extends WireMessage {
    */
   record Segment(End to, Address from, long number, Part part, String bytes, Label frame)
       implements Connected, DecodedBytes {
+    private static final Pattern REQUEST_LINE = Pattern.compile("[A-Z]++ /[^?\\s]*+");
+
+    @Override
+    public @Nullable String route() {
+      if (!to.isServer() || bytes.isEmpty()) {
+        return null;
+      }
+      Matcher line = REQUEST_LINE.matcher(bytes);
+      return line.lookingAt() ? line.group() : "";
+    }
+
     @Override
     public @Nullable String cue() {
       return frame.cue();

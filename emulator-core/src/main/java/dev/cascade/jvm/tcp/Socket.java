@@ -70,6 +70,7 @@ public final class Socket {
   private Timers.@Nullable Timer finWait;
   private @Nullable BooleanSupplier admission;
   private @Nullable Runnable onPortFree;
+  private @Nullable Runnable onProbe;
   private final ByteQueue unread = new ByteQueue();
   private int sendBufferBytes = BUFFER_BYTES;
   private int receiveBufferBytes = BUFFER_BYTES;
@@ -111,6 +112,11 @@ public final class Socket {
   /** Lets a server drop its client's packets, the handshake's last one too, until it has room. */
   public void establishIf(BooleanSupplier admits) {
     admission = admits;
+  }
+
+  /** Leaves keepalive probes to a listener, which may {@link #acknowledge} them, until its FIN. */
+  public void onProbe(Runnable listener) {
+    onProbe = listener;
   }
 
   /** Lets diagrams show the end of its stream. */
@@ -261,6 +267,10 @@ public final class Socket {
       abort();
       return;
     }
+    if (segment.part() == Part.PROBE && onProbe != null && !hasSentFin) {
+      onProbe.run();
+      return;
+    }
     long before = expected;
     if (segment.number() >= expected && unread.size() < receiveBufferBytes) {
       early.put(segment.number(), segment);
@@ -280,7 +290,7 @@ public final class Socket {
     }
   }
 
-  private void acknowledge() {
+  public void acknowledge() {
     kernel.send(
         peer,
         new Ack(

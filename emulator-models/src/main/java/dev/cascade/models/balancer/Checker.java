@@ -1,5 +1,6 @@
 package dev.cascade.models.balancer;
 
+import dev.cascade.models.discovery.ProgramStart;
 import dev.cascade.models.heartbeat.Heartbeats;
 import dev.cascade.models.http.HttpChecker;
 import dev.cascade.models.http.HttpResponse;
@@ -27,11 +28,17 @@ final class Checker extends HttpChecker<Checker.CheckDue, Checker.Checked> {
     void checked(CheckedHealth.Result result);
   }
 
+  /** Time until a check is repeated while JVM programs start; two fit before the loads begin. */
+  private static final Duration AT_START = Duration.ofMillis(100);
+
   private final TimerScheduler<Command> timers;
   private final HealthCheck config;
   private final boolean haproxy;
   private final Address host;
   private final Report report;
+
+  /** Whether JVM programs still start and no check has passed, so that failures do not count. */
+  private boolean isStarting;
 
   private Checker(
       Env<Command> env,
@@ -47,6 +54,7 @@ final class Checker extends HttpChecker<Checker.CheckDue, Checker.Checked> {
     this.haproxy = product == Preset.HAPROXY;
     this.host = host;
     this.report = report;
+    this.isStarting = ProgramStart.await(env, () -> isStarting = false);
     // HAProxy spreads its first checks over an interval.
     long first = haproxy ? env.random("first").nextLong(this.config.interval().toNanos()) : 0;
     timers.startSingleTimer(CheckDue.INSTANCE, Duration.ofNanos(first));
@@ -72,8 +80,12 @@ final class Checker extends HttpChecker<Checker.CheckDue, Checker.Checked> {
 
   @Override
   protected Behavior<Command> onResult(Checked checked) {
-    report.checked(result(checked));
-    timers.startSingleTimer(CheckDue.INSTANCE, config.interval());
+    CheckedHealth.Result result = result(checked);
+    isStarting &= result != CheckedHealth.Result.SUCCESS;
+    if (!isStarting) {
+      report.checked(result);
+    }
+    timers.startSingleTimer(CheckDue.INSTANCE, isStarting ? AT_START : config.interval());
     return this;
   }
 

@@ -24,6 +24,8 @@ final class Exchange {
   @Nullable UpstreamHost host; // where it holds a connection
   @Nullable Set<Exchange> queue; // where it waits for one
   RouteGuard.@Nullable Pass pass; // if its route has a guard
+  @Nullable ReplyTo lastTry;
+  boolean hasClientLeft; // without a deadline that announced it
   boolean trying; // a try is open
   boolean retrying; // counts among the proxy's concurrent retries
 

@@ -333,6 +333,9 @@ final class Forwarder {
 
   /** Returns the time until the proxy sees the client close its connection. */
   private long clientNanosLeft(Exchange exchange) {
+    if (exchange.hasClientLeft) {
+      return 0;
+    }
     long deadline = exchange.request.deadlineNanos();
     return rules.abortOnClose() && deadline != HttpRequest.UNKNOWN
         ? deadline - env.monotonicNanos()

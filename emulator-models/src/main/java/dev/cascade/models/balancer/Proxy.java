@@ -19,6 +19,7 @@ import dev.cascade.models.limit.Take;
 import dev.cascade.node.Address;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
+import dev.cascade.node.Hangup;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Overflow;
 import dev.cascade.node.ProcessSpec;
@@ -87,6 +88,8 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
       implements WireMessage {}
 
   private record Answered(Exchange exchange, TryResult result) implements WireMessage {}
+
+  private record ClientLeft(Exchange exchange) implements WireMessage {}
 
   private record WaitOver(Exchange exchange) implements WireMessage {}
 
@@ -237,6 +240,7 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
         .onMessage(Answered.class, this::onAnswered)
         .onMessage(AnsweredOn.class, this::onAnsweredOn)
         .onMessage(WaitOver.class, this::onWaitOver)
+        .onMessage(ClientLeft.class, this::onClientLeft)
         .onMessage(StreamsClosed.class, closed -> onStreamsClosed())
         .onMessage(LimitsAnswered.class, answered -> onLimitsAnswered())
         .onMessage(ConnectionChanged.class, this::onConnectionChanged)
@@ -268,6 +272,10 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
               lane.retries(),
               env.monotonicNanos(),
               env.serving());
+      if (lane.rules().abortOnClose() && request.deadlineNanos() == HttpRequest.UNKNOWN) {
+        ActorRef<WireMessage> self = getContext().getSelf();
+        env.onHangup(request.replyTo(), () -> self.tell(new ClientLeft(exchange)));
+      }
       if (lane.guard() == null) {
         forwarder.arrived(exchange);
       } else {
@@ -331,7 +339,11 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
   public void ask(
       Exchange exchange, UpstreamHost host, @Nullable Duration connectTimeout, Duration timeout) {
     long now = env.monotonicNanos();
-    Function<ReplyTo, HttpRequest> upstream = replyTo -> exchange.request.proxied(replyTo, now);
+    Function<ReplyTo, HttpRequest> upstream =
+        replyTo -> {
+          exchange.lastTry = replyTo;
+          return exchange.request.proxied(replyTo, now);
+        };
     Purpose purpose = exchange.tried.isEmpty() ? Purpose.REQUEST : Purpose.RETRY;
     Address to = host.address;
     Function<Outcome, Answered> plain = outcome -> new Answered(exchange, TryResult.of(outcome));
@@ -394,6 +406,19 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
     closedStreams.forEach(exchange -> exchange.forwarder.closed(exchange));
     closedStreams.clear();
     return account();
+  }
+
+  private Behavior<WireMessage> onClientLeft(ClientLeft left) {
+    Exchange exchange = left.exchange();
+    exchange.hasClientLeft = true;
+    if (exchange.trying) {
+      ReplyTo open = Objects.requireNonNull(exchange.lastTry);
+      env.giveUp(open);
+      env.send(Objects.requireNonNull(exchange.host).address, new Hangup(open));
+    } else if (exchange.queue != null || timers.isTimerActive(exchange)) {
+      startWait(exchange, Duration.ZERO);
+    }
+    return this;
   }
 
   private Behavior<WireMessage> onWaitOver(WaitOver over) {

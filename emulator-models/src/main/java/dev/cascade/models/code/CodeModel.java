@@ -2,6 +2,7 @@ package dev.cascade.models.code;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.discovery.Upstream;
+import dev.cascade.models.http.WithoutBodies;
 import dev.cascade.models.load.ClientMeter;
 import dev.cascade.node.Facility;
 import dev.cascade.node.HostSpec;
@@ -26,7 +27,8 @@ record CodeModel(
 
   /** The part of the entry that a patch can change. */
   public record Config(
-      @JsonPropertyDescription("Entries or services that the code calls.") List<String> targets) {
+      @JsonPropertyDescription("Entries or services that the code calls.") List<String> targets)
+      implements WithoutBodies {
     public Config {
       targets = List.copyOf(targets);
     }

@@ -56,7 +56,7 @@ public record AskedPath(String target, String path) {
     if (!otherMethods.isEmpty()) {
       hint = " Maybe " + String.join(" or ", otherMethods) + "?";
     }
-    if (others.model(target).filter(List.of("jvm", "jvm-" + target)::contains).isPresent()) {
+    if (others.config(target, ProgramSettings.class) != null) {
       hint = " Maybe give it an httpPort?";
     }
     if (offer.isStrict()) {

@@ -3,14 +3,20 @@ package dev.cascade.models.jvm;
 import dev.cascade.jvm.net.HostNetwork;
 import dev.cascade.jvm.net.ModelBridge;
 import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.tcp.Kernel;
+import dev.cascade.models.balancer.BalancerConfig;
 import dev.cascade.models.http.Connect;
 import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.http.WithoutBodies;
 import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadModel;
+import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.node.Address;
 import dev.cascade.node.Handshake;
+import dev.cascade.node.Hangup;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Surroundings;
@@ -29,8 +35,6 @@ import org.jspecify.annotations.Nullable;
  * messages cross the network, and meet its faults.
  */
 final class HttpBridge implements ModelBridge {
-  /** The models whose real counterparts speak HTTP. Stores only borrow its messages. */
-  private static final List<String> SERVERS = List.of("service", "balancer");
 
   private final HostNetwork network;
   private final Map<String, Offer> servers;
@@ -56,23 +60,40 @@ final class HttpBridge implements ModelBridge {
         .configs(Object.class)
         .forEach(
             (entry, config) -> {
-              String model = others.model(entry).orElse("");
-              if (SERVERS.contains(model)) {
+              // Stores only borrow the messages of HTTP.
+              if (config instanceof ServiceConfig || config instanceof BalancerConfig) {
                 servers.put(entry, others.offer(entry));
-              } else if (model.equals("code-" + entry)
+              } else if (config instanceof WithoutBodies
                   || (config instanceof LoadConfig load && new LoadModel().exposed(load) != null)) {
                 withoutBodies.add(entry);
               }
             });
     Integer port = placement.config().httpPort();
     HostNetwork.placeWith(
-        placement, network -> new HttpBridge(network, port, servers, withoutBodies));
+        placement,
+        network -> {
+          HttpBridge bridge = new HttpBridge(network, port, servers, withoutBodies);
+          String host = network.env().host().name();
+          if (port != null && JvmProcess.numberOf(host) > placement.replicas()) {
+            bridge.timers.after(0, () -> refuseJoin(host));
+          }
+          return bridge;
+        });
+  }
+
+  private static void refuseJoin(String host) {
+    throw GuestJvm.refusal(
+        "The host (%s) joins a program with an httpPort, but loads, balancers and calls know only the first hosts. Maybe raise the replicas, and crash that host until it is needed?"
+            .formatted(host),
+        List.of());
   }
 
   @Override
   public boolean takes(Object message) {
     return message instanceof HttpResponse
         || message instanceof Connect.Closed
+        || message instanceof Hangup
+        || message instanceof KeepaliveProbe
         || message instanceof Handshake.Completed
         || (clients != null && ModelClients.takes(message));
   }

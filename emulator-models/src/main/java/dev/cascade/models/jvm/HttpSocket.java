@@ -1,10 +1,17 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.tcp.Label;
 import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.jvm.tcp.Socket;
+import dev.cascade.node.Env;
+import dev.cascade.node.KeepaliveProbe;
+import dev.cascade.node.Outcome;
+import dev.cascade.node.Purpose;
+import dev.cascade.node.ReplyTo;
 import dev.cascade.port.HttpCodec;
 import java.net.ProtocolException;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** A model's end of a connection with the program, which carries whole messages. */
@@ -14,6 +21,9 @@ final class HttpSocket {
 
   /** Bytes of a segment, by which a small receive buffer may overflow; a guess. */
   private static final int WRITE_BYTES = 16_384;
+
+  /** Time after which the answer to a probe is ignored; a guess at the longest round trip. */
+  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(30);
 
   private final Socket socket;
   private final HttpCodec codec;
@@ -51,6 +61,26 @@ final class HttpSocket {
           Packet.Part.DATA,
           bytes.substring(from, Math.min(bytes.length(), from + WRITE_BYTES)),
           Label.NONE);
+    }
+  }
+
+  /** Passes the program's keepalive probes on to the model's host. */
+  void relayProbes(Env<Object> env, ReplyTo connection, Runnable reset) {
+    socket.onProbe(
+        () ->
+            env.request(
+                Purpose.CONNECTION,
+                socket.peer(),
+                replyTo -> new KeepaliveProbe(replyTo, connection),
+                PROBE_TIMEOUT,
+                outcome -> new Step(() -> probed(outcome, reset))));
+  }
+
+  private void probed(Outcome outcome, Runnable reset) {
+    if (outcome instanceof Outcome.Reply) {
+      socket.acknowledge();
+    } else if (outcome instanceof Outcome.Refused && !socket.isClosed() && !socket.hasSentFin()) {
+      reset.run();
     }
   }
 

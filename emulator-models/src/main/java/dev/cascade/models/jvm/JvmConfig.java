@@ -2,6 +2,7 @@ package dev.cascade.models.jvm;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.models.http.ProgramSettings;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -58,7 +59,7 @@ public record JvmConfig(
         @JsonProperty(defaultValue = "5s")
         Duration restartAfter,
     @JsonPropertyDescription(
-            "Sign that the program serves. Drawn faults, and programs without such a sign, wait for the first one.")
+            "Sign that the program serves. Drawn faults, loads, and programs without such a sign wait for the first one. If absent, the httpPort is the sign.")
         @Nullable ReadyWhen readyWhen,
     @JsonPropertyDescription(
             "Time from that sign, or else from a start, until the host counts as ready, also for atOnce and a rolling restart. If absent, none after a sign, and 5 s after a start.")
@@ -73,7 +74,8 @@ public record JvmConfig(
         Duration grace,
     @JsonPropertyDescription(
             "How each start gets its own static fields. If absent, a run has fresh classes, and a search has shared ones that it checks.")
-        @Nullable Classes classes) {
+        @Nullable Classes classes)
+    implements ProgramSettings {
   /** The ways to give each start its own static fields. */
   public enum Classes {
     /** Each start loads its classes anew. */
@@ -132,6 +134,13 @@ public record JvmConfig(
     }
     opens.forEach(JvmConfig::checkOpens);
     checkFiles(files.keySet());
+  }
+
+  /** Returns its sign of readiness; null if it has none. */
+  @Nullable ReadyWhen sign() {
+    return readyWhen != null || httpPort == null || lastCheck
+        ? readyWhen
+        : new ReadyWhen(httpPort, null, false);
   }
 
   /** Takes a module and a package, with a slash between them. */

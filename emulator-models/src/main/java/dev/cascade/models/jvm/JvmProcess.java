@@ -19,6 +19,7 @@ import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Launch;
 import dev.cascade.jvm.process.Threads;
+import dev.cascade.models.discovery.ProgramStart;
 import dev.cascade.models.jvm.sql.UnsupportedSqlException;
 import dev.cascade.node.Address;
 import dev.cascade.node.Disk;
@@ -141,7 +142,7 @@ final class JvmProcess implements GuestJvm.Observer {
   }
 
   private void awaitSign() {
-    JvmConfig.ReadyWhen sign = config.readyWhen();
+    JvmConfig.ReadyWhen sign = config.sign();
     if (sign != null) {
       life.awaitsSign(
           reports.withLastLines(
@@ -155,7 +156,7 @@ final class JvmProcess implements GuestJvm.Observer {
   }
 
   private void signGivenIf(Predicate<JvmConfig.ReadyWhen> test) {
-    JvmConfig.ReadyWhen sign = config.readyWhen();
+    JvmConfig.ReadyWhen sign = config.sign();
     if (phase == Phase.STARTING && sign != null && test.test(sign)) {
       life.awaitsSign(() -> "Its readyAfter has not passed.");
       catchUp(Duration.ZERO);
@@ -169,7 +170,7 @@ final class JvmProcess implements GuestJvm.Observer {
   }
 
   private void becomeReady() {
-    JvmConfig.ReadyWhen sign = config.readyWhen();
+    JvmConfig.ReadyWhen sign = config.sign();
     if (sign != null) {
       reports.note("is ready");
       if (sign.infrastructure() && !life.wasReady()) {
@@ -185,6 +186,8 @@ final class JvmProcess implements GuestJvm.Observer {
       step.work().run();
     } else if (message instanceof StartOrder.Probe probe) {
       startOrder.handle(probe, life);
+    } else if (message instanceof ProgramStart.Probe probe) {
+      env.send(probe.from(), new ProgramStart.Probe(env.self(), life.isStartingUp()));
     } else if (message instanceof RestartOrder restart) {
       restart(restart);
     } else if (message instanceof WireRequest request) {
@@ -207,7 +210,7 @@ final class JvmProcess implements GuestJvm.Observer {
       reports.started(config.main(), has(IS_UPGRADED));
       launch(config.main(), config.arguments(), has(IS_UPGRADED));
       awaitSign();
-      if (config.readyWhen() == null) {
+      if (config.sign() == null) {
         catchUp(CATCH_UP);
       }
     } else {

@@ -1,6 +1,7 @@
 package dev.cascade.models.jvm;
 
 import dev.cascade.jvm.net.HostNetwork;
+import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.tcp.Socket;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,6 +142,7 @@ final class ModelClients {
     if (socket != null) {
       Link link = new Link(socket, kept);
       socket.onChange(link::changed);
+      link.http.relayProbes(env, kept == null ? request.replyTo() : kept, link::reset);
       if (kept != null) {
         links.put(kept, link);
       }
@@ -197,15 +200,14 @@ final class ModelClients {
                 .formatted(request.route(), invalid.getMessage()));
       }
       open = carrier;
-      long closesNanos = env.closesAtNanos(carrier.replyTo());
-      if (kept == null && closesNanos != Long.MAX_VALUE) {
-        timer = timers.after(Math.max(0, closesNanos - env.monotonicNanos()), this::leave);
+      if (kept == null) {
+        ActorRef<Object> kernel = env.context().getSelf();
+        env.onHangup(carrier.replyTo(), () -> kernel.tell(new Step(this::leave)));
       }
     }
 
     /** Sends the caller's FIN. It reads on, so that an answer counts as late. */
     void leave() {
-      timer = null;
       socket.shutdownOutput();
     }
 

@@ -15,6 +15,7 @@ import dev.cascade.models.http.KeptRequest;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Handshake;
+import dev.cascade.node.Hangup;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
@@ -25,6 +26,7 @@ import dev.cascade.port.HttpCodec;
 import java.net.ProtocolException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +84,7 @@ final class ModelConnection {
 
   void open() {
     ask(Purpose.CONNECTION, Handshake::new, reply -> connected());
+    http.relayProbes(env, Objects.requireNonNull(open), this::reset);
     socket.onChange(this::advance);
     advance();
   }
@@ -122,9 +125,13 @@ final class ModelConnection {
     if (outcome instanceof Outcome.Reply reply) {
       onReply.accept(reply.message());
     } else {
-      socket.abort();
-      close();
+      reset();
     }
+  }
+
+  private void reset() {
+    socket.abort();
+    close();
   }
 
   private void connected() {
@@ -199,6 +206,9 @@ final class ModelConnection {
     http.close();
     if (open != null) {
       env.giveUp(open);
+      if (program.isConnected()) {
+        env.send(server, new Hangup(open));
+      }
     }
     ReplyTo kept = connection;
     if (kept != null && !isClosedByServer) {

@@ -43,7 +43,7 @@ final class StartOrder {
   }
 
   private static Rank rankOf(JvmConfig config) {
-    JvmConfig.ReadyWhen when = config.readyWhen();
+    JvmConfig.ReadyWhen when = config.sign();
     return when == null ? Rank.CLIENT : when.infrastructure() ? Rank.INFRASTRUCTURE : Rank.SERVER;
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.models.load;
 
+import dev.cascade.models.discovery.ProgramStart;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.http.Ending;
 import dev.cascade.models.http.Headers;
@@ -10,6 +11,7 @@ import dev.cascade.models.http.RetryOn;
 import dev.cascade.models.http.StreamId;
 import dev.cascade.models.keys.Keys;
 import dev.cascade.node.Address;
+import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Overflow;
@@ -46,6 +48,10 @@ final class Client extends AbstractBehavior<Client.Command> {
 
   /** An operator asks for requests beside those of the schedule. */
   record Send(int count) implements Command, WireMessage {}
+
+  private enum ProgramsReady implements Command {
+    INSTANCE
+  }
 
   private enum Arrived implements Command {
     INSTANCE
@@ -96,6 +102,9 @@ final class Client extends AbstractBehavior<Client.Command> {
   /** User number of requests started by a rate or a timer, not by a virtual user. */
   private static final int NOBODY = -1;
 
+  /** Keeps the count of requests across restarts, so that no number in a body repeats. */
+  private static final String CALLS_FILE = "requests";
+
   private final Env<Command> env;
   private final TimerScheduler<Command> timers;
   private final LoadConfig config;
@@ -116,12 +125,12 @@ final class Client extends AbstractBehavior<Client.Command> {
   private final long startNanos;
   private final @Nullable VirtualUsers users; // ramping-vus only
 
-  private final @Nullable Ticks ticks;
-
   private final @Nullable ClientStreams streams;
   private final @Nullable LoadCalls viaCall; // in place of retrier, kept and targets
   private RateSchedule schedule;
   private List<Address> targets;
+  private @Nullable Ticks ticks;
+  private boolean hasStarted;
   private long calls;
   private int open;
 
@@ -160,13 +169,22 @@ final class Client extends AbstractBehavior<Client.Command> {
             : null;
     this.startNanos = env.monotonicNanos();
     this.users = tables.users() == null ? null : new VirtualUsers(tables.users(), share);
-    this.ticks = ticks(config.timers());
+    this.calls = env.disk(Disk.Lifetime.VOLUME).read(CALLS_FILE, Long.class).orElse(0L);
     this.schedule = config.schedule(env.monotonicNanos());
     ActorRef<Command> self = getContext().getSelf();
     if (viaCall == null) {
       upstream.watch(env, config.target(), config.dns(), now -> self.tell(new Moved(now)));
     }
     timers.startTimerAtFixedRate(SecondPassed.INSTANCE, Duration.ofSeconds(1));
+    if (!ProgramStart.await(env, () -> self.tell(ProgramsReady.INSTANCE))) {
+      start();
+    }
+  }
+
+  /** Begins to send. Stages keep their times, as the scenario's steps do. */
+  private void start() {
+    hasStarted = true;
+    ticks = ticks(config.timers());
     if (config.executor() == LoadConfig.Executor.CONSTANT_VUS) {
       for (int user = 0; user < share.users(config); user++) {
         think(user);
@@ -213,6 +231,7 @@ final class Client extends AbstractBehavior<Client.Command> {
     return newReceiveBuilder()
         .onMessage(ChangeRate.class, this::onChangeRate)
         .onMessage(Send.class, this::onSend)
+        .onMessage(ProgramsReady.class, ready -> onProgramsReady())
         .onMessage(Arrived.class, arrived -> onArrived())
         .onMessage(UserStepDue.class, due -> onUserStepDue())
         .onMessage(TickDue.class, due -> onTickDue())
@@ -229,6 +248,11 @@ final class Client extends AbstractBehavior<Client.Command> {
         .build();
   }
 
+  private Behavior<Command> onProgramsReady() {
+    start();
+    return this;
+  }
+
   private Behavior<Command> onChangeRate(ChangeRate change) {
     if (!config.isOpen()) {
       return this; // virtual users and timers have no rate
@@ -241,8 +265,10 @@ final class Client extends AbstractBehavior<Client.Command> {
             now,
             new NewRate(change.value(), change.isFactor()).perSecond(configured),
             change.overNanos());
-    // Poisson arrivals are memoryless, so redrawing the gap keeps their distribution.
-    awaitArrival(gap());
+    if (hasStarted) {
+      // Poisson arrivals are memoryless, so redrawing the gap keeps their distribution.
+      awaitArrival(gap());
+    }
     return this;
   }
 
@@ -377,7 +403,7 @@ final class Client extends AbstractBehavior<Client.Command> {
     return of == null
         ? null
         : Ticks.of(
-            startNanos,
+            env.monotonicNanos(),
             share.of(of.count()),
             of.interval().toNanos(),
             of.spread().toNanos(),
@@ -456,6 +482,9 @@ final class Client extends AbstractBehavior<Client.Command> {
     open++;
     retrier.requested();
     long key = keys == null ? HttpRequest.UNKNOWN : keys.draw(keysRandom);
+    if (config.extras().body() != null) {
+      env.disk(Disk.Lifetime.VOLUME).write(CALLS_FILE, calls + 1);
+    }
     send(new Call(calls++, mix.draw(pathsRandom), key, user, env.monotonicNanos(), 0));
   }
 

@@ -17,12 +17,15 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
 
 /** Servers and clients that talk to models. Their results begin with an equals sign. */
 final class BridgePrograms {
@@ -106,6 +109,54 @@ final class BridgePrograms {
           "["
               + new String(socket.getInputStream().readAllBytes(), UTF_8).replace("\r\n", "~")
               + "]");
+    } catch (IOException failed) {
+      result(failed.getMessage());
+    }
+  }
+
+  static void lateServer() throws Exception {
+    Thread.sleep(5000);
+    server();
+  }
+
+  /** Sends three requests, and gives them up within a second, the last one first. */
+  static void impatientClient() throws Exception {
+    Deque<Socket> sockets = new ArrayDeque<>();
+    for (int i = 0; i < 3; i++) {
+      sockets.push(new Socket("api", 80));
+      sockets.element().getOutputStream().write(given());
+      Thread.sleep(100);
+    }
+    for (Socket socket : sockets) {
+      socket.close();
+      Thread.sleep(100);
+    }
+  }
+
+  static void probingClient() throws Exception {
+    Thread.sleep(1000);
+    try (Socket socket = new Socket("api", PORT)) {
+      socket.getOutputStream().write(given());
+      readWithKeepalive(socket);
+    }
+  }
+
+  static void probingServer() throws IOException {
+    try (ServerSocket server = new ServerSocket(PORT);
+        Socket socket = server.accept()) {
+      readWithKeepalive(socket);
+    }
+  }
+
+  /** Gives a silent peer up after 2 + 3 × 1 seconds. */
+  private static void readWithKeepalive(Socket socket) {
+    try {
+      socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 2);
+      socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 1);
+      socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
+      socket.setKeepAlive(true);
+      socket.getInputStream().readAllBytes();
+      result("end");
     } catch (IOException failed) {
       result(failed.getMessage());
     }

@@ -8,6 +8,7 @@ import dev.cascade.engine.RunFailure;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.metrics.CounterSeries;
 import dev.cascade.models.balancer.BalancerModel;
+import dev.cascade.models.code.JavaCode;
 import dev.cascade.models.load.LoadModel;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.node.Model;
@@ -21,10 +22,15 @@ import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.testkit.EmulationAssertions;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -122,6 +128,22 @@ class BridgeScenarioTest {
                     Long::sum));
     counts.values().removeIf(count -> count == 0);
     return counts.toString().replaceAll("[{}]", "");
+  }
+
+  private static RunResult runOnAnyShards(String steps, TopologyEntry<?>... entries) {
+    RunResult one = run(steps, entries);
+    RunResult three =
+        emulation(steps, entries).options(RunOptions.DEFAULT.shards(3).checked(true)).run();
+    assertThat(three.recording().traceHash()).isEqualTo(one.recording().traceHash());
+    return one;
+  }
+
+  private static TopologyEntry<?> load(String config) {
+    return entry("users", new LoadModel(), "path: /, timeout: 10s, " + config);
+  }
+
+  private static TopologyEntry<?> oneThread(String name, String config) {
+    return entry(name, new ServiceModel(), "threads: 1, queue: {capacity: 10}, " + config);
   }
 
   private static void assertRefused(Emulation emulation, String reason) {
@@ -308,7 +330,7 @@ class BridgeScenarioTest {
       entry("proxy", new BalancerModel(), "target: app, upstreamIdleTimeout: 5s"),
       program("client", 1, "client").entry()
     };
-    RunResult one = run(null, entries);
+    RunResult one = runOnAnyShards(null, entries);
     assertThat(results(one))
         .map(line -> line.split(":", 2)[0])
         .containsExactly(
@@ -319,13 +341,6 @@ class BridgeScenarioTest {
             "200 [a=1, b=2] same.");
     assertThat(ObservedGraph.of(one).calledBy("client")).containsExactly("api", "app", "proxy");
     assertThat(outcomes(one, "jvm_http_calls_total")).isEqualTo("error=1, success=2, timeout=1");
-    assertThat(
-            emulation(null, entries)
-                .options(RunOptions.DEFAULT.shards(3).checked(true))
-                .run()
-                .recording()
-                .traceHash())
-        .isEqualTo(one.recording().traceHash());
   }
 
   @ParameterizedTest
@@ -348,6 +363,184 @@ class BridgeScenarioTest {
             app(1, "rawServer").property("bytes", "-ERR~").entry(),
             users("target: app, path: " + path)),
         reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "constant-arrival-rate, rate: 1/s",
+        "constant-vus, vus: 1, thinkTime: 2s",
+        "ramping-vus, startVUs: 1, thinkTime: 2s, stages: [{target: 2, duration: 1s}, {target: 2, duration: 20s}]",
+        "timers, timers: {count: 2, interval: 1h}"
+      })
+  void loadWaitsForThePort(String executor) {
+    assertThat(
+            outcomes(
+                run(null, app(1, "lateServer").entry(), load("target: app, executor: " + executor)),
+                ENDED))
+        .matches("success=\\d+");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"envoy", "haproxy"})
+  void loadWaitsBehindABalancerAndAService(String preset) {
+    RunResult run =
+        runOnAnyShards(
+            "1 change-rate users, rate: 10/s; 8 change-rate users, rate: 0/s",
+            app(1, "lateServer").entry(),
+            entry("proxy", new BalancerModel(), "target: app, healthCheck: {}, preset: " + preset),
+            oneThread(
+                "front",
+                "endpoints: [{path: /, cpu: 1ms, calls: [{target: proxy, path: /, timeout: 1s}]}]"),
+            users("target: front, path: /"));
+    assertThat(outcomes(run, ENDED)).matches("success=\\d+");
+  }
+
+  @Test
+  void loadDoesNotWaitForAProgramThatAStepHasStopped() {
+    assertThat(
+            outcomes(
+                run(
+                    "2 crash app-1/app",
+                    app(1, "lateServer").entry(),
+                    load("target: app, executor: constant-arrival-rate, rate: 1/s")),
+                ENDED))
+        .matches("refused=\\d+");
+  }
+
+  @Test
+  void numbersGoOnAfterARestartOfTheLoad() {
+    assertThat(
+            results(
+                run(
+                    "3 x1; 4 crash users-1, duration: 1s; 6 x1; 7 crash users-1/users, duration: 1s; 9 x1",
+                    app(1, "server").entry(),
+                    users("target: app, path: POST /, body: '{request}'"))))
+        .map(line -> line.split(" ", -1)[3])
+        .containsExactly("1", "2", "3");
+  }
+
+  /** A FIN is sent again 0.2, 0.4, 0.8, 1.6 and 3.2 s after the timeout of 2 s. */
+  @ParameterizedTest
+  @CsvSource({
+    "'partition app-1, duration: 3.5s', end after 5",
+    "crash users-1/users, end after 1",
+    "partition app-1,",
+    "crash users-1,"
+  })
+  void closeOfACallerCrossesTheNetwork(String fault, String seen) {
+    assertThat(
+            results(
+                    run(
+                        "3 x1; 4 " + fault,
+                        app(1, "silentServer").entry(),
+                        users("target: app, path: /")))
+                .stream()
+                .findFirst()
+                .orElse(null))
+        .isEqualTo(seen);
+  }
+
+  /** The proxy has one request at the thread, one in the service's queue, and one in its own. */
+  @ParameterizedTest
+  @CsvSource({", false, 3", ", true, 1", "false, true, 3", "true, false, 2", "true, true, 1"})
+  void modelsSeeAProgramGiveUp(Boolean aborts, boolean skips, int served) {
+    List<TopologyEntry<?>> entries = new ArrayList<>();
+    entries.add(
+        program("client", 1, "impatientClient").property("bytes", "GET / HTTP/1.1~~").entry());
+    entries.add(
+        oneThread(
+            aborts == null ? "api" : "back",
+            "endpoints: [{path: /, cpu: 2s, calls: [{target: app, path: /, timeout: 1s}]}], skipAbandoned: "
+                + skips));
+    entries.add(app(1, "server").entry());
+    if (aborts != null) {
+      entries.add(
+          entry(
+              "api",
+              new BalancerModel(),
+              "target: back, preset: haproxy, maxConnectionsPerHost: 2, abortOnClose: " + aborts));
+    }
+    assertThat(results(runOnAnyShards(null, entries.toArray(TopologyEntry<?>[]::new))))
+        .hasSize(served);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'pause %s, duration: 7s', end",
+    "'partition %s, duration: 2s', end",
+    "partition %s, Connection timed out",
+    "crash %s, Connection timed out",
+    "'crash %s, duration: 1s', Connection reset"
+  })
+  void keepaliveProbesReachTheHostOfAModel(String fault, String seen) {
+    assertThat(
+            results(
+                run(
+                    "4 " + fault.replace("%s", "api-1"),
+                    oneThread("api", "endpoints: [{path: /, cpu: 9s}]"),
+                    probingClient())))
+        .containsExactly(seen);
+    RunResult served =
+        run(
+            "3 x1; 4 " + fault.replace("%s", "users-1"),
+            app(1, "probingServer").entry(),
+            load("target: app, executor: constant-arrival-rate, rate: 0/s"));
+    assertThat(results(served)).containsExactly(seen);
+    assertThat(ObservedGraph.of(served).calledBy("app")).isEmpty();
+  }
+
+  private static TopologyEntry<?> probingClient() {
+    return program("client", 1, "probingClient").property("bytes", "GET / HTTP/1.1~~").entry();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "error api, true",
+    "'delay api, latency: 1s, path: /', true",
+    "'error api, path: /other', false",
+    "'error api, against: users', false"
+  })
+  void refusesOnlyFaultsThatMeetRequestsBetweenPrograms(String fault, boolean isRefused) {
+    String steps = "0.5 " + fault + "; 5 x1";
+    TopologyEntry<?>[] entries = {
+      program("api", 1, "server").httpPort(BridgePrograms.PORT).entry(),
+      probingClient(),
+      users("target: api, path: /other")
+    };
+    if (isRefused) {
+      assertRefused(emulation(steps, entries), "cannot affect the requests of (client)");
+    } else {
+      assertThat(outcomes(run(steps, entries), ENDED)).isEqualTo("error=1");
+    }
+  }
+
+  @Test
+  void refusesAHostThatModelsWouldNotKnow() {
+    assertRefused(
+        emulation("3 join app", app(1, "server").entry(), users("target: app, path: /")),
+        "(app-2) joins");
+  }
+
+  @Test
+  void refusesRequestsOfJavaCode() {
+    HttpRequest request = HttpRequest.newBuilder(URI.create("http://app/")).build();
+    JavaCode code =
+        JavaCode.of(
+                host -> {
+                  var unused =
+                      host.scheduler()
+                          .schedule(
+                              () -> {
+                                var unusedAnswer =
+                                    host.httpClient().sendAsync(request, BodyHandlers.discarding());
+                              },
+                              3,
+                              TimeUnit.SECONDS);
+                })
+            .calling("app");
+    assertRefused(
+        emulation(null, app(1, "server").entry(), code.entry("users", 1)), "without their bodies");
   }
 
   @Test

@@ -1,0 +1,9 @@
+package dev.cascade.node;
+
+/**
+ * A client's close before the answer, on the way to or from a JVM program. Among models its time is
+ * known in advance. No process gets this message; see {@link Env#onHangup}.
+ *
+ * @param connection that of the request
+ */
+public record Hangup(ReplyTo connection) implements Fin {}
