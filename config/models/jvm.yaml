@@ -80,8 +80,8 @@ costs: []
 # assumption: the start of a container and a JVM. (a duration such as 500ms)
 restartAfter: 5s
 
-# Sign that the program serves. Drawn faults, and programs without such a sign, wait for the first
-# one. (a mapping)
+# Sign that the program serves. Drawn faults, loads, and programs without such a sign wait for the
+# first one. If absent, the httpPort is the sign. (a mapping)
 # readyWhen:
 
 #   TCP port on which it listens. (a whole number)
