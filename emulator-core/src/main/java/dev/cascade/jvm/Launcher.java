@@ -15,9 +15,9 @@ import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.Launch;
 import dev.cascade.jvm.process.Statics;
+import dev.cascade.jvm.process.Terminal;
 import dev.cascade.node.Env;
 import java.io.File;
-import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
@@ -58,7 +58,7 @@ public final class Launcher {
     jvm.add(new CollectorHooks(jvm));
     jvm.add(loaders);
     jvm.add(new ProcessSockets(jvm));
-    jvm.add(new ProcessFiles(jvm, loaders.path().paths()));
+    jvm.add(new ProcessFiles(jvm, loaders.path().filesOf(launch.mainClass())));
     jvm.add(new ThreadHooks());
     jvm.add(new ProcessHooks());
     jvm.add(new ThreadBeanHooks());
@@ -141,7 +141,7 @@ public final class Launcher {
         "defaultLocale",
         Internals.call(Internals.method("java/util/Locale", "initDefault")));
     Stream.of("in", "initialIn")
-        .forEach(name -> Statics.set("java/lang/System", name, InputStream.nullInputStream()));
+        .forEach(name -> Statics.set("java/lang/System", name, new Terminal.Input()));
     Stream.of("out", "err", "initialErr")
         .forEach(
             name ->

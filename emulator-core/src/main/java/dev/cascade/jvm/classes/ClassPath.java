@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -188,6 +189,24 @@ public final class ClassPath {
   /** The absolute paths of all its jars and folders. */
   public List<Path> paths() {
     return List.copyOf(sources.keySet());
+  }
+
+  /**
+   * The real files that a program may read. A main jar that names other jars brings its whole
+   * folder.
+   */
+  public List<Path> filesOf(String main) {
+    List<Path> all = new ArrayList<>(paths());
+    for (Source source : sources.values()) {
+      Manifest manifest = source.manifest();
+      if (manifest != null
+          && main.equals(manifest.getMainAttributes().getValue("Main-Class"))
+          && manifest.getMainAttributes().getValue("Class-Path") != null
+          && source.path().getNameCount() > 2) { // a folder such as /tmp stays the host's own
+        all.add(Objects.requireNonNull(source.path().getParent()));
+      }
+    }
+    return all;
   }
 
   List<Source> sources() {

@@ -134,6 +134,9 @@ final class MountedFiles implements FileTree.Mounts {
     public int read(long at, byte[] into) {
       switch (path()) {
         case "/dev/random", "/dev/urandom" -> RandomStream.of(jvm.draw(RANDOM)).nextBytes(into);
+        case "/dev/stdin" ->
+            throw new IllegalStateException(
+                "The program reads /dev/stdin, at which nobody types. Maybe give it a file?");
         case "/dev/zero" -> Arrays.fill(into, (byte) 0);
         default -> {
           return 0;

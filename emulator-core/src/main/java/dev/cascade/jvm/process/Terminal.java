@@ -2,12 +2,14 @@ package dev.cascade.jvm.process;
 
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The standard streams of a process. Its input is empty, and its output goes to the log by lines.
+ * The standard streams of a process. Nobody types at its input, and its output goes to the log by
+ * lines.
  */
 public final class Terminal extends OutputStream implements Descriptor {
   /** A longer line is split, as Docker's log drivers do. */
@@ -16,6 +18,19 @@ public final class Terminal extends OutputStream implements Descriptor {
   private final GuestJvm jvm;
   private final byte[] line = new byte[LINE_BYTES_MAX];
   private int length;
+
+  /** It never ends, as many servers run until a key is pressed. */
+  public static final class Input extends InputStream {
+    @Override
+    public int read() {
+      throw GuestThread.current().stop();
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int count) {
+      return count == 0 ? 0 : read();
+    }
+  }
 
   Terminal(GuestJvm jvm) {
     this.jvm = jvm;
@@ -53,6 +68,6 @@ public final class Terminal extends OutputStream implements Descriptor {
 
   @Override
   public int read(@Nullable Object base, long offset, int count) {
-    return -1;
+    throw GuestThread.current().stop();
   }
 }

@@ -85,7 +85,8 @@ public final class JvmProgram {
   }
 
   /**
-   * Starts a jar as {@code java -jar} does, such as the fat jar of Spring Boot.
+   * Starts a jar as {@code java -jar} does. A fat jar of Spring Boot is unpacked into
+   * target/cascade-jars.
    *
    * @throws IllegalArgumentException if it cannot be read, or names no main class
    */
@@ -96,9 +97,12 @@ public final class JvmProgram {
             .map(manifest::getValue)
             .filter(Objects::nonNull)
             .flatMap(list -> Stream.of(list.split(" ")));
-    return jars(path)
-        .main(manifest.getValue(Attributes.Name.MAIN_CLASS).strip(), arguments)
-        .opens(opened.filter(JvmConfig::isPackageOfJdk).toArray(String[]::new));
+    JvmProgram program =
+        FatJar.isOne(manifest)
+            ? jars(FatJar.unpack(Path.of(path)).stream().map(Path::toString).toArray(String[]::new))
+                .main(manifest.getValue(FatJar.MAIN).strip(), arguments)
+            : jars(path).main(manifest.getValue(Attributes.Name.MAIN_CLASS).strip(), arguments);
+    return program.opens(opened.filter(JvmConfig::isPackageOfJdk).toArray(String[]::new));
   }
 
   /** Sets a main class that the test need not have. */

@@ -68,19 +68,29 @@ class SharingScenarioTest {
     }
 
     /** Each host gives the field another name, as Byte Buddy does for its caches. */
-static void generate(int access) throws Exception {
- ClassWriter type = new ClassWriter(0);
- type.visit(Opcodes.V17, 0, "dev/cascade/models/jvm/Generated" + access, null, "java/lang/Object", null);
- type.visitField(access, "cache" + Driver.number(), "J", null, null);
- MethodHandles.lookup().defineClass(type.toByteArray());
- System.out.println("defined");
-}
+    static void generate(int access) throws Exception {
+      ClassWriter type = new ClassWriter(0);
+      type.visit(
+          Opcodes.V17,
+          0,
+          "dev/cascade/models/jvm/Generated" + access,
+          null,
+          "java/lang/Object",
+          null);
+      type.visitField(access, "cache" + Driver.number(), "J", null, null);
+      MethodHandles.lookup().defineClass(type.toByteArray());
+      System.out.println("defined");
+    }
 
-static void syntheticField() throws Exception { generate(Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC); }
+    static void syntheticField() throws Exception {
+      generate(Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC);
+    }
 
-static void publicField() throws Exception { generate(Opcodes.ACC_PUBLIC); }
+    static void publicField() throws Exception {
+      generate(Opcodes.ACC_PUBLIC);
+    }
 
-static void countsStarts() throws InterruptedException {
+    static void countsStarts() throws InterruptedException {
       Driver.publish(Driver.host());
       honest();
     }
@@ -111,12 +121,15 @@ static void countsStarts() throws InterruptedException {
   }
 
   @Test
-void generatedClassesMayDifferOnlyInSyntheticFields() {
- assertThat(Programs.log(app("syntheticField").classes(JvmConfig.Classes.SHARED))).contains("app-1 defined", "app-2 defined");
- assertThat(Probes.run(app("publicField").classes(JvmConfig.Classes.SHARED)).end().failure()).asString().containsIgnoringWhitespaces("generates different classes with one name");
-}
+  void generatedClassesMayDifferOnlyInSyntheticFields() {
+    assertThat(Programs.log(app("syntheticField").classes(JvmConfig.Classes.SHARED)))
+        .contains("app-1 defined", "app-2 defined");
+    assertThat(Probes.run(app("publicField").classes(JvmConfig.Classes.SHARED)).end().failure())
+        .asString()
+        .containsIgnoringWhitespaces("generates different classes with one name");
+  }
 
-@Test
+  @Test
   void plainRunHasFreshClasses() {
     assertThat(Programs.log(app("honest"))).contains("app-2 fresh");
   }

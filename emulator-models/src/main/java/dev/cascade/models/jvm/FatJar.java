@@ -1,0 +1,107 @@
+package dev.cascade.models.jvm;
+
+import dev.cascade.random.Hash64;
+import dev.cascade.run.WholeFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.Attributes;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Unpacks a fat jar of Spring Boot, as its jar mode "tools extract" does. Its own launcher would
+ * load each class anew at each start, so a search could share none.
+ */
+final class FatJar {
+  /** The attribute with the application's main class. */
+  static final String MAIN = "Start-Class";
+
+  private static final Path FOLDER = Path.of("target", "cascade-jars");
+  private static final String CLASSES = "BOOT-INF/classes/";
+  private static final String LIBRARIES = "BOOT-INF/lib/";
+
+  /** It names a class of the launcher. */
+  private static final String OWN_SERVICE =
+      "META-INF/services/java.nio.file.spi.FileSystemProvider";
+
+  /** Up to Spring Boot 3.1, and since. Other launchers take settings, and so run as they are. */
+  private static final List<String> LAUNCHERS =
+      List.of(
+          "org.springframework.boot.loader.JarLauncher",
+          "org.springframework.boot.loader.launch.JarLauncher");
+
+  private FatJar() {}
+
+  static boolean isOne(Attributes manifest) {
+    return LAUNCHERS.contains(manifest.getValue(Attributes.Name.MAIN_CLASS))
+        && manifest.getValue(MAIN) != null;
+  }
+
+  /**
+   * Returns the class path. A file's folder is named by its checksum, so rebuilds share the
+   * libraries.
+   */
+  static synchronized List<Path> unpack(Path path) {
+    try (ZipFile jar = new ZipFile(path.toFile())) {
+      Map<String, ZipEntry> own = new LinkedHashMap<>();
+      Map<Path, WholeFiles.Bytes> libraries = new LinkedHashMap<>();
+      long checksum = 0;
+      for (ZipEntry entry : Collections.list(jar.entries())) {
+        String name = entry.getName();
+        checksum = Hash64.combine(Hash64.combine(checksum, Hash64.of(name)), entry.getCrc());
+        if (name.startsWith(LIBRARIES) && !entry.isDirectory()) {
+          libraries.put(place(entry.getCrc(), Path.of(name)), out -> copy(jar, entry, out));
+        } else if (name.startsWith(CLASSES) && !name.equals(CLASSES)) {
+          own.putIfAbsent(name.substring(CLASSES.length()), entry);
+        } else if (name.startsWith("META-INF/") && !name.equals(OWN_SERVICE)) {
+          own.putIfAbsent(name, entry);
+        }
+      }
+      Map<Path, WholeFiles.Bytes> all = new LinkedHashMap<>();
+      all.put(place(checksum, path), out -> repack(jar, own, out));
+      all.putAll(libraries);
+      WholeFiles missing = new WholeFiles("run the test in another folder").makingFolders();
+      all.forEach(
+          (file, bytes) -> {
+            if (!Files.exists(file)) {
+              missing.addBytes(file, bytes);
+            }
+          });
+      missing.write();
+      return List.copyOf(all.keySet());
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private static Path place(long checksum, Path file) {
+    return FOLDER.resolve(Long.toHexString(checksum)).resolve(file.getFileName()).toAbsolutePath();
+  }
+
+  private static void repack(ZipFile jar, Map<String, ZipEntry> entries, OutputStream out)
+      throws IOException {
+    ZipOutputStream zip = new ZipOutputStream(out);
+    for (Map.Entry<String, ZipEntry> one : entries.entrySet()) {
+      ZipEntry renamed = new ZipEntry(one.getKey());
+      renamed.setTime(one.getValue().getTime());
+      zip.putNextEntry(renamed);
+      copy(jar, one.getValue(), zip);
+    }
+    zip.finish();
+  }
+
+  private static void copy(ZipFile jar, ZipEntry entry, OutputStream out) throws IOException {
+    try (InputStream in = jar.getInputStream(entry)) {
+      in.transferTo(out);
+    }
+  }
+}
