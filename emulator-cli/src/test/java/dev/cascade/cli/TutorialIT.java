@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +28,6 @@ class TutorialIT {
   @TempDir private Path folder;
   private final StringBuilder printed = new StringBuilder();
 
-  @Tag("long")
   @Test
   void eachCommandPrintsWhatThePageShowsAndItsProseClaims() throws IOException {
     Cli cli = new Cli(folder);

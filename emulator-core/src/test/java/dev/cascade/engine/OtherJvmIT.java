@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,7 +48,6 @@ class OtherJvmIT {
     return lines.stream().filter(line -> line.startsWith("hash ")).toList();
   }
 
-  @Tag("long")
   @Test
   void theHistoryIsTheSameInEveryJvm() throws IOException, InterruptedException {
     List<String> here = new ArrayList<>();
