@@ -390,8 +390,10 @@ final class AuditRun {
             .toList();
     if (!unasked.isEmpty()) {
       notTried.add(
-          "The impact on the work of %s, unless a property measures it: no request waits for it."
-              .formatted(Phrases.list(unasked)));
+          "The impact on the work of %s, unless a property measures it: no %s waits for it."
+              .formatted(
+                  Phrases.list(unasked),
+                  subject.outline.programs().isEmpty() ? "request" : "model's request"));
     }
     if (!usual.violated().isEmpty()) {
       notTried.add(

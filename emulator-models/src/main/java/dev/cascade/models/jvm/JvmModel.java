@@ -156,6 +156,12 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
   }
 
   @Override
+  public List<String> estimates(String entry, JvmConfig config, int replicas) {
+    return List.of(
+        "%s is a JVM program: its capacity and its calls are left out here.".formatted(entry));
+  }
+
+  @Override
   public List<Action<JvmConfig, ?>> actions() {
     return List.of(JvmProgram.ROLLING_RESTART, JvmProgram.JOIN);
   }

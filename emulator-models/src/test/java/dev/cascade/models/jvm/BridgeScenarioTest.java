@@ -21,6 +21,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.study.audit.experiment.AuditedSystem;
 import dev.cascade.testkit.EmulationAssertions;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -541,6 +542,18 @@ class BridgeScenarioTest {
             .calling("app");
     assertRefused(
         emulation(null, app(1, "server").entry(), code.entry("users", 1)), "without their bodies");
+  }
+
+  @Test
+  void auditDoesNotDenyTheCallsOfAProgram() {
+    AuditedSystem system =
+        AuditedSystem.of(
+            emulation(null, app(1, "server").entry(), api(true), users("target: app, path: /")));
+    assertThat(system.outline.usedBy(system.outline.flows().get(0))).contains("api");
+    assertThat(system.experiments().notTried)
+        .contains(
+            "Faults of the calls of app: an audit does not know a JVM program's calls.",
+            "Faults of api: no model's call leads there or from there.");
   }
 
   @Test

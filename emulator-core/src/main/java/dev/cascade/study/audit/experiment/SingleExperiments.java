@@ -54,9 +54,16 @@ public final class SingleExperiments {
         add(part);
       }
     }
+    List<String> programs = outline.programs();
+    if (!programs.isEmpty()) {
+      notTried.add(
+          "Faults of the calls of %s: an audit does not know a JVM program's calls."
+              .formatted(Phrases.list(programs)));
+    }
     if (!idle.isEmpty()) {
       notTried.add(
-          "Faults of %s: no call leads there or from there.".formatted(String.join(", ", idle)));
+          "Faults of %s: no %s leads there or from there."
+              .formatted(String.join(", ", idle), programs.isEmpty() ? "call" : "model's call"));
     }
     if (!roomy.isEmpty()) {
       notTried.add(

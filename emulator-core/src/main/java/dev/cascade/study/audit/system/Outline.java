@@ -1,5 +1,6 @@
 package dev.cascade.study.audit.system;
 
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.node.Address;
 import dev.cascade.node.Demand;
 import dev.cascade.node.Meaning;
@@ -255,6 +256,14 @@ public final class Outline {
     return needed;
   }
 
+  /** The JVM programs, whose calls no setting declares. */
+  public List<String> programs() {
+    return scenario.topology().stream()
+        .filter(entry -> entry.model() instanceof ProgramModel)
+        .map(TopologyEntry::name)
+        .toList();
+  }
+
   /** The paths of all loads. */
   public List<Flow> flows() {
     return loads().stream()
@@ -279,9 +288,16 @@ public final class Outline {
         .max(Comparator.comparingDouble(Part::secondsUntilReady));
   }
 
-  /** The parts that a flow's requests may pass. */
+  /** The parts that a flow's requests may pass; behind a JVM program, that is any. */
   public Set<String> usedBy(Flow flow) {
-    return usedByFlow.computeIfAbsent(flow, this::findUsedBy);
+    return usedByFlow.computeIfAbsent(
+        flow,
+        any -> {
+          Set<String> used = findUsedBy(flow);
+          return programs().stream().anyMatch(used::contains)
+              ? new TreeSet<>(parts.keySet())
+              : used;
+        });
   }
 
   private Set<String> findUsedBy(Flow flow) {
