@@ -87,6 +87,9 @@ final class Orders {
     EXCEPTIONS.put("dev.cascade.metrics.Readings", "remembers what was looked up");
     EXCEPTIONS.put("dev.cascade.network.Network", "answers for links by their ends");
     EXCEPTIONS.put("dev.cascade.property.TickView", "remembers what was read at one tick");
+    EXCEPTIONS.put("dev.cascade.engine.agent.ObjectGraph", "remembers what was visited");
+    EXCEPTIONS.put(
+        "dev.cascade.engine.agent.RealThreads", "answers whether a thread reaches an object");
     EXCEPTIONS.put("dev.cascade.engine.agent.CallTable", "remembers what was looked up");
     EXCEPTIONS.put(
         "dev.cascade.engine.agent.Sentry", "answers whether a generator is a copy's own");

@@ -59,7 +59,6 @@ import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -117,7 +116,8 @@ public final class Installation implements ClassFileTransformer {
           RefusalHooks.class);
 
   /** The classes of the JDK that are rewritten, or need not be. */
-  private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
+  private static final ConcurrentHashMap.KeySetView<String, Boolean> SEEN =
+      ConcurrentHashMap.newKeySet();
 
   private static boolean isTried;
   private static volatile @Nullable Throwable failure;
@@ -218,7 +218,7 @@ public final class Installation implements ClassFileTransformer {
     var unused = AgentHooks.transformed(null, SEEN, SEEN, SEEN, null);
     IdentityHashes.stamp(SEEN);
     IdentityHashes.stampIdentity(SEEN);
-    var unusedKey = ConstantKeys.keyToHash(String.class, new ConcurrentHashMap<>());
+    var unusedKey = ConstantKeys.keyToHash(String.class, SEEN.getMap());
   }
 
   /** To read a class's file is much cheaper than to have the JVM transform the class. */
