@@ -14,7 +14,6 @@ import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.testkit.EmulationAssertions;
-import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -404,25 +403,12 @@ class LifecycleScenarioTest {
 
   @Test
   @Tag("incident")
-  void pekkoNodesAndJavaCodeRunAlikeBeforeAndAfterAProgram() throws IOException {
+  void pekkoNodesAndJavaCodeRunAlikeBeforeAndAfterAProgram() throws Exception {
     List<String> runs = new ArrayList<>();
     for (String order : List.of("pekko code jvm pekko code", "jvm code pekko jvm")) {
-      List<String> command =
-          new ArrayList<>(
-              List.of(
-                  System.getProperty("java.home") + "/bin/java",
-                  "-XX:TieredStopAtLevel=1",
-                  "-cp",
-                  System.getProperty("java.class.path"),
-                  Neighbours.class.getName()));
-      command.addAll(List.of(order.split(" ")));
-      try (BufferedReader out =
-          new ProcessBuilder(command).redirectErrorStream(true).start().inputReader()) {
-        out.lines()
-            .peek(System.out::println)
-            .filter(line -> line.startsWith("ran "))
-            .forEach(runs::add);
-      }
+      RealJvm.run("-XX:+UseSerialGC", Neighbours.class, order.split(" ")).stream()
+          .filter(line -> line.startsWith("ran "))
+          .forEach(runs::add);
     }
 
     assertThat(runs).hasSize(9).allMatch(line -> line.endsWith("PASS"));
