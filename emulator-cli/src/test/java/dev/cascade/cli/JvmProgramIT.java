@@ -161,6 +161,25 @@ class JvmProgramIT {
   }
 
   @Test
+  void sweepRejectsACostOnlyIfNoLevelMatches() throws IOException {
+    String file =
+        file(
+            text ->
+                text.replace(
+                    "[lib/*]",
+                    "[lib/*]\n        costs: [{thread: main, cpu: 1ms}, {thread: Thread-0, cpu: 1ms}]"));
+    String late = "topology.ring.costs.0.cpu=1ms,1h"; // main then starts no thread
+    Cli.Said some = cli.keeping("sweep", file, "--no-report", "--seeds", "1", "--set", late);
+    Cli.Said none =
+        cli.keeping(
+            "sweep", file, "--no-report", "--seeds", "1", "--set", late.replace("1ms", "2h"));
+
+    assertThat(some.code()).as(some.err()).isZero();
+    assertThat(none.code()).isEqualTo(2);
+    assertThat(none.err()).contains("(Thread-0) matched no thread");
+  }
+
+  @Test
   void auditAcceptsOnlyJarsOfModels() throws IOException {
     String file = file(text -> text);
     String refusal = "audit runs only code of --models";

@@ -1,8 +1,8 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.census.Census;
+import dev.cascade.engine.check.CostUse;
 import dev.cascade.engine.check.ProgramLife;
-import dev.cascade.engine.check.ThreadNames;
 import dev.cascade.engine.host.CpuUse;
 import dev.cascade.engine.parallel.Prospect;
 import dev.cascade.engine.parallel.ThreadTime;
@@ -275,11 +275,11 @@ public final class Engine implements AutoCloseable {
         .toList();
   }
 
-  /** The names of the threads of whole programs. */
-  public List<ThreadNames.OfHost> threadNames() {
-    return team.all(new Order.ListThreads()).stream()
+  /** The use of the costs of whole programs. */
+  public List<CostUse.OfHost> costUses() {
+    return team.all(new Order.ListCosts()).stream()
         .flatMap(part -> part.hosts().stream())
-        .sorted(Comparator.comparing(ThreadNames.OfHost::process))
+        .sorted(Comparator.comparing(CostUse.OfHost::process))
         .toList();
   }
 

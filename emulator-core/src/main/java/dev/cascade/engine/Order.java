@@ -1,8 +1,8 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.census.Census;
+import dev.cascade.engine.check.CostUse;
 import dev.cascade.engine.check.ProgramLife;
-import dev.cascade.engine.check.ThreadNames;
 import dev.cascade.engine.parallel.ThreadTime;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
@@ -185,23 +185,23 @@ public sealed interface Order<A extends Record> {
     }
   }
 
-  /** The threads of whole programs. */
-  record ProgramThreads(List<ThreadNames.OfHost> hosts) {}
+  /** The costs of whole programs. */
+  record ProgramCosts(List<CostUse.OfHost> hosts) {}
 
-  /** Asks at the end of a run which threads the costs of programs have matched. */
-  record ListThreads() implements Order<ProgramThreads> {
+  /** Asks at the end of a run what the costs of programs have matched. */
+  record ListCosts() implements Order<ProgramCosts> {
     @Override
-    public ProgramThreads perform(ShardGroup group) {
-      return new ProgramThreads(
+    public ProgramCosts perform(ShardGroup group) {
+      return new ProgramCosts(
           group.shards().stream()
               .flatMap(shard -> shard.inspection().programs().entrySet().stream())
-              .map(life -> life.getValue().threads().of(life.getKey()))
+              .map(life -> life.getValue().costs().of(life.getKey()))
               .toList());
     }
 
     @Override
-    public Class<ProgramThreads> answer() {
-      return ProgramThreads.class;
+    public Class<ProgramCosts> answer() {
+      return ProgramCosts.class;
     }
   }
 

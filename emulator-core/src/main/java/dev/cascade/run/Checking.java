@@ -5,13 +5,13 @@ import dev.cascade.engine.Engine;
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.check.BlindSpots;
+import dev.cascade.engine.check.CostUse;
 import dev.cascade.engine.check.ExplainedCondition;
 import dev.cascade.engine.check.InvariantWatch;
 import dev.cascade.engine.check.Invariants;
 import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.check.ProgramLife.Outage;
-import dev.cascade.engine.check.ThreadNames;
 import dev.cascade.engine.check.Usage;
 import dev.cascade.engine.check.Usages;
 import dev.cascade.fault.FaultSpace;
@@ -30,6 +30,7 @@ import dev.cascade.run.Checks.Check;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Timing;
+import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -56,7 +57,7 @@ final class Checking {
   private final long bytesHash;
   private final List<String> unwatchedCalls;
   private final List<Outage> outages;
-  private final List<ThreadNames.OfHost> threads;
+  private final List<Usage> costs;
 
   Checking(Scenario scenario, Engine engine, long quietFromNanos, long endNanos) {
     Timing timing = scenario.timing();
@@ -73,7 +74,7 @@ final class Checking {
                 .progressBound(timing.measured())
                 .toNanos(),
             endNanos);
-    this.threads = Design.runsPrograms(scenario) ? engine.threadNames() : List.of();
+    this.costs = Design.runsPrograms(scenario) ? CostUse.usagesOf(engine.costUses()) : List.of();
     this.outages =
         Design.runsPrograms(scenario) ? engine.outages(liveness.quietFromNanos()) : List.of();
   }
@@ -84,28 +85,30 @@ final class Checking {
     return outages.stream()
         .filter(outage -> !outage.hasRun() && (isSearch || outage.hasFailed()))
         .min(Comparator.comparing(outage -> !outage.hasFailed())) // the others may wait for it
-        .map(outage -> refusal(outage.process(), "The program never starts. " + outage.reason()))
+        .map(
+            outage ->
+                refusal(
+                    outage.process().toString(), "The program never starts. " + outage.reason()))
         .orElse(null);
   }
 
-  /** Returns the failure of a run in which a cost matched no thread. That is no find either. */
+  /** Returns the failure of a run in which a cost matched nothing. That is no find either. */
   @Nullable RunFailure unmatchedCost() {
-    return threads.stream()
-        .flatMap(
-            host ->
-                host
-                    .problemAmong(threads)
-                    .map(problem -> refusal(host.process(), problem))
-                    .stream())
+    return costProblems()
         .findFirst()
+        .map(problem -> refusal("the system", String.join("\n", Wrapping.ofLines(problem))))
         .orElse(null);
   }
 
-  private RunFailure refusal(Address process, String message) {
+  private Stream<String> costProblems() {
+    return costs.stream().filter(one -> one.met() == 0).map(Usage::subject);
+  }
+
+  private RunFailure refusal(String actor, String message) {
     return new RunFailure(
         RunFailure.Kind.MODEL,
         liveness.endNanos(),
-        process.toString(),
+        actor,
         message,
         List.of(),
         new CannotEmulateException(new IllegalStateException(message)));
@@ -156,7 +159,9 @@ final class Checking {
             count(history, Status.UNKNOWN)),
         isWhole && failure == null ? unused(series) : List.of(),
         new Checks.Contents(operations.resultsHash(), bytesHash, invariants.statesHash()),
-        scenario.faults() == null ? List.of() : usages.all());
+        scenario.faults() == null
+            ? costs
+            : Stream.concat(usages.all().stream(), costs.stream()).toList());
   }
 
   private List<String> unused(SeriesStore store) {
@@ -177,7 +182,8 @@ final class Checking {
       }
     }
     uses.values().removeIf(count -> count > 0);
-    return Stream.of(unwatchedCalls.stream(), uncheckedOutages(), uses.keySet().stream())
+    return Stream.of(
+            unwatchedCalls.stream(), uncheckedOutages(), costProblems(), uses.keySet().stream())
         .flatMap(warnings -> warnings)
         .toList();
   }

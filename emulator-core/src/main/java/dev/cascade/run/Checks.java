@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param drawn the faults that the run has drawn
  * @param operations the outcomes of the recorded operations
  * @param unused a warning for each setting that applied to nothing in a whole run
- * @param usage what a whole run with {@code survives} has exercised; not API
+ * @param usage what a whole run with {@code survives} has exercised, and any run's costs; not API
  */
 public record Checks(
     List<Check> results,

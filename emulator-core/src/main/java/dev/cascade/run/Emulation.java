@@ -58,6 +58,7 @@ public final class Emulation implements AutoCloseable {
   private @Nullable Jvms jvms;
   private int ownJvms = 1;
   private boolean isBrief;
+  private boolean isInStudy;
   private boolean isControl;
   private @Nullable Run run;
   private @Nullable Exposure exposure;
@@ -220,6 +221,14 @@ public final class Emulation implements AutoCloseable {
    */
   public Emulation brief() {
     isBrief = true;
+    return this;
+  }
+
+  /**
+   * Leaves a cost that matches nothing to the caller, who judges several runs together; not API.
+   */
+  public Emulation inStudy() {
+    isInStudy = true;
     return this;
   }
 
@@ -750,7 +759,8 @@ public final class Emulation implements AutoCloseable {
           step(Long.MAX_VALUE);
         }
         closePorts();
-        RunResult own = going.result(portReport());
+        RunResult own =
+            going.result(portReport(), !isInStudy && scenario.timing().schedule() == null);
         going.close(); // other JVMs are free for the control runs
         result = controls.isEmpty() ? own : own.measured(others.less(own));
         result = isBrief ? result : result.withDrawnSteps();

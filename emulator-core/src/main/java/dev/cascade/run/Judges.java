@@ -150,6 +150,10 @@ final class Judges {
     after = test(timeNanos, "after");
   }
 
+  boolean hasViolation() {
+    return watch.finish().stream().anyMatch(one -> one.result() == Result.VIOLATED);
+  }
+
   private List<ProbeResult> test(long timeNanos, String when) {
     if (steadyState == null) {
       return List.of();

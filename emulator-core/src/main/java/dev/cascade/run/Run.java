@@ -469,11 +469,16 @@ public final class Run implements AutoCloseable {
 
   /** Builds the result; call it once, after the run has ended. */
   RunResult result() {
-    return result(null);
+    return result(null, false);
   }
 
-  /** Builds the result of a run that may have had real ports. */
-  RunResult result(@Nullable PortReport ports) {
+  /**
+   * Builds the result of a run that may have had real ports.
+   *
+   * @param isPlain false for a repeat, and for a run of a study, which judges all runs' costs
+   *     together
+   */
+  RunResult result(@Nullable PortReport ports, boolean isPlain) {
     long now = engine.nowNanos();
     MessageCounts messages = engine.messages();
     WorkCounts work = engine.work();
@@ -489,9 +494,10 @@ public final class Run implements AutoCloseable {
     Checks checks =
         checking.checks(failure, ending != null && ending.isWhole(), method.drawn(), series);
     failure = Checking.failure(checks, failure);
-    if (failure == null
-        && ending == Ending.COMPLETED) { // a violation may be why a thread is missing
-      failure = checking.unmatchedCost();
+    if (failure == null && ending == Ending.COMPLETED && isPlain) {
+      RunFailure unmatched = checking.unmatchedCost();
+      failure =
+          unmatched == null || judges.hasViolation() ? null : unmatched; // which may be its reason
     }
     if (!checks.with(Checks.Outcome.VIOLATED).isEmpty() && ending == null) {
       judges.cutShort(occurrences());

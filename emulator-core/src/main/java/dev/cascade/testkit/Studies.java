@@ -4,7 +4,9 @@ import dev.cascade.engine.RunFailure;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
+import dev.cascade.run.batch.UnmatchedCosts;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.text.Wrapping;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,15 @@ record Studies(Emulation emulation, List<Long> seeds, @Nullable Runner runner) {
    * @param callsTest whether the study calls code of the test
    */
   <T> T run(boolean callsTest, Function<Runner, T> study) {
+    UnmatchedCosts costs = new UnmatchedCosts();
+    T result = onRunner(callsTest, on -> on.followedBy(costs, study));
+    if (!costs.problems().isEmpty()) {
+      throw new AssertionError(String.join("\n", Wrapping.ofLines(costs.problems().get(0))));
+    }
+    return result;
+  }
+
+  private <T> T onRunner(boolean callsTest, Function<Runner, T> study) {
     if (runner != null) {
       return runner.followedBy(new Warnings(), study);
     }

@@ -14,6 +14,7 @@ import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
 import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
+import dev.cascade.run.batch.UnmatchedCosts;
 import dev.cascade.run.remote.RunPool;
 import dev.cascade.text.Wrapping;
 import java.io.IOException;
@@ -117,11 +118,22 @@ public final class CommandRunner implements Runner.Listener, AutoCloseable {
     warnsOfMissedFaults = true;
   }
 
-  /** Runs a study. */
+  /** Runs a study. A cost that has matched in none of its runs is reported like a failed run. */
   public <T> T run(Function<Runner, T> study) {
-    T result = study.apply(runner);
+    UnmatchedCosts costs = new UnmatchedCosts();
+    T result = runner.followedBy(costs, study);
     hasReturned = true;
+    if (repeat != null && !runner.isStopped()) {
+      costs.problems().forEach(this::reportError);
+    }
     return result;
+  }
+
+  private synchronized void reportError(String problem) {
+    PrintWriter err = output.screen().err();
+    Wrapping.of("cascade: " + problem, 2, 80).forEach(err::println);
+    err.flush();
+    gravest = gravest.or(ExitCode.USAGE);
   }
 
   @Override

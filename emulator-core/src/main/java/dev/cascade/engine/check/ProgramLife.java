@@ -16,7 +16,7 @@ public final class ProgramLife {
    */
   private static final long MARGIN_NANOS = 1_000_000_000;
 
-  private final ThreadNames threads = new ThreadNames();
+  private final CostUse costs = new CostUse();
   private BooleanSupplier isHalted = () -> true;
   private @Nullable Failure last;
   private long startNanos = -1;
@@ -45,8 +45,8 @@ public final class ProgramLife {
     isHalted = halted;
   }
 
-  public ThreadNames threads() {
-    return threads;
+  public CostUse costs() {
+    return costs;
   }
 
   public void started(long nowNanos) {

@@ -41,7 +41,9 @@ public record Usage(Topic topic, String owner, String subject, long asked, long 
     /** The place at which a plain process first read a clock of the JDK. */
     CLOCK,
     /** A name that a process gave to {@code env.allow}. */
-    ALLOWED
+    ALLOWED,
+    /** A {@link CostUse.Need}, which its owner names. The subject is the error, if it is unmet. */
+    COST
   }
 
   /** Something that was wanted once. */

@@ -8,6 +8,7 @@ import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.process.Costs;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.process.WorkPieces.Sign;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class CostHooks {
   private static final String CONCURRENT = "java/util/concurrent/";
   private static final String DELAYED = CONCURRENT + "ScheduledThreadPoolExecutor$DelayedWorkQueue";
+  private static final String ADD_WORKER = CONCURRENT + "ThreadPoolExecutor.addWorker";
   private static final String POLL = ".poll(JLjava/util/concurrent/TimeUnit;)";
 
   private CostHooks() {}
@@ -46,26 +48,32 @@ public final class CostHooks {
   public static @Nullable Object payForElement(@Nullable Object element) {
     if (element instanceof Runnable) {
       payForTask();
-    } else if (element != null) {
-      var unused = payForInput(1);
+    } else {
+      Costs.payFor(Sign.ELEMENT, element == null ? 0 : 1);
     }
     return element;
   }
 
   @Hook(at = BEFORE, of = CONCURRENT + "ForkJoinTask.doExec")
   public static void payForTask() {
-    Costs costs = GuestJvm.current().costs();
-    if (costs != null) {
-      costs.payForTask(GuestThread.current());
-    }
+    Costs.payFor(Sign.TASK, 1);
+  }
+
+  /** A worker's first task passes through no queue. */
+  @Hook(at = BEFORE, of = ADD_WORKER)
+  public static void beginWorker(Object pool, @Nullable Runnable firstTask) {
+    Costs.addsWorker(firstTask == null ? 0 : 1);
+  }
+
+  @Hook(at = AFTER, of = ADD_WORKER)
+  public static boolean endWorker(boolean isAdded) {
+    Costs.addsWorker(null);
+    return isAdded;
   }
 
   @Hook(at = AFTER, of = "sun/nio/ch/SelectorImpl.lockAndDoSelect")
-  public static int payForInput(int pieces) {
-    Costs costs = GuestJvm.current().costs();
-    if (costs != null && pieces > 0) {
-      costs.payForInput(GuestThread.current(), pieces);
-    }
-    return pieces;
+  public static int payForChannels(int ready) {
+    Costs.payFor(Sign.CHANNEL, ready);
+    return ready;
   }
 }

@@ -1,13 +1,18 @@
 package dev.cascade.jvm.process;
 
 import dev.cascade.engine.LowLevel;
-import dev.cascade.engine.check.ThreadNames;
+import dev.cascade.engine.check.CostUse;
+import dev.cascade.engine.check.CostUse.Kind;
+import dev.cascade.engine.check.CostUse.Need;
 import dev.cascade.jvm.os.Step;
+import dev.cascade.jvm.process.WorkPieces.Sign;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Metrics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +25,7 @@ public final class Costs {
   private final List<Rule> rules;
   private final CpuThreads cpu;
   private final CpuLoad load;
-  private final ThreadNames names;
+  private final CostUse use;
   private final long earlierNanos;
   private final boolean hasThreadRules;
 
@@ -34,19 +39,30 @@ public final class Costs {
    *
    * @param threads matches the names of threads; null if the name is a method's
    */
-  public record Rule(String name, @Nullable Pattern threads, Cost cost, Metrics.Counter payments) {}
+  public record Rule(String name, @Nullable Pattern threads, Cost cost, Metrics.Counter payments) {
+    public Need need() {
+      return new Need(threads == null ? Kind.CALL : Kind.THREAD, name);
+    }
+  }
 
   /** The debt and the CPU time of one thread. */
   final class Account {
     private final GuestThread thread;
+    private final WorkPieces pieces = new WorkPieces();
     private @Nullable String name;
+    private String namePattern = "";
     private List<Rule> ofName = List.of();
     private Cost debt = Cost.FREE;
     private CpuThreads.@Nullable Worker worker;
     private long paidNanos;
     private long leadNanos;
-    private boolean runsTasks;
     private boolean isMounted;
+
+    /** The first tasks of a pool's worker, 0 or 1; null for any other thread. */
+    private @Nullable Integer firstTasks;
+
+    /** The same for the worker that this thread is adding to a pool. */
+    private @Nullable Integer firstTasksOfNext;
 
     private Account(GuestThread thread) {
       this.thread = thread;
@@ -57,12 +73,12 @@ public final class Costs {
       String present = thread.thread().getName();
       if (!present.equals(name)) {
         name = present;
-        names.saw(present);
+        namePattern = use.saw(present);
         ofName =
             rules.stream()
                 .filter(rule -> rule.threads() != null && rule.threads().matcher(present).matches())
                 .toList();
-        ofName.forEach(rule -> names.matched(rule.name()));
+        ofName.forEach(rule -> use.meet(rule.need()));
       }
       return ofName;
     }
@@ -72,8 +88,36 @@ public final class Costs {
       debt = debt.plus(new Cost(times * rule.cost().workNanos(), times * rule.cost().holdNanos()));
     }
 
+    private void take(Sign sign, int count) {
+      int begun = pieces.begunBy(sign, count);
+      if (!Outside.get(this::threadRules).isEmpty()) {
+        thread.systemRun(
+            () -> {
+              ofName.forEach(rule -> owe(rule, begun));
+              if (pieces.repeats()) {
+                use.meet(new Need(Kind.REPEATED_PAYMENT, namePattern));
+              }
+            });
+        pay();
+      }
+    }
+
+    /** Notes the end of a wait that was no payment. */
+    void waited(long nanos) {
+      if (hasThreadRules) {
+        pieces.waited(nanos);
+        if (pieces.hasUnpaidLoop() && !Outside.get(this::threadRules).isEmpty()) {
+          Outside.run(() -> use.expect(new Need(Kind.REPEATED_PAYMENT, namePattern)));
+        }
+      }
+    }
+
+    boolean isPaying() {
+      return !debt.isFree();
+    }
+
     private void pay() {
-      if (!debt.isFree()) {
+      if (isPaying()) {
         leadNanos = jvm.shownNanos() - jvm.nowNanos(); // no cost may look too short by nanoTime
         thread.isWoken = true; // neither an interrupt nor an unpark ends this wait
         thread.await(GuestThread.NEVER, Thread.State.RUNNABLE);
@@ -129,12 +173,9 @@ public final class Costs {
     this.rules = rules;
     this.cpu = cpu;
     this.load = new CpuLoad(jvm);
-    this.names = ((LowLevel) jvm.env()).life().threads();
+    this.use = ((LowLevel) jvm.env()).life().costs();
     this.earlierNanos = cpu.totalNanos();
-    List<String> patterns =
-        rules.stream().filter(rule -> rule.threads() != null).map(Rule::name).toList();
-    patterns.forEach(names::expect);
-    this.hasThreadRules = !patterns.isEmpty();
+    this.hasThreadRules = rules.stream().anyMatch(rule -> rule.threads() != null);
   }
 
   private void mountWaiting() {
@@ -160,29 +201,51 @@ public final class Costs {
           for (Rule rule : rules) {
             if (rule.threads() == null && rule.name().equals(method)) {
               account.owe(rule, 1);
+              use.meet(rule.need());
             }
           }
         });
     account.pay();
   }
 
-  public void payForTask(GuestThread thread) {
-    accountOf(thread).runsTasks = true;
-    payAsThread(thread, 1);
-  }
-
-  /** A pool's thread pays only for its tasks, and not for what these take, such as a connection. */
-  public void payForInput(GuestThread thread, int pieces) {
-    if (!accountOf(thread).runsTasks) {
-      payAsThread(thread, pieces);
+  /** Lets the calling thread pay for the pieces of work that some signs begin. */
+  public static void payFor(Sign sign, int count) {
+    Account account = ofCallingThread();
+    if (account != null) {
+      account.take(sign, count);
     }
   }
 
-  private void payAsThread(GuestThread thread, int times) {
-    if (hasThreadRules) {
-      Account account = accountOf(thread);
-      thread.systemRun(() -> account.threadRules().forEach(rule -> account.owe(rule, times)));
-      account.pay();
+  /** Returns null if no thread has a cost, or the process has ended. */
+  private static @Nullable Account ofCallingThread() {
+    GuestThread thread = GuestThread.current();
+    Costs costs = thread.jvm().costs();
+    return costs == null || !costs.hasThreadRules || thread.jvm().isDead()
+        ? null
+        : costs.accountOf(thread);
+  }
+
+  /** Notes that the calling thread adds a worker to a pool; null if it has done so. */
+  public static void addsWorker(@Nullable Integer firstTasks) {
+    Account account = ofCallingThread();
+    if (account != null) {
+      account.firstTasksOfNext = firstTasks;
+    }
+  }
+
+  /** Notes that the calling thread has started another. */
+  public void started(GuestThread child) {
+    accountOf(child).firstTasks =
+        child.thread() instanceof ForkJoinWorkerThread
+            ? Integer.valueOf(0)
+            : accountOf(GuestThread.current()).firstTasksOfNext;
+  }
+
+  /** A worker of the JDK's pools pays only for its tasks. */
+  static void payForStart() {
+    Account account = ofCallingThread();
+    if (account != null && !Objects.equals(account.firstTasks, 0)) {
+      account.take(account.firstTasks == null ? Sign.START : Sign.TASK, 1);
     }
   }
 

@@ -47,6 +47,11 @@ public record Label(String type, String text, Caption.Role role, boolean isDecod
     return decoded(PART, "part of " + text, isShown ? Caption.Role.ROUTINE : Caption.Role.HIDDEN);
   }
 
+  /** Whether later bytes complete the message, and carry its name. */
+  boolean isUnfinished() {
+    return isDecoded && (type.equals(PART) || role == Caption.Role.HIDDEN);
+  }
+
   /** Labels messages that travel together: by the most visible ones, and the last one's type. */
   public Label followedBy(Label next) {
     if (role != next.role) {

@@ -60,8 +60,10 @@ public sealed interface Packet extends WireMessage {
    * A numbered part of one direction.
    *
    * @param bytes one character for each byte
+   * @param starts the number of messages that start in it
    */
-  record Segment(End to, Address from, long number, Part part, String bytes, Label frame)
+  record Segment(
+      End to, Address from, long number, Part part, String bytes, Label frame, int starts)
       implements Connected, DecodedBytes {
     private static final Pattern REQUEST_LINE = Pattern.compile("[A-Z]++ /[^?\\s]*+");
 

@@ -137,7 +137,7 @@ public final class Batch<T> implements Iterable<Finished<T>>, AutoCloseable {
       if (isAbandoned()) { // the stop may have come just before the line above
         emulation.stop();
       }
-      return turn.run(emulation);
+      return turn.run(emulation.inStudy());
     } finally {
       underWay.remove(emulation);
     }

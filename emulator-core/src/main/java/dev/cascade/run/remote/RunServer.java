@@ -197,7 +197,10 @@ final class RunServer {
     try (Emulation emulation = emulations.emulation(read)) {
       order.begin(emulation);
       RunResult result =
-          emulation.earlyEnd(new EarlyEnd(pauses, soFar -> ask(number, order, soFar))).run();
+          emulation
+              .inStudy()
+              .earlyEnd(new EarlyEnd(pauses, soFar -> ask(number, order, soFar)))
+              .run();
       return ResultFormat.write(read.isBrief() ? result.brief() : result);
     }
   }

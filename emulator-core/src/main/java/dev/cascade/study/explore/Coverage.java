@@ -11,6 +11,7 @@ import dev.cascade.run.Checks;
 import dev.cascade.run.Ending;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.batch.UnmatchedCosts;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.Scenario;
 import java.util.ArrayList;
@@ -39,6 +40,7 @@ public final class Coverage {
   private @Nullable List<String> unused; // null before the first whole run
   private final Usages usages = new Usages();
   private final Map<String, Doubt> doubts = new LinkedHashMap<>(); // by check
+  private final UnmatchedCosts costs = new UnmatchedCosts();
   private int cued;
   private int inside;
   private int runs;
@@ -68,6 +70,7 @@ public final class Coverage {
   void add(RunResult run, Look look) {
     Checks own = run.findings().checks();
     runs++;
+    costs.add(run);
     if (run.end().ending() == Ending.STEADY_STATE) {
       unsteady++;
       return;
@@ -209,7 +212,7 @@ public final class Coverage {
 
   /** Why the search must not pass although it found nothing; empty if it may. */
   public List<String> gaps() {
-    List<String> gaps = new ArrayList<>();
+    List<String> gaps = new ArrayList<>(costs.problems());
     if (scenario.drawsFaults() && drawn() == 0) {
       gaps.add(
           "No fault could be drawn. Maybe the targets have no hosts or no links, or the run is too short?");

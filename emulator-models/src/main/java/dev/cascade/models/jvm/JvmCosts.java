@@ -1,5 +1,6 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.engine.LowLevel;
 import dev.cascade.jvm.process.Costs;
 import dev.cascade.jvm.process.CpuThreads;
 import dev.cascade.jvm.process.GuestJvm;
@@ -23,14 +24,14 @@ final class JvmCosts {
       List.of(
           MetricInfo.counter(
               CPU, "CPU time that costs have used. Its rate divided by 1e9 is in cores.", "node"),
-          MetricInfo.counter(PAYMENTS, "Times that a thread began to pay a cost.", "cost", "node")
-              .role(MetricInfo.Role.SETTING_USES));
+          MetricInfo.counter(PAYMENTS, "Times that a thread began to pay a cost.", "cost", "node"));
 
   private final List<Costs.Rule> rules;
   private final @Nullable CpuThreads cpu;
 
   JvmCosts(Env<Object> env, JvmConfig config) {
     rules = config.costs().stream().map(rule -> counted(rule, env)).toList();
+    rules.forEach(rule -> ((LowLevel) env).life().costs().expect(rule.need()));
     cpu =
         rules.isEmpty()
             ? null

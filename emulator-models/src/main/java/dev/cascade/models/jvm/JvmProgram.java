@@ -171,8 +171,8 @@ public final class JvmProgram {
   }
 
   /**
-   * Gives some threads a cost for their start, and for each task, element of a blocking queue or
-   * ready channel that they take.
+   * Gives some threads a cost for each piece of work, such as a task, an element of a blocking
+   * queue or a message from a socket.
    *
    * @param thread a name in which * stands for any text, such as {@code http-nio-*-exec-*}
    */

@@ -5,24 +5,35 @@ import com.sun.net.httpserver.HttpServer;
 import dev.cascade.history.Invocation;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.channels.Pipe;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.util.List;
+import java.util.Random;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.PriorityBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -102,6 +113,127 @@ final class CostPrograms {
 
   static void forked() throws Exception {
     fourTimes(new ForkJoinPool(1), CostPrograms::work);
+  }
+
+  static void prestarted() throws Exception {
+    ThreadPoolExecutor pool = (ThreadPoolExecutor) Executors.newFixedThreadPool(1);
+    pool.prestartAllCoreThreads();
+    fourTimes(pool, () -> {});
+  }
+
+  static void coreless() throws Exception {
+    fourTimes(
+        new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>()), () -> {});
+  }
+
+  static void borrowing() throws Exception {
+    BlockingQueue<Integer> connections = new LinkedBlockingQueue<>(List.of(1, 2, 3, 4));
+    fourTimes(Executors.newFixedThreadPool(1), () -> new FutureTask<>(connections::take).run());
+  }
+
+  private static void startWorker(Callable<?> body) {
+    new Thread(new FutureTask<>(body), "worker").start();
+  }
+
+  static void ownPool() throws Exception {
+    begin();
+    Runnable task = CostPrograms::sayTime;
+    BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>(List.of(task, task));
+    startWorker(
+        () -> {
+          while (true) {
+            tasks.take().run();
+          }
+        });
+  }
+
+  static void sleeping() throws Exception {
+    begin();
+    startWorker(
+        () -> {
+          for (int i = 0; i < 3; i++) {
+            Thread.sleep(500);
+            sayTime();
+          }
+          return 0;
+        });
+  }
+
+  static void timer() {
+    new Timer("worker")
+        .schedule(
+            new TimerTask() {
+              @Override
+              public void run() {}
+            },
+            0,
+            2000);
+  }
+
+  static void endlessTask() {
+    Executors.newFixedThreadPool(1)
+        .execute(
+            new FutureTask<>(
+                () -> {
+                  while (true) {
+                    Thread.sleep(1000);
+                  }
+                }));
+  }
+
+  /** Sends 20 messages, each in two writes, and faster than their reader can pay for them. */
+  static void stream() throws Exception {
+    begin();
+    ServerSocket listener = new ServerSocket(7000);
+    List<Socket> ends = List.of(new Socket("app-1", 7000), listener.accept());
+    int reader = System.getProperty("reader").equals("client") ? 0 : 1;
+    Callable<?> reading =
+        () -> {
+          byte[] buffer = new byte[Integer.getInteger("read")];
+          while (ends.get(reader).getInputStream().read(buffer) > 0) {}
+          say(Math.round((System.nanoTime() - startNanos) / 1e9));
+          return 0;
+        };
+    if (System.getProperty("reader").equals("pool")) {
+      Executors.newFixedThreadPool(1, task -> new Thread(task, "worker"))
+          .execute(new FutureTask<>(reading));
+    } else {
+      startWorker(reading);
+    }
+    try (OutputStream out = ends.get(1 - reader).getOutputStream()) {
+      for (int i = 0; i < 20; i++) {
+        out.write(new byte[4]);
+        out.write(new byte[Integer.getInteger("written")]);
+        Thread.sleep(100);
+      }
+    }
+  }
+
+  static void datagrams() throws Exception {
+    begin();
+    DatagramSocket socket = new DatagramSocket(7000);
+    DatagramPacket packet =
+        new DatagramPacket(new byte[1], 1, new InetSocketAddress("app-1", 7000));
+    startWorker(
+        () -> {
+          while (true) {
+            socket.receive(packet);
+            sayTime();
+          }
+        });
+    socket.send(packet);
+    socket.send(packet);
+  }
+
+  /** Only some seeds have a worker, which calls the job. */
+  static void rare() throws Exception {
+    if (new Random().nextBoolean()) {
+      new Thread(CostPrograms::work, "worker").start();
+    }
+    while (true) {
+      Driver.invoke("rest").ok();
+      Thread.sleep(1000);
+    }
   }
 
   static void virtual() throws Exception {

@@ -1,6 +1,7 @@
 package dev.cascade.models.jvm;
 
 import static dev.cascade.fault.FaultKind.kills;
+import static dev.cascade.fault.FaultKind.pauses;
 import static dev.cascade.fault.FaultKind.rollingRestarts;
 import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +12,9 @@ import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.node.Cost;
 import dev.cascade.run.Emulation;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.Verdict;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,6 +27,7 @@ import java.util.function.Supplier;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -95,13 +100,36 @@ class CostScenarioTest {
   @ParameterizedTest
   @CsvSource({
     "pooled, pool-*, 100 200 300 400",
-    "scheduled, pool-*, 200 300 400 500",
-    "forked, *-worker-*, 200 300 400 500",
+    "scheduled, pool-*, 100 200 300 400",
+    "forked, *-worker-*, 100 200 300 400",
+    "prestarted, pool-*, 100 200 300 400",
+    "coreless, pool-*, 100 200 300 400",
+    "borrowing, pool-*, 100 200 300 400",
+    "ownPool, worker, 100 200",
+    "sleeping, worker, 250 400 550",
+    "datagrams, worker, 100 200",
     "inputs, main, 1000 1300"
   })
-  void threadPaysForItsStartAndItsWorkEvenIfItNeverWaits(
-      String method, String thread, String expected) {
+  void threadPaysOnceForEachPieceOfWork(String method, String thread, String expected) {
     assertThat(said(program(method).threadCost(thread, SECOND))).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "server, 10, 1",
+    "server, 10, 8192",
+    "server, 100000, 8192",
+    "pool, 2000, 500",
+    "client, 2000, 500"
+  })
+  void readerPaysForEachMessageHoweverItIsSplit(String reader, String written, String read) {
+    JvmProgram program =
+        program("stream")
+            .property("reader", reader)
+            .property("written", written)
+            .property("read", read);
+
+    assertThat(said(program.threadCost("worker", SECOND))).isEqualTo("20");
   }
 
   @ParameterizedTest
@@ -114,17 +142,11 @@ class CostScenarioTest {
                     free,
                     free.cost(GET, SECOND),
                     free.cost(GET, BOTH),
-                    free.cost(GET + "()", SECOND),
                     free.cost(GET + "(String[], int)", SECOND).cost(GET, SECOND),
                     free)
                 .map(one -> said(one)))
         .containsExactly(
-            "0 0 0 0",
-            "100 200 300 400",
-            "300 600 900 1200",
-            "0 0 0 0",
-            "200 400 600 800",
-            "0 0 0 0");
+            "0 0 0 0", "100 200 300 400", "300 600 900 1200", "200 400 600 800", "0 0 0 0");
   }
 
   @Test
@@ -220,30 +242,74 @@ class CostScenarioTest {
         advice);
   }
 
-  @Test
-  void unknownThreadFailsTheRunAndIsNoFind() {
-    RunFailure failure =
-        Programs.emulation(program("pooled").threadCost("pool-*-tread-*", SECOND))
-            .run()
-            .end()
-            .failure();
+  private static void assertRefused(JvmProgram program, String... parts) {
+    RunFailure failure = Programs.emulation(program).run().end().failure();
 
     assertThat(CannotEmulateException.caused(failure)).isTrue();
-    assertThat(Objects.requireNonNull(failure).message())
-        .contains("matched no thread", "\"pool-*-thread-*\"?");
+    assertThat(Objects.requireNonNull(failure).message().replaceAll("\\s+", " ")).contains(parts);
   }
 
   @Test
-  void methodThatNobodyCallsGivesAWarning() {
+  void unmatchedCostFailsAPlainRun() {
+    assertRefused(
+        program("pooled").threadCost("pool-*-tread-*", SECOND),
+        "matched no thread",
+        "\"pool-*-thread-*\"?");
+    assertRefused(program("locked").cost(GET + "()", SECOND), GET, "matched no call");
+  }
+
+  @Test
+  void refusesALoopThatWouldPayOnce() {
+    assertRefused(program("timer").threadCost("worker", SECOND), "(worker) of app keeps waking up");
+    assertRefused(program("endlessTask").threadCost("pool-*", SECOND), "keeps waking up");
+  }
+
+  private static Emulation rare(String thread) {
+    return Programs.emulation(program("rare").cost(GET, SECOND).threadCost(thread, SECOND));
+  }
+
+  @Test
+  void searchNeedsAMatchInOneOfItsRuns() {
     assertThat(
-            Programs.emulation(program("inputs").cost(GET, SECOND))
-                .run()
-                .findings()
-                .checks()
-                .unused())
-        .singleElement()
-        .asString()
-        .contains(GET);
+            LongStream.rangeClosed(1, 4)
+                .mapToObj(seed -> rare("worker").withSeed(seed).run().verdict()))
+        .contains(Verdict.PASS, Verdict.INCONCLUSIVE);
+
+    assertThat(rare("worker")).under(pauses("app")).holdsIn(4);
+    assertThat(Programs.failureOf(() -> assertThat(rare("wroker")).under(pauses("app")).holdsIn(4)))
+        .contains("(wroker) matched no thread")
+        .doesNotContain("matched no call");
+  }
+
+  @Test
+  void studyNeedsAMatchInOneOfItsRuns() {
+    assertPassesMostly(rare("worker"));
+
+    assertThat(Programs.failureOf(() -> assertPassesMostly(rare("wroker"))))
+        .contains("(wroker) matched no thread");
+  }
+
+  private static void assertPassesMostly(Emulation emulation) {
+    assertThat(emulation)
+        .claim("passes", run -> run.verdict() == Verdict.PASS)
+        .holdsInAtLeast(0.5)
+        .withConfidence(0.8);
+  }
+
+  @Test
+  void unmatchedCostHidesNoViolationAndFailsNoReplay() {
+    Emulation violating =
+        rare("wroker")
+            .with(
+                ScenarioPatch.EMPTY.set(
+                    "properties",
+                    "[{name: busy, always: \"rate('jvm_cpu_nanoseconds_total') > 1\"}]"));
+    RunResult run = violating.run();
+
+    assertThat(run.verdict()).isEqualTo(Verdict.FAIL);
+    assertThat(run.findings().checks().unused()).anyMatch(warning -> warning.contains("wroker"));
+    assertThat(assertThat(violating).under(pauses("app")).failsIn(1).violated()).isEqualTo("busy");
+    assertThat(rare("wroker")).under(pauses("app")).holdsWith(1);
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.node.Cost;
+import dev.cascade.run.Emulation;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -66,31 +68,53 @@ class TomcatStormIT {
   @ParameterizedTest
   @MethodSource("cases")
   void emulatedProcessesEndInTheRegime(int rate, int attempts, Regime regime) throws Exception {
-    String[] jars = RealSystems.classPath("storm");
     List<String> lines = new ArrayList<>();
-    JvmProgram server =
-        JvmProgram.of("shop", 1)
-            .jars(jars)
-            .classes(JvmConfig.Classes.SHARED)
-            .main("Server", "shop-1", "8080", "" + WORK_MILLIS)
-            .cores(1)
-            .cost("Server.workUntil", Cost.work(Duration.ofMillis(WORK_MILLIS)));
-    JvmProgram users =
-        JvmProgram.of("users", 1)
-            .jars(jars)
-            .classes(JvmConfig.Classes.SHARED)
-            .main(
-                "Users",
-                usersOf("shop-1:8080", rate, attempts, Sentry.Emulator.START.plusSeconds(BEGIN)))
-            .logging(lines::add);
+    JvmProgram users = users(rate, attempts).logging(lines::add);
     String slowdown =
         "{at: %ds, action: cpu, target: shop-1, percent: 90%%, duration: %ds}"
             .formatted(BEGIN + SLOW_FROM, SLOW_SECONDS);
 
-    assertThat(Programs.emulation(server, slowdown).with(users.entry()).run().end().failure())
+    assertThat(Programs.emulation(server(), slowdown).with(users.entry()).run().end().failure())
         .isNull();
     assertThat(lines.get(0).strip()).startsWith(BEGIN + ".00");
     assertThat(judge("emulated", rate, attempts, lines)).isEqualTo(regime);
+  }
+
+  /** Its pool is not the JDK's. The first pattern also matches its acceptor and its poller. */
+  @Test
+  void emulatedThreadsPayOnceForEachRequest() throws Exception {
+    JvmProgram server =
+        server()
+            .threadCost("http-nio-*", Cost.work(Duration.ofMillis(1)))
+            .threadCost("*-exec-*", Cost.work(Duration.ofMillis(1)));
+    try (Emulation emulation = Programs.emulation(server).with(users(3, 2).entry()).start()) {
+      String payments = "jvm_cost_payments_total{cost=\"*-exec-*\"}";
+      double ofStartUp = emulation.advanceTo(Duration.ofSeconds(BEGIN - 1)).counter(payments);
+
+      assertThat(emulation.advanceTo(Duration.ofSeconds(BEGIN + SECONDS)).counter(payments))
+          .isEqualTo(ofStartUp + 3 * SECONDS);
+      assertThat(emulation.runToEnd().end().failure()).isNull();
+    }
+  }
+
+  private static JvmProgram program(String name) throws Exception {
+    return JvmProgram.of(name, 1)
+        .jars(RealSystems.classPath("storm"))
+        .classes(JvmConfig.Classes.SHARED);
+  }
+
+  private static JvmProgram server() throws Exception {
+    return program("shop")
+        .main("Server", "shop-1", "8080", "" + WORK_MILLIS)
+        .cores(1)
+        .cost("Server.workUntil", Cost.work(Duration.ofMillis(WORK_MILLIS)));
+  }
+
+  private static JvmProgram users(int rate, int attempts) throws Exception {
+    return program("users")
+        .main(
+            "Users",
+            usersOf("shop-1:8080", rate, attempts, Sentry.Emulator.START.plusSeconds(BEGIN)));
   }
 
   @ParameterizedTest
