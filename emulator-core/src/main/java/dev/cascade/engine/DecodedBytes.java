@@ -13,6 +13,16 @@ public interface DecodedBytes {
    */
   @Nullable String route();
 
+  Slice slice();
+
+  /**
+   * Some bytes of a stream, one character for each.
+   *
+   * @param number rises within a stream, except in retransmissions
+   * @param isUnfinished whether a later slice completes its message
+   */
+  record Slice(Object stream, long number, String bytes, boolean isUnfinished) {}
+
   /** Returns the cue of any message. */
   static @Nullable String cueOf(Object message) {
     return message instanceof DecodedBytes bytes ? bytes.cue() : null;

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.check.Identified;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
@@ -138,6 +139,7 @@ public final class Tape {
   private final Map<Turn, Taped> byHandled = bounded();
   private final Map<Turn, Turn> local = bounded();
   private final Map<Activity, List<Turn>> turns = bounded();
+  private final TapedBytes bytes = new TapedBytes();
   private long endNanos = Long.MAX_VALUE;
   private long sent;
 
@@ -160,7 +162,7 @@ public final class Tape {
     }
   }
 
-  private static <K, V> Map<K, V> bounded() {
+  static <K, V> Map<K, V> bounded() {
     return new LinkedHashMap<>() {
       @Override
       protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
@@ -179,6 +181,14 @@ public final class Tape {
   // ---- engine callbacks
 
   void sent(Message message, long nowNanos) {
+    addMessage(message, nowNanos);
+    if (message.payload instanceof DecodedBytes decoded) {
+      Taped taped = underWay.get(message);
+      bytes.add(decoded.slice(), taped != null && taped.role == Caption.Role.DRAWN ? taped : null);
+    }
+  }
+
+  private void addMessage(Message message, long nowNanos) {
     Caption caption = message.payload instanceof WireMessage wire ? wire.caption() : null;
     if (message.from == null
         || underWay.containsKey(message)
@@ -260,6 +270,9 @@ public final class Tape {
   }
 
   void published(PublishedState state, Turn turn) {
+    if (state.value() instanceof Identified one) {
+      bytes.addId(one.id());
+    }
     keep(
         shown,
         new Shown(
@@ -286,6 +299,11 @@ public final class Tape {
   /** All messages that are kept, in the order of their sending. */
   public List<Taped> messages() {
     return new ArrayList<>(messages);
+  }
+
+  /** Returns the messages, other than routine ones, whose bytes contain an id as text. */
+  public List<Taped> carrying(String id) {
+    return messages.stream().filter(bytes.carrying(id)).toList();
   }
 
   /** The messages that are only counted; they are not among {@link #messages}. */

@@ -1,5 +1,6 @@
 package dev.cascade.jvm.driver;
 
+import dev.cascade.engine.check.Identified;
 import dev.cascade.node.Address;
 
 /**
@@ -7,7 +8,8 @@ import dev.cascade.node.Address;
  *
  * @param key empty for an effect
  */
-public record MessageStage(Address process, String stage, String id, String key) {
+public record MessageStage(Address process, String stage, String id, String key)
+    implements Identified {
   public static final String SENT = "sent";
   public static final String CONFIRMED = "confirmed";
 

@@ -82,6 +82,11 @@ public sealed interface Packet extends WireMessage {
     }
 
     @Override
+    public Slice slice() {
+      return new Slice(to, number, bytes, part == Part.PIECE || frame.isUnfinished());
+    }
+
+    @Override
     public int sizeBytes() {
       return HEADER_BYTES + bytes.length();
     }

@@ -6,6 +6,7 @@ import dev.cascade.engine.Tape;
 import dev.cascade.engine.Tape.Shown;
 import dev.cascade.engine.Tape.Taped;
 import dev.cascade.engine.check.ExplainedCondition;
+import dev.cascade.engine.check.Identified;
 import dev.cascade.engine.check.InvariantWatch;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.history.Linearizability;
@@ -197,6 +198,14 @@ final class Causes {
         .forEach(state -> evidence.add(0, shown(state)));
     if (watch.invariant().condition() instanceof ExplainedCondition) {
       // The messages before a last check's report are only its own queries.
+      List<String> ids =
+          read.stream()
+              .map(PublishedState::value)
+              .filter(Identified.class::isInstance)
+              .map(state -> ((Identified) state).id())
+              .distinct()
+              .toList();
+      consequences.addAll(Consequences.carrying(ids, tape));
       history.stream()
           .filter(this::beginsWithEvidence)
           .forEach(one -> consequences.addAll(Consequences.of(one, tape)));

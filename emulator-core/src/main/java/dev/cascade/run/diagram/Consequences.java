@@ -5,17 +5,23 @@ import dev.cascade.engine.Tape.Taped;
 import dev.cascade.history.RecordedOperation;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Follows an operation forwards, also beyond its answer: through a broker to a consumer, say. */
 final class Consequences {
   /** Enough for a request, two transactions, and a record between them. */
-  static final int MESSAGES_MAX = 16;
+  private static final int MESSAGES_MAX = 16;
+
+  /** Enough for an outbox and two deliveries, each with a retry. */
+  private static final int CARRIERS_MAX = 24;
 
   /** The time within which a process reacts to a message; a guess, above a sync or a linger. */
   private static final long REACTION_NANOS = 50_000_000;
@@ -47,6 +53,29 @@ final class Consequences {
     return all.stream()
         .filter(one -> one.role() == Caption.Role.DRAWN)
         .limit(MESSAGES_MAX)
+        .toList();
+  }
+
+  /**
+   * Returns the messages that carry some ids, however much later. Polls and retries may be many, so
+   * only the first two of each route are taken, and its last one if there is room.
+   */
+  static List<Taped> carrying(List<String> ids, Tape tape) {
+    Map<List<Object>, List<Taped>> byRoute = new LinkedHashMap<>();
+    for (String id : ids) {
+      for (Taped one : tape.carrying(id)) {
+        byRoute
+            .computeIfAbsent(
+                List.of(id, one.from(), one.to(), one.type(), one.handled() == null),
+                any -> new ArrayList<>())
+            .add(one);
+      }
+    }
+    return Stream.of(0, 1, Integer.MAX_VALUE)
+        .flatMap(
+            place -> byRoute.values().stream().map(all -> all.get(Math.min(place, all.size() - 1))))
+        .distinct()
+        .limit(CARRIERS_MAX)
         .toList();
   }
 

@@ -133,7 +133,7 @@ final class Selection {
         arrows.values().stream()
             .filter(one -> one.led() || one.first().loss() != null || causes.isStandstill())
             .filter(one -> one.led() || !causes.followsOperations())
-            .limit(causes.followsOperations() ? Consequences.MESSAGES_MAX : DECISIVE_MAX)
+            .limit(causes.followsOperations() ? CAUSES_MAX : DECISIVE_MAX)
             .toList();
     List<Arrow> drawn =
         messages.stream().flatMap(one -> Stream.ofNullable(arrows.get(one))).toList();

@@ -28,6 +28,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -125,6 +128,66 @@ class DecoderScenarioTest {
                         .holdsIn(1)))
         .containsSubsequence("app-2 -> app-1 put pear", "app-1 -> app-2 got pear")
         .doesNotContain("got apple", "put plum");
+  }
+
+  /**
+   * The third host sends twelve orders to the second. Much later that relays them to the first, in
+   * pieces, and then repeats one.
+   */
+  static void relay() throws Exception {
+    List<String> ids = IntStream.rangeClosed(1, 12).mapToObj(i -> "order-" + i).toList();
+    ServerSocket listener = new ServerSocket(7000);
+    Thread.sleep(2000);
+    if (Driver.number() == 1) {
+      DataInputStream in = new DataInputStream(listener.accept().getInputStream());
+      while (true) {
+        Driver.effect("charged", in.readUTF().substring("bill ".length()));
+      }
+    }
+    DataOutputStream out =
+        new DataOutputStream(new Socket("app-" + (Driver.number() - 1), 7000).getOutputStream());
+    if (Driver.number() == 3) {
+      for (String id : ids) {
+        Invocation<Object> sent = Driver.send("key", id);
+        out.writeUTF("put " + id);
+        sent.ok();
+        Thread.sleep(100);
+      }
+    } else {
+      Thread.sleep(5000);
+      for (int i = 0; i <= ids.size(); i++) {
+        String text = "bill " + ids.get(i % ids.size());
+        out.writeShort(text.length());
+        out.writeBytes(text); // a write for each byte
+        Thread.sleep(1000);
+      }
+    }
+    Thread.sleep(Long.MAX_VALUE);
+  }
+
+  @Test
+  void repeatedMessageShowsBothDeliveries() {
+    Emulation emulation =
+        Programs.emulation(
+            Programs.of(3, DecoderScenarioTest.class, "relay").decoding(Words.class));
+    String failure =
+        Programs.failureOf(
+            () ->
+                EmulationAssertions.assertThat(emulation)
+                    .under(FaultKind.pauses("app-3"))
+                    .withoutProgress()
+                    .checking(MessageCheck.noneTwice("charged"))
+                    .holdsWith(1));
+
+    assertThat(
+            Pattern.compile("app-. -> app-. \\w+ \\S+")
+                .matcher(failure)
+                .results()
+                .map(MatchResult::group))
+        .containsExactly(
+            "app-3 -> app-2 put order-1",
+            "app-2 -> app-1 bill order-1",
+            "app-2 -> app-1 bill order-1");
   }
 
   private static JvmProgram program() {
