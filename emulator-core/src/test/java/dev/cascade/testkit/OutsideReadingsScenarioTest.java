@@ -17,6 +17,7 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
@@ -350,8 +351,11 @@ class OutsideReadingsScenarioTest {
     var pool = Executors.newSingleThreadScheduledExecutor();
     try {
       var unused = pool.schedule(poller::take, 1, TimeUnit.DAYS);
+      boolean[] isExpired = {false};
+      unused = pool.schedule(() -> Arrays.fill(isExpired, true), 1, TimeUnit.DAYS);
 
       assertThat(warnings(env -> poller.hasJob)).contains("shares a " + Poller.class.getName());
+      assertThat(warnings(env -> isExpired[0])).contains("shares a boolean[]");
       assertThat(warnings(env -> pool.isShutdown())).isEmpty();
       assertThat(
               warnings(

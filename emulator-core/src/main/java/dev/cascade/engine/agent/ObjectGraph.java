@@ -3,6 +3,7 @@ package dev.cascade.engine.agent;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -16,6 +17,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Future;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -114,10 +117,14 @@ final class ObjectGraph {
 
   private static boolean isMutable(Object object) {
     Class<?> type = object.getClass();
-    if (isContainer(object)) {
+    if (type.isArray()) {
+      return Array.getLength(object) > 0;
+    } else if (isContainer(object)) {
       return Modifier.isPublic(type.getModifiers())
           && (object instanceof Collection<?>
               || object instanceof Map<?, ?>
+              || object instanceof Future<?>
+              || object instanceof CountDownLatch
               || type.getName().startsWith("java.util.concurrent.atomic."));
     }
     return fieldsOf(type, false)

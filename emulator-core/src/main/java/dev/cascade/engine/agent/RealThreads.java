@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.Timer;
@@ -101,7 +102,7 @@ public final class RealThreads implements AutoCloseable {
             frame ->
                 places.putIfAbsent(
                     methodOf(frame),
-                    frame.getFileName()
+                    fileOf(frame)
                         + (frame.getLineNumber() < 0 ? "" : ":" + frame.getLineNumber())));
     return places;
   }
@@ -111,9 +112,10 @@ public final class RealThreads implements AutoCloseable {
    * thread, or a pool whose task is not yet due.
    *
    * @param models the objects that hold the code of the processes
+   * @param allowed the classes whose objects do not count, with their parts
    * @return their names, by the class of the first shared object
    */
-  public Map<String, String> sharing(List<?> models) {
+  public Map<String, String> sharing(List<?> models, List<String> allowed) {
     Map<String, String> names = new TreeMap<>();
     List<Object> held = null;
     for (Sample one : earlier) {
@@ -122,24 +124,26 @@ public final class RealThreads implements AutoCloseable {
         reached.addAll(ObjectGraph.mutableFrom(List.of(one.thread()), RealThreads::isFollowed));
       }
       if (!reached.isEmpty()) {
-        held = held == null ? heldBy(models) : held;
+        held = held == null ? heldBy(models, allowed) : held;
         held.stream()
             .filter(reached::contains)
             .findFirst()
             .ifPresent(
-                shared -> names.putIfAbsent(shared.getClass().getName(), one.thread().getName()));
+                shared ->
+                    names.putIfAbsent(shared.getClass().getTypeName(), one.thread().getName()));
       }
     }
     return names;
   }
 
   /** A process that hands a task to a pool is refused, so a pool in a field shares nothing. */
-  private List<Object> heldBy(List<?> models) {
+  private List<Object> heldBy(List<?> models, List<String> allowed) {
     return ObjectGraph.mutableFrom(
         Stream.<Object>concat(models.stream(), code.classes().flatMap(ObjectGraph::staticsOf))
             .toList(),
         one ->
             !(one instanceof Executor || one instanceof Thread || one instanceof Timer)
+                && !allowed.contains(one.getClass().getTypeName())
                 && (isFollowed(one)
                     || Origins.isCascades(
                         one.getClass().getName(), one.getClass().getProtectionDomain())));
@@ -192,6 +196,12 @@ public final class RealThreads implements AutoCloseable {
             .filter(one -> method.equals(type.getName() + "." + one.getName()))
             .flatMap(one -> Stream.of(one.getAnnotations()))
             .anyMatch(mark -> mark.annotationType().getName().endsWith("Test"));
+  }
+
+  /** The JVM forgets the file of a method that was running when the agent rewrote it. */
+  private static String fileOf(StackTraceElement frame) {
+    return Objects.requireNonNullElse(
+        frame.getFileName(), frame.getClassName().replaceAll(".*\\.|\\$.*", "") + ".java");
   }
 
   private static String methodOf(StackTraceElement frame) {

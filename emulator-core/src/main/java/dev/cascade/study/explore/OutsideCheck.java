@@ -118,15 +118,12 @@ public final class OutsideCheck implements AutoCloseable {
                 }
               });
       threads
-          .sharing(search.scenario().topology())
+          .sharing(search.scenario().topology(), allowed)
           .forEach(
-              (type, thread) -> {
-                if (!allowed.contains(type)) {
+              (type, thread) ->
                   warnings.add(
                       "A real thread (%s) shares a %s with your code, and the search does not test its work. If a process feeds it, use a child actor. If it cannot affect the result, call env.allow(\"%s\")."
-                          .formatted(thread, type, type));
-                }
-              });
+                          .formatted(thread, type, type)));
     }
     return warnings;
   }
