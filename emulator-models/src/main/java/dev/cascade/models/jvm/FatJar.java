@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.jar.Attributes;
+import java.util.jar.JarFile;
+import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -80,6 +82,21 @@ final class FatJar {
       return List.copyOf(all.keySet());
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  /** Unpacks a class path of one fat jar, unless its launcher is the main class. */
+  static List<String> classPathFor(String main, List<String> paths) {
+    try (JarFile jar = new JarFile(paths.get(0))) {
+      Manifest manifest = jar.getManifest();
+      return paths.size() == 1
+              && manifest != null
+              && isOne(manifest.getMainAttributes())
+              && !LAUNCHERS.contains(main)
+          ? unpack(Path.of(paths.get(0))).stream().map(Path::toString).toList()
+          : paths;
+    } catch (IOException noJar) {
+      return paths;
     }
   }
 

@@ -76,7 +76,7 @@ public final class JvmProgram {
 
   /** Makes a rolling restart an upgrade: it moves each host to this class path, for good. */
   public JvmProgram upgradeTo(String... paths) {
-    return with(copy().upgradeTo(atLeastOne(paths)));
+    return with(copy().upgradeTo(FatJar.classPathFor(config.main(), atLeastOne(paths))));
   }
 
   /** Sets the main class. If the jars lack it, its own jar or folder is put before them. */
@@ -99,7 +99,7 @@ public final class JvmProgram {
             .flatMap(list -> Stream.of(list.split(" ")));
     JvmProgram program =
         FatJar.isOne(manifest)
-            ? jars(FatJar.unpack(Path.of(path)).stream().map(Path::toString).toArray(String[]::new))
+            ? jars(FatJar.unpack(Path.of(path)))
                 .main(manifest.getValue(FatJar.MAIN).strip(), arguments)
             : jars(path).main(manifest.getValue(Attributes.Name.MAIN_CLASS).strip(), arguments);
     return program.opens(opened.filter(JvmConfig::isPackageOfJdk).toArray(String[]::new));

@@ -63,13 +63,18 @@ public final class Kafka {
   public JvmProgram program() {
     int replicas = Math.min(3, hosts);
     return Recipes.server(name, hosts, PORT)
-        .setUp("kafka.tools.StorageTool", "format", "-t", name, "-c", FILE)
+        .setUp("kafka.tools.StorageTool", "format", "-t", clusterId(), "-c", FILE)
         .main(Recipes.KAFKA, FILE)
         .file(
             FILE,
             SETTINGS.formatted(
                     Recipes.eachHost(name, hosts, "%2$s@%1$s:9093"), replicas, replicas / 2 + 1)
                 + overrides);
+  }
+
+  /** Kafka 3 demands the 22 characters of a UUID in Base64. */
+  private String clusterId() {
+    return "%021xA".formatted(name.hashCode());
   }
 
   /** See {@link JvmProgram#entry}. */

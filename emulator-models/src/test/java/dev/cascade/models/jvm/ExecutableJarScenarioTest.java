@@ -86,6 +86,10 @@ class ExecutableJarScenarioTest {
 
       assertThat(logOf(jar)).containsSequence("app-1 " + build, "app-1 z " + build, "app-1 a");
     }
+    String path = folder.resolve("app.jar").toString();
+    JvmConfig upgrade =
+        JvmProgram.of("app", 1).executableJar(path).upgradeTo(path).entry().config();
+    assertThat(upgrade.upgradeTo()).hasSize(3).isEqualTo(upgrade.jars());
   }
 
   @Test
