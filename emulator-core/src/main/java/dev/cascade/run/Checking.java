@@ -316,7 +316,9 @@ final class Checking {
     String name = watch.invariant().name();
     World world = invariants.world(liveness.endNanos());
     Optional<String> unfinished = LastCheck.unfinishedIn(world);
-    if (unfinished.isPresent()) {
+    boolean isFailedLastCheck =
+        watch.invariant().condition() instanceof LastCheck.Assertions own && !own.test(world);
+    if (unfinished.isPresent() && !isFailedLastCheck) {
       return Check.unknown(name, unfinished.get());
     }
     if (watch.invariant().condition() instanceof ExplainedCondition condition) {

@@ -1,5 +1,6 @@
 package dev.cascade.run;
 
+import dev.cascade.engine.check.ExplainedCondition;
 import dev.cascade.engine.check.InvariantWatch;
 import dev.cascade.history.RecordedOperation;
 import dev.cascade.random.DurationText;
@@ -74,11 +75,24 @@ record Liveness(long quietFromNanos, long boundNanos, long endNanos) {
     }
     long restNanos = endNanos - boundNanos / 6; // half of the time in which Env.isEnding is true
     String advice = " Maybe let the clients stop when env.isEnding()?";
-    RecordedOperation last = history.isEmpty() ? null : history.get(history.size() - 1);
-    if (last != null && last.invoked().timeNanos() >= restNanos) {
+    RecordedOperation last =
+        history.stream()
+            .filter(one -> activeUntilNanos(one) >= restNanos)
+            .reduce((earlier, later) -> later)
+            .orElse(null);
+    if (last != null) {
       return Check.unknown(
           name,
           "It is false at the end, but %s has not stopped.".formatted(last.client()) + advice);
+    }
+    if (watch.invariant().condition() instanceof ExplainedCondition condition
+        && condition.needsTime()
+        && lapse.evidence().stream()
+            .allMatch(state -> state.timeNanos() > restNanos - boundNanos)) {
+      return Check.unknown(
+          name,
+          explanation.orElse("")
+              + " It may still be on its way, as no driver has seen it progressWithin earlier. Maybe record it with Driver.send, or raise progressWithin? The last messages get a sixth of that.");
     }
     boolean isBusy = lapse.evidence().stream().anyMatch(state -> state.timeNanos() >= restNanos);
     return Check.violated(
@@ -88,6 +102,13 @@ record Liveness(long quietFromNanos, long boundNanos, long endNanos) {
             explanation.orElse(
                 "It is false at the end of the run."
                     + (isBusy ? " Its states still change." + advice : ""))));
+  }
+
+  private static long activeUntilNanos(RecordedOperation one) {
+    return (one.status() == RecordedOperation.Status.OK
+            ? Objects.requireNonNull(one.ended())
+            : one.invoked())
+        .timeNanos();
   }
 
   /**

@@ -12,6 +12,14 @@ public interface ExplainedCondition extends Predicate<World> {
   /** Describes why these states could not test it. */
   Optional<String> gap(World world);
 
+  /**
+   * Whether it can be false only because work is still under way. Its oldest blamed state is when
+   * that began.
+   */
+  default boolean needsTime() {
+    return false;
+  }
+
   @Override
   default boolean test(World world) {
     return violation(world).isEmpty();

@@ -24,12 +24,14 @@ public final class DriverCalls {
   private final Env<Object> env;
   private final ClassLoader test;
   private final Runnable withdrawal;
+  private final long startNanos;
 
   /** The threads that have called, by their ids above the first. */
   private final BitSet callers = new BitSet();
 
   public DriverCalls(Env<Object> env, ClassLoader test, Runnable withdrawal) {
     this.env = env;
+    this.startNanos = env.monotonicNanos();
     this.test = test;
     this.withdrawal = withdrawal;
   }
@@ -64,7 +66,9 @@ public final class DriverCalls {
 
   public void reach(String stage, String id, String key) {
     GuestThread.current()
-        .systemRun(() -> env.publish(new Copied(new MessageStage(env.self(), stage, id, key))));
+        .systemRun(
+            () ->
+                env.publish(new Copied(new MessageStage(env.self(), startNanos, stage, id, key))));
   }
 
   public void publish(Object state) {

@@ -3,6 +3,7 @@ package dev.cascade.models.jvm;
 import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.Installation;
+import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.decode.Decoders;
 import dev.cascade.jvm.os.JarContents;
 import dev.cascade.node.Action;
@@ -18,6 +19,8 @@ import dev.cascade.node.Surroundings;
 import dev.cascade.node.World;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -120,8 +123,7 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
   @Override
   public List<Invariant> invariants(JvmConfig config) {
     return config.lastCheck()
-        ? List.of(
-            Invariant.atEnd("the last check", world -> LastCheck.unfinishedIn(world).isEmpty()))
+        ? List.of(Invariant.atEnd("the last check", LastCheck.Assertions.HOLD))
         : List.of();
   }
 
@@ -134,13 +136,23 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
   @Override
   public String fingerprint(JvmConfig config) {
     try {
-      return JarContents.fingerprint(jars().open(config, false).paths())
-          + (config.upgradeTo().isEmpty()
-              ? ""
-              : JarContents.fingerprint(jars().open(config, true).paths()));
+      return JarContents.fingerprint(codeOf(config, false))
+          + (config.upgradeTo().isEmpty() ? "" : JarContents.fingerprint(codeOf(config, true)));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+  }
+
+  /** The class path, and the jars that a launcher can load from its folder. */
+  private List<Path> codeOf(JvmConfig config, boolean isUpgraded) {
+    ClassPath path = jars().open(config, isUpgraded);
+    List<Path> code = new ArrayList<>(path.paths());
+    for (Path place : path.filesOf(config.main())) {
+      if (!path.paths().contains(place)) {
+        JarContents.files(List.of(place), ".jar").forEach(jar -> code.add(place.resolve(jar)));
+      }
+    }
+    return code;
   }
 
   @Override

@@ -138,7 +138,7 @@ final class JvmProcess implements GuestJvm.Observer {
   }
 
   private void noteLastCheck(@Nullable String problem) {
-    env.publish(new LastCheck(env.host().name(), problem));
+    env.publish(new LastCheck(env.host().name(), problem, false));
   }
 
   private void awaitSign() {
@@ -343,9 +343,14 @@ final class JvmProcess implements GuestJvm.Observer {
     reports.threadFailed(name, thrown.getClass());
     ProgramException assertion = copy.find(AssertionError.class).orElse(null);
     if (assertion != null) {
-      jvm.fail(
-          new AssertionError(
-              "The thread \"%s\" threw %s".formatted(name, assertion.withPlace()), copy));
+      String words = "The thread \"%s\" threw %s".formatted(name, assertion.withPlace());
+      if (config.lastCheck()) {
+        phase = Phase.DONE;
+        timers.cancelAll();
+        env.publish(new LastCheck(env.host().name(), words, true));
+      } else {
+        jvm.fail(new AssertionError(words, copy));
+      }
     } else if (thrown.getClass().getName().equals(UnsupportedSqlException.class.getName())) {
       jvm.fail(
           GuestJvm.refusal(

@@ -1,10 +1,12 @@
 package dev.cascade.models.jvm;
 
 import dev.cascade.engine.check.ExplainedCondition;
+import dev.cascade.engine.check.LastCheck;
 import dev.cascade.jvm.driver.MessageStage;
 import dev.cascade.node.Invariant;
 import dev.cascade.node.World;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,14 +83,32 @@ public final class MessageCheck {
         : Optional.empty();
   }
 
+  /** A driver may send its own message again, but another JVM probably means another message. */
+  private static Optional<String> reusedId(World world) {
+    Map<String, MessageStage> confirmed = new TreeMap<>();
+    for (MessageStage one : at(world, MessageStage.CONFIRMED)) {
+      confirmed.putIfAbsent(one.id(), one);
+    }
+    for (MessageStage one : at(world, MessageStage.SENT)) {
+      MessageStage first = confirmed.getOrDefault(one.id(), one);
+      if (!first.process().equals(one.process()) || first.startNanos() < one.startNanos()) {
+        return Optional.of(
+            "Two JVMs use one id (%s), as after a driver's restart. Maybe put the host and the time into each id?"
+                .formatted(one.id()));
+      }
+    }
+    return Optional.empty();
+  }
+
   private record NoneLost(String earlier, String later) implements ExplainedCondition {
     @Override
     public Optional<String> violation(World world) {
       Set<String> arrived = places(world, later).keySet();
-      List<String> lost =
-          at(world, earlier).stream()
+      Set<String> due = places(world, earlier).keySet();
+      List<String> lost = // the oldest first
+          world.ever(MessageStage.class).stream()
               .map(MessageStage::id)
-              .filter(id -> !arrived.contains(id))
+              .filter(id -> due.contains(id) && !arrived.contains(id))
               .distinct()
               .toList();
       if (lost.isEmpty()) {
@@ -102,13 +122,18 @@ public final class MessageCheck {
                   earlier,
                   later,
                   lost.size(),
-                  places(world, earlier).size(),
+                  due.size(),
                   absence(world, later).map(words -> " " + words).orElse("")));
     }
 
     @Override
     public Optional<String> gap(World world) {
-      return absence(world, earlier);
+      return absence(world, earlier).or(() -> reusedId(world));
+    }
+
+    @Override
+    public boolean needsTime() {
+      return true;
     }
   }
 
@@ -138,7 +163,40 @@ public final class MessageCheck {
 
     @Override
     public Optional<String> gap(World world) {
-      return absence(world, effect);
+      return absence(world, effect)
+          .or(() -> reusedId(world))
+          .or(() -> unknownIds(world))
+          .or(() -> doubleReports(world));
+    }
+
+    private Optional<String> unknownIds(World world) {
+      Set<String> sent = places(world, MessageStage.SENT).keySet();
+      return sent.isEmpty() || !Collections.disjoint(sent, places(world, effect).keySet())
+          ? Optional.empty()
+          : Optional.of(
+              "No id that is %s was sent. Maybe the report has another column (%s)?"
+                  .formatted(effect, at(world, effect).get(0).id()));
+    }
+
+    private Optional<String> doubleReports(World world) {
+      List<List<String>> reports =
+          world.ever(LastCheck.class).stream()
+              .map(LastCheck::host)
+              .distinct()
+              .map(
+                  host ->
+                      at(world, effect).stream()
+                          .filter(one -> one.process().host().equals(host))
+                          .map(MessageStage::id)
+                          .sorted()
+                          .toList())
+              .filter(ids -> !ids.isEmpty())
+              .toList();
+      return reports.stream().distinct().count() == reports.size()
+          ? Optional.empty()
+          : Optional.of(
+              "Two last checks report the same messages as %s. Maybe they read one store, and one host suffices?"
+                  .formatted(effect));
     }
   }
 
@@ -189,6 +247,7 @@ public final class MessageCheck {
     @Override
     public Optional<String> gap(World world) {
       return absence(world, effect)
+          .or(() -> reusedId(world))
           .or(
               () ->
                   pairs(world).isEmpty()

@@ -15,14 +15,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The checks of messages judge what a last check reports. */
 @OnLinux
 class MessageCheckScenarioTest {
-  /** Takes steps: ">a1" sends a1 with the key a, "+a1" confirms it, and "?a1" gives up. */
+  /**
+   * Takes steps: ">a1" sends a1 with the key a, "+a1" confirms it, "?a1" gives up, and "~9" waits 9
+   * s.
+   */
   static final class Sender {
-    public static void main(String[] steps) {
+    public static void main(String[] steps) throws InterruptedException {
       Map<String, Invocation<Object>> open = new TreeMap<>();
       for (String step : steps) {
         String id = step.substring(1);
         switch (step.charAt(0)) {
           case '>' -> open.put(id, Driver.send(id.substring(0, 1), id));
+          case '~' -> Thread.sleep(1000 * Long.parseLong(id));
           case '+' -> open.get(id).ok();
           default -> open.get(id).unknown();
         }
@@ -48,13 +52,17 @@ class MessageCheckScenarioTest {
   }
 
   private static FaultSearchAssert search(String sends, String reports) {
+    return search(sends, reports, 1);
+  }
+
+  private static FaultSearchAssert search(String sends, String reports, int audits) {
     return EmulationAssertions.assertThat(
             Programs.emulation(
                     JvmProgram.of("sender", 1)
                         .main(Sender.class, sends.split(" "))
                         .classes(JvmConfig.Classes.SHARED))
                 .with(
-                    JvmProgram.of("audit", 1)
+                    JvmProgram.of("audit", audits)
                         .main(Reporter.class, reports.split(" "))
                         .classes(JvmConfig.Classes.SHARED)
                         .asLastCheck()
@@ -106,12 +114,29 @@ class MessageCheckScenarioTest {
     ">a1 +a1, throws, no such table",
     ">a1 +a1, exits, status 3",
     ">a1 ?a1, a1, No message was confirmed",
+    ">a1 +a1 >a2 +a2 ~50 >a3 +a3, a1 a2, may still be on its way",
+    ">a1 +a1 >a2 +a2 >a3 ~58 +a3, a1 a2, has not stopped",
+    ">a1 +a1 ~58 >a2, asserts, has not stopped",
     ">a1 +a1 >b1 +b1, a1 b1, No two messages of one key"
   })
   void checkThatTestedNothingIsInconclusive(String sends, String reports, String words) {
     assertThat(Programs.failureOf(() -> judge(sends, reports)))
         .contains("inconclusive", words)
         .doesNotContain("is violated");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "7 8, 1, pause, No id that is paid was sent",
+    "a1, 2, pause, Two last checks report the same",
+    "a1 a1, 1, crash, Two JVMs use one id (a1)"
+  })
+  void mistakeOfTheDriversGivesNoVerdict(String reports, int audits, String action, String words) {
+    FaultSearchAssert search =
+        search(">a1 +a1", reports, audits).checking(MessageCheck.noneTwice("paid"));
+    String step = "{at: 9s, action: %s, target: sender, duration: 1s}".formatted(action);
+
+    assertThat(Programs.failureOf(() -> search.holdsWith(1, step))).contains("inconclusive", words);
   }
 
   @Test

@@ -12,7 +12,7 @@ final class Customer {
     var http = new RestTemplateBuilder().connectTimeout(timeout).readTimeout(timeout).build();
     for (int i = 1; !Driver.isEnding(); i++) {
       String url = "http://orders-" + (1 + i % 2) + ":8080/orders?id={id}&customer={customer}";
-      String id = "order-" + i;
+      String id = "order-" + System.currentTimeMillis(); // also unique after a restart
       String customer = "customer-" + i % 3;
       var order = Driver.send(customer, id);
       try {
