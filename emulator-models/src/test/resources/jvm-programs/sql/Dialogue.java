@@ -50,7 +50,7 @@ public class Dialogue {
     try (Statement statement = session.createStatement()) {
       String[] words = sql.split(" ", 2);
       switch (words[0]) {
-        case "@drop" -> session.abort(Runnable::run);
+        case "@drop" -> ((org.postgresql.jdbc.PgConnection) session).getQueryExecutor().abort();
         case "@sleep" -> Thread.sleep(3000);
         case "@impatient" -> {
           statement.setQueryTimeout(1);
@@ -59,6 +59,8 @@ public class Dialogue {
         default -> {
           return switch (words[0]) {
             case "@status" -> "" + ((org.postgresql.jdbc.PgConnection) session).getTransactionState();
+            case "@driver" -> session.getMetaData().getDriverVersion();
+            case "@catalog" -> catalog(session.getMetaData(), words[1]);
             case "@batch" -> batch(session, words[1]);
             case "@types" -> types(session);
             default -> statement.execute(sql) ? rows(statement.getResultSet()) : "" + statement.getUpdateCount();
@@ -69,6 +71,23 @@ public class Dialogue {
     } catch (SQLException error) {
       return "error " + error.getSQLState();
     }
+  }
+
+  /** Asks for a table as Hibernate and Liquibase do; each version of the driver has its own queries. */
+  static String catalog(DatabaseMetaData catalog, String table) throws SQLException {
+    return cells(catalog.getTables(null, "public", table, new String[] {"TABLE"}), "TABLE_NAME")
+        + cells(catalog.getColumns(null, "public", table, "%"), "TYPE_NAME")
+        + cells(catalog.getPrimaryKeys(null, "public", table), "COLUMN_NAME")
+        + cells(catalog.getIndexInfo(null, "public", table, false, true), "COLUMN_NAME")
+        + cells(catalog.getImportedKeys(null, "public", table), "PKTABLE_NAME");
+  }
+
+  static String cells(ResultSet found, String column) throws SQLException {
+    List<String> cells = new ArrayList<>();
+    while (found.next()) {
+      cells.add(found.getString(column));
+    }
+    return cells.toString();
   }
 
   static String batch(Connection session, String ids) throws SQLException {

@@ -178,9 +178,14 @@ public final class GuestJvm {
 
   /** Fails the run with the calling thread's stack, which a program cannot catch; never returns. */
   public Error refuse(String reason) {
+    return refuse(reason, List.of(GuestThread.current()));
+  }
+
+  /** Does the same with the stacks of these threads. */
+  public Error refuse(String reason, List<GuestThread> shown) {
     GuestThread thread = GuestThread.current();
     thread.leaveIfDead();
-    Outside.run(() -> fail(refusal(reason, List.of(thread))));
+    Outside.run(() -> fail(refusal(reason, shown)));
     throw thread.stop();
   }
 

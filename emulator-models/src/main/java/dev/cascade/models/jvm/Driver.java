@@ -5,6 +5,7 @@ import dev.cascade.history.SequentialOperation;
 import dev.cascade.jvm.driver.DriverCalls;
 import dev.cascade.jvm.driver.MessageStage;
 import dev.cascade.jvm.process.GuestJvm;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -57,6 +58,11 @@ public final class Driver {
   /** Takes back this JVM's current states. */
   public static void withdraw() {
     DriverCalls.ofCaller().withdraw();
+  }
+
+  /** Ends the run without a verdict, as when a stand-in lacks a feature. It never returns. */
+  public static void inconclusive(String reason) {
+    throw GuestJvm.current().refuse(Objects.requireNonNull(reason), List.of());
   }
 
   /** Whether clients should begin no more work: by default, in the last tenth of a run. */

@@ -20,7 +20,6 @@ import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Launch;
 import dev.cascade.jvm.process.Threads;
 import dev.cascade.models.discovery.ProgramStart;
-import dev.cascade.models.jvm.sql.UnsupportedSqlException;
 import dev.cascade.node.Address;
 import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
@@ -351,10 +350,6 @@ final class JvmProcess implements GuestJvm.Observer {
       } else {
         jvm.fail(new AssertionError(words, copy));
       }
-    } else if (thrown.getClass().getName().equals(UnsupportedSqlException.class.getName())) {
-      jvm.fail(
-          GuestJvm.refusal(
-              "The SQL server, which is H2, cannot go on. " + thrown.getMessage(), List.of()));
     } else if (copy.find(NoClassDefFoundError.class).isPresent()
         && copy.find(ClassNotFoundException.class).isPresent()) {
       jvm.fail(

@@ -1,6 +1,5 @@
 package dev.cascade.models.jvm;
 
-import dev.cascade.models.jvm.sql.SqlMain;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -17,7 +16,7 @@ final class Recipes {
 
   private static final List<Need> NEEDS =
       List.of(
-          new Need(SqlMain.class.getName(), "org.h2.Driver", "com.h2database:h2:2.3.232"),
+          new Need(SqlProgram.class.getName(), "org.h2.Driver", "com.h2database:h2:2.3.232"),
           new Need(KAFKA, KAFKA, "org.apache.kafka:kafka_2.13:4.0.0"),
           new Need(ZOOKEEPER, ZOOKEEPER, "org.apache.zookeeper:zookeeper:3.9.4"),
           new Need(

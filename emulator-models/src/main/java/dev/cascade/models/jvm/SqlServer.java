@@ -1,7 +1,5 @@
 package dev.cascade.models.jvm;
 
-import dev.cascade.models.jvm.sql.SqlMain;
-import dev.cascade.models.jvm.sql.SqlSetUp;
 import dev.cascade.scenario.TopologyEntry;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,7 +41,7 @@ public final class SqlServer {
 
   /** An empty database. */
   public static SqlServer named(String name) {
-    return new SqlServer(name, List.of(PATH));
+    return new SqlServer(name, List.of(SqlProgram.SET_UP, PATH));
   }
 
   /**
@@ -70,9 +68,14 @@ public final class SqlServer {
   /** Returns the program, to change its jars or other settings. */
   public JvmProgram program() {
     return Recipes.server(name, 1, POSTGRES_PORT)
-        .setUp(SqlSetUp.class, setUp.toArray(String[]::new))
+        .setUp(SqlProgram.class, setUp.toArray(String[]::new))
         .main(
-            SqlMain.class, PATH, "0.0.0.0", String.valueOf(POSTGRES_PORT), String.valueOf(H2_PORT));
+            SqlProgram.class,
+            SqlProgram.SERVE,
+            PATH,
+            "0.0.0.0",
+            String.valueOf(POSTGRES_PORT),
+            String.valueOf(H2_PORT));
   }
 
   /** Returns an entry for {@code ScenarioBuilder.entry}. */

@@ -201,6 +201,15 @@ final class RealSystems {
     return new String[] {classes.toString(), lib + "/*"};
   }
 
+  /** Fetches one artifact with its dependencies, unless that is done. */
+  static String jarsOf(String coordinates) throws Exception {
+    Path folder = folderOf(coordinates.replace(':', '-'));
+    if (!Files.exists(folder.resolve("lib"))) {
+      fetch(List.of(coordinates), Files.createDirectories(folder));
+    }
+    return folder + "/lib/*";
+  }
+
   private static List<String> filesIn(Path folder, String ending) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files.map(Path::toString).filter(file -> file.endsWith(ending)).sorted().toList();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
+import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import java.io.File;
@@ -20,6 +21,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,22 +74,21 @@ class SqlServerScenarioTest {
     }
   }
 
-  private static Emulation emulation(String jars, SqlServer db, JvmProgram client)
+  private static Emulation emulation(String[] jars, SqlServer db, JvmProgram client)
       throws Exception {
-    ScenarioBuilder scenario = Scenario.named("sql").duration(Duration.ofSeconds(40));
+    ScenarioBuilder scenario = Scenario.named("sql").duration(Duration.ofSeconds(45));
     for (JvmProgram program : List.of(db.program().restartAfter(Duration.ofSeconds(1)), client)) {
-      scenario =
-          scenario.entry(
-              program.jars(RealSystems.classPath(jars)).classes(JvmConfig.Classes.SHARED).entry());
+      scenario = scenario.entry(program.jars(jars).classes(JvmConfig.Classes.SHARED).entry());
     }
     return Emulation.of(scenario);
   }
 
   private static Emulation dialogue(SqlServer db, String url, String lines) throws Exception {
-    return emulation(
-        "sql",
-        db,
-        JvmProgram.of("client", 1).main("Dialogue", url, "/lines").file("/lines", lines));
+    return emulation(RealSystems.classPath("sql"), db, speaker(url, lines));
+  }
+
+  private static JvmProgram speaker(String url, String lines) {
+    return JvmProgram.of("client", 1).main("Dialogue", url, "/lines").file("/lines", lines);
   }
 
   private static List<String> logOf(Emulation emulation) {
@@ -107,6 +108,40 @@ class SqlServerScenarioTest {
   @Test
   void givesTheAnswersOfTheDialogue() throws Exception {
     assertAgrees(dialogue(DB, DB.postgresUrl(), Files.readString(DIALOGUE)));
+  }
+
+  @ParameterizedTest
+  @Tag("long")
+  @ValueSource(strings = {"42.7.4", "42.7.7"})
+  void givesThemToOlderDrivers(String version) throws Exception {
+    String lines = "a: @driver => " + version + "\n" + Files.readString(DIALOGUE);
+    String[] jars =
+        Stream.concat(
+                Stream.of(RealSystems.jarsOf("org.postgresql:postgresql:" + version)),
+                Stream.of(RealSystems.classPath("sql")))
+            .toArray(String[]::new);
+
+    assertAgrees(emulation(jars, DB, speaker(DB.postgresUrl(), lines)));
+  }
+
+  @Test
+  @Tag("long")
+  void showsTheOldRowsWhileACommitWaitsForTheDisk() throws Exception {
+    String lines =
+        """
+        a: @sleep
+        a: @sleep
+        a: insert into entry values (1, 1, 1, '') => waits
+        b: select count(*) from entry => [0]
+        a: ... => 1
+        b: select count(*) from entry => [1]
+        """;
+
+    assertAgrees(
+        dialogue(LEDGER, DB.postgresUrl(), lines)
+            .with(
+                DrawnSteps.adding(
+                    List.of("{at: 5s, action: disk, target: db, latency: 2s, duration: 20s}"))));
   }
 
   @Test
@@ -140,7 +175,7 @@ class SqlServerScenarioTest {
             .property("spring.datasource.username", "shop")
             .property("spring.datasource.url", DB.postgresUrl());
 
-    List<String> log = logOf(emulation("jpa", DB, shop));
+    List<String> log = logOf(emulation(RealSystems.classPath("jpa"), DB, shop));
 
     assertThat(log)
         .filteredOn(line -> line.contains("Successfully applied 1 migration"))
@@ -154,20 +189,19 @@ class SqlServerScenarioTest {
         .hasSize(2);
   }
 
-  private static Emulation bookkeeping() throws Exception {
+  private static Emulation bookkeeping(boolean hasH2Client) throws Exception {
+    String url = DB.postgresUrl() + "&socketTimeout=2";
     return emulation(
-        "sql",
+        RealSystems.classPath("sql"),
         LEDGER,
         JvmProgram.of("client", 2)
-            .main(
-                Bookkeeper.class,
-                DB.postgresUrl() + "&socketTimeout=2",
-                DB.h2Url() + ";NETWORK_TIMEOUT=2000"));
+            .main(Bookkeeper.class, url, hasH2Client ? DB.h2Url() + ";NETWORK_TIMEOUT=2000" : url));
   }
 
-  @Test
-  void keepsCommitsThroughAPowerCutDuringASlowSync() throws Exception {
-    assertThat(bookkeeping())
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void keepsCommitsThroughAPowerCutDuringASlowSync(boolean hasH2Client) throws Exception {
+    assertThat(bookkeeping(hasH2Client))
         .under()
         .holdsWith(
             1,
@@ -175,10 +209,11 @@ class SqlServerScenarioTest {
             "{at: 9s, action: crash, target: db, duration: 20s}");
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   @Tag("long")
-  void keepsCommitsInASearch() throws Exception {
-    assertThat(bookkeeping())
+  void keepsCommitsInASearch(boolean hasH2Client) throws Exception {
+    assertThat(bookkeeping(hasH2Client))
         .under(FaultKind.crashes("db"), FaultKind.kills("db"), FaultKind.slowDisks("db"))
         .holdsIn(40);
   }
@@ -193,14 +228,19 @@ class SqlServerScenarioTest {
       a: select * from entry for share | The last statement: select * from entry for share
       a: begin; drop table entry; rollback | H2 cannot undo it
       a: begin; drop table entry/a: @sleep/a: @sleep/a: @sleep | H2 cannot undo it
-      a: create table p (i int primary key); create table c (i int references p); insert into p values (1)/a: begin; insert into c values (1)/b: delete from p/a: commit | deleted its parent in p
+      a: create table p (i int)/a: begin; insert into p values (1); truncate table entry/b: select * from p | uncommitted changes of public.p
+      a: begin; alter table entry add x int/b: select column_name from information_schema.columns where table_name = 'entry' | uncommitted changes of public.entry
+      a: insert into entry values (1, 1, 1, '')/a: begin; update entry set note = 'x'/b: delete from entry e where exists (select 1 from entry o where o.note = e.note) => waits/a: commit | while public.entry changed
+      a: insert into entry values (1, 1, 1, '')/a: begin; update entry set note = 'x'/b: select 1 from entry e, entry o for update => waits/a: commit | while public.entry changed
+      a: create table p (i int primary key); insert into p values (1)/a: begin; update p set i = 2/b: delete from p => waits/a: commit | while public.p changed
+      a: create table p (i int primary key); create table c (i int references p); insert into p values (1)/a: begin; update p set i = 1/c: begin; insert into c values (1)/b: update p set i = 2 => waits/a: commit | An update of a key waited
       """)
   void refusesWhereH2WouldDiffer(String lines, String reason) throws Exception {
     assertThat(
             failureOf(
                 dialogue(LEDGER, DB.postgresUrl(), lines.replace('/', '\n')),
                 "{at: 6s, action: crash, target: db, duration: 1s}"))
-        .contains(reason);
+        .containsIgnoringWhitespaces(reason);
   }
 
   @ParameterizedTest

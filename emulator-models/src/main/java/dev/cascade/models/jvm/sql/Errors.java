@@ -1,6 +1,7 @@
 package dev.cascade.models.jvm.sql;
 
 import java.sql.SQLException;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -8,8 +9,9 @@ import java.util.regex.Pattern;
 final class Errors {
   static final int DUPLICATE_KEY = 23505;
   static final int UNKNOWN_COLUMN = 42122;
-  static final int LOCK_TIMEOUT = 50200;
+  private static final int LOCK_TIMEOUT = 50200;
 
+  private static final Pattern HOLDER = Pattern.compile("(?s).* is locked by tx (\\d+) and .*");
   private static final Pattern CONSTRAINT =
       Pattern.compile("\"+(?:\\w+\\.)?\"*(\\w+?)(?i:_index_\\w+)?[ :\"]");
 
@@ -22,8 +24,12 @@ final class Errors {
 
   /** Returns PostgreSQL's error. Any other is refused, as PostgreSQL may accept the statement. */
   static SQLException translate(SQLException error, Sql sql) {
-    if (error.getErrorCode() == 0) {
-      return error;
+    for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+      if (cause instanceof UnsupportedSqlException refusal) {
+        throw refusal;
+      } else if (cause instanceof SQLException own && own.getErrorCode() == 0) {
+        return own;
+      }
     }
     String state =
         switch (error.getErrorCode()) {
@@ -31,12 +37,10 @@ final class Errors {
           case 22004 -> "22003";
           case 23506 -> "23503";
           case 23513 -> "23514";
-          case 40001 -> "40P01";
           case 42101, 42111, 90035 -> "42P07";
           case 42102, 42103, 42104, 90036 -> "42P01";
           case 42121 -> "42701";
           case UNKNOWN_COLUMN -> "42703";
-          case LOCK_TIMEOUT -> "55P03";
           case 90045 -> "42710";
           case 90053 -> "21000";
           case 90057 -> "42704";
@@ -61,6 +65,23 @@ final class Errors {
             : "%s constraint \"%s\": %s".formatted(words, name.group(1), message),
         state,
         error);
+  }
+
+  /** Returns the wait that an error stands for, or else throws it. */
+  static Locks.Blocked asWait(SQLException error, IntFunction<Locks.Blocked> forTransaction)
+      throws SQLException {
+    for (Throwable cause = error; cause != null; cause = cause.getCause()) {
+      Matcher holder = HOLDER.matcher(String.valueOf(cause.getMessage()));
+      if (cause instanceof Locks.Blocked blocked) {
+        return blocked;
+      } else if (!(cause instanceof SQLException) && holder.matches()) {
+        return forTransaction.apply(Integer.parseInt(holder.group(1)));
+      }
+    }
+    if (error.getErrorCode() != LOCK_TIMEOUT) {
+      throw error;
+    }
+    return new Locks.Blocked(null);
   }
 
   static UnsupportedSqlException refusal(SQLException error) {

@@ -1,7 +1,9 @@
 package dev.cascade.models.jvm.sql;
 
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import java.util.zip.CRC32;
 
 /** PostgreSQL's functions that H2 lacks. H2 knows each public method by its name in snake case. */
@@ -24,6 +26,12 @@ public final class Functions {
     return value;
   }
 
+  /** Folds the name of a sequence, which H2 does only if it has a schema. */
+  public static String pgFolded(String name) {
+    Sql parsed = Sql.parse(name).get(0);
+    return parsed.text().contains(".") ? name : parsed.plain(parsed.text());
+  }
+
   /** Returns a key for a lock, though not PostgreSQL's number. */
   public static int hashtext(String text) {
     CRC32 hash = new CRC32();
@@ -33,39 +41,42 @@ public final class Functions {
 
   /** Takes a lock for the session, if it is free. */
   public static boolean pgTryAdvisoryLock(Long... key) {
-    return tryLock(key, false);
+    return tryLock(key, Session.current().locks.lasting::add);
   }
 
   /** Takes a lock for the transaction, if it is free. */
   public static boolean pgTryAdvisoryXactLock(Long... key) {
-    return tryLock(key, true);
+    return tryLock(key, Session.current().locks::add);
   }
 
   /** Waits for a lock for the session. */
-  public static String pgAdvisoryLock(Long... key) {
-    return waitUnless(tryLock(key, false));
+  public static String pgAdvisoryLock(Long... key) throws SQLException {
+    Session.current().locks.await(lockOf(key));
+    Session.current().locks.lasting.add(lockOf(key));
+    return "";
   }
 
   /** Waits for a lock for the transaction. */
-  public static String pgAdvisoryXactLock(Long... key) {
-    return waitUnless(tryLock(key, true));
+  public static String pgAdvisoryXactLock(Long... key) throws SQLException {
+    Session.current().locks.take(lockOf(key));
+    return "";
   }
 
   /** Frees a session's lock once. */
   public static boolean pgAdvisoryUnlock(Long... key) {
-    Session session = Session.current();
-    return session.database.locks.unlock(session.id, Arrays.toString(key));
+    Session.current().database.notifyAll();
+    return Session.current().locks.lasting.remove(lockOf(key));
   }
 
-  private static boolean tryLock(Long[] key, boolean endsWithTransaction) {
-    Session session = Session.current();
-    return session.database.locks.tryLock(session.id, Arrays.toString(key), endsWithTransaction);
+  private static Lock lockOf(Long[] key) {
+    return Lock.Kind.ADVISORY.exclusive(Arrays.toString(key));
   }
 
-  private static String waitUnless(boolean isLocked) {
-    if (!isLocked) {
-      throw new Locks.Blocked();
+  private static boolean tryLock(Long[] key, Consumer<Lock> holder) {
+    boolean isFree = Session.current().locks.isFree(lockOf(key));
+    if (isFree) {
+      holder.accept(lockOf(key));
     }
-    return "";
+    return isFree;
   }
 }

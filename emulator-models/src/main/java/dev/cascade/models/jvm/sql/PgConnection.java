@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -220,14 +219,12 @@ final class PgConnection {
     int length = message.getInt();
     if (length < 0) {
       return null;
-    } else if (isBinary && oid != PgType.BYTEA.oid) {
-      throw binaryRefusal();
     }
-    int start = message.position();
-    message.position(start + length);
+    byte[] bytes = new byte[length];
+    message.get(bytes);
     return isBinary
-        ? "\\x" + HexFormat.of().formatHex(message.array(), start, start + length)
-        : new String(message.array(), start, length, StandardCharsets.UTF_8);
+        ? PgType.textOf(oid, bytes).orElseThrow(PgConnection::binaryRefusal)
+        : new String(bytes, StandardCharsets.UTF_8);
   }
 
   private static UnsupportedSqlException binaryRefusal() {
@@ -262,7 +259,7 @@ final class PgConnection {
     Result result = resultOf(portal);
     for (int sent = 0; portal.sentRows < result.rows().size(); sent++) {
       if (maxRows > 0 && sent == maxRows) {
-        if (portal.sql.verb().equals("select") && portal.sql.text().contains(" skip locked")) {
+        if (portal.sql.verb().equals("select") && portal.sql.text().contains(" for update")) {
           throw new UnsupportedSqlException(
               "H2 has locked more rows than the client fetches. Maybe use LIMIT in place of a fetch size or maxRows?");
         }
@@ -312,7 +309,9 @@ final class PgConnection {
   }
 
   private void flush() throws IOException {
-    session.database.store.sync();
+    if (session.database.store.hasH2Clients) {
+      session.database.store.sync();
+    }
     replies.writeTo(socket.getOutputStream());
     replies.reset();
   }

@@ -1,11 +1,14 @@
 package dev.cascade.models.jvm.sql;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -78,6 +81,22 @@ enum PgType {
       }
     }
     throw new UnsupportedSqlException("A parameter has the type with the oid " + oid + ".");
+  }
+
+  /** Converts the parameters that drivers send in binary whatever their settings. */
+  static Optional<String> textOf(int oid, byte[] bytes) {
+    return Stream.of(values())
+        .filter(type -> type.oid == oid)
+        .findFirst()
+        .map(
+            type ->
+                switch (type) {
+                  case BYTEA -> "\\x" + HexFormat.of().formatHex(bytes);
+                  case INT2, INT4, INT8 -> new BigInteger(bytes).toString();
+                  case FLOAT4 -> String.valueOf(ByteBuffer.wrap(bytes).getFloat());
+                  case FLOAT8 -> String.valueOf(ByteBuffer.wrap(bytes).getDouble());
+                  default -> null;
+                });
   }
 
   private static @Nullable String element(MatchResult one) {

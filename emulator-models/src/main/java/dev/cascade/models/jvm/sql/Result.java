@@ -4,10 +4,12 @@ import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The answer to a statement. It has columns only if the statement returns rows. */
@@ -40,9 +42,10 @@ record Result(String verb, long count, List<Column> columns, List<List<@Nullable
     return columns;
   }
 
-  /** Returns the rows, at least one, as SQL. */
+  /** Returns the rows as SQL, or a row of nulls if there is none. */
   String asValues() {
-    return rows.stream()
+    List<@Nullable String> nulls = Arrays.asList(new String[columns.size()]);
+    return (rows.isEmpty() ? Stream.of(nulls) : rows.stream())
         .map(
             row ->
                 IntStream.range(0, row.size())

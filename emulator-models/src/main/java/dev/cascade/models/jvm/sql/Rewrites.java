@@ -8,12 +8,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Applies the table rewrites.txt. */
 final class Rewrites {
   /** Statements that are remembered; a guess. One more empties the cache. */
   private static final int CACHED = 1000;
+
+  private static final Pattern PRIMARY_KEY =
+      Pattern.compile(
+          "(alter table (?:if exists )?\\S+) add (?:constraint \\S+ )?primary key ?\\((.*)\\)");
 
   private record Rule(Pattern pattern, String replacement) {}
 
@@ -48,6 +55,16 @@ final class Rewrites {
     for (Rule rule : rules) {
       text = rule.pattern().matcher(text).replaceAll(rule.replacement());
     }
-    return text;
+    return withNotNull(text);
+  }
+
+  /** PostgreSQL forbids nulls in the columns of a new primary key; H2 demands that they do. */
+  private static String withNotNull(String text) {
+    Matcher key = PRIMARY_KEY.matcher(text);
+    return !key.matches()
+        ? text
+        : Stream.of(key.group(2).split(",", -1))
+            .map(column -> key.group(1) + " alter column " + column + " set not null; ")
+            .collect(Collectors.joining("", "", text));
   }
 }

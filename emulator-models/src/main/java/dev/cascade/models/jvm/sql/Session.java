@@ -7,27 +7,26 @@ import java.sql.Savepoint;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A connection to H2 with PostgreSQL's rules for transactions, errors and waits. */
 final class Session implements AutoCloseable {
   static final String PARTIAL_MIGRATION =
       "A transaction that changed the schema did not commit, and H2 cannot undo it. Maybe migrate before the first fault, or use SqlServer.schema?";
 
-  /** PostgreSQL's default deadlock_timeout. */
-  private static final long DEADLOCK_MILLIS = 1000;
-
   private static final ThreadLocal<Session> CURRENT = new ThreadLocal<>();
   private static final Pattern SET =
       Pattern.compile("set (?:session |(local) )?(time zone|[\\w.]+)(?: to | ?= ?| )(.+)");
   private static final Pattern MODE =
       Pattern.compile("isolation level (serializable|\\w+ \\w+)|read (only|write)");
-  private static final Pattern DELETE = Pattern.compile("delete from (?:[^ .]+\\.)?(\\S+)");
+  private static final Pattern SEQUENCE = Pattern.compile("\\bnextval\\b");
   private static final Pattern END =
       Pattern.compile("\\w+(?: work| transaction)?(?: to(?: savepoint)? (\\S+))?");
 
@@ -48,13 +47,15 @@ final class Session implements AutoCloseable {
   }
 
   private record Mark(
-      String name, Savepoint rows, long locks, SessionSettings.Values settings, int definitions) {}
+      String name, Savepoint rows, int locks, SessionSettings.Values settings, int definitions) {}
 
   final int id;
   final Database database;
   final Connection connection;
   final SessionSettings settings = new SessionSettings();
-  private final Thread thread = Thread.currentThread();
+  final Locks locks;
+  private final Object inH2;
+  private final List<String> schemas = new ArrayList<>();
   private final Deque<Mark> marks = new ArrayDeque<>();
   private Status status = Status.IDLE;
   private String applied = "";
@@ -62,21 +63,21 @@ final class Session implements AutoCloseable {
   /** The changes of the schema in this transaction, each of which H2 has committed. */
   private int definitions;
 
-  /** The tables from which this transaction has deleted, without their schemas. */
-  private final Set<String> deletedFrom = new ConcurrentSkipListSet<>();
+  private boolean isWriting;
 
-  private volatile boolean mayHaveOrphans;
-  private volatile boolean hasLocks;
-  private volatile boolean isWaiting;
-  private volatile boolean isCancelled;
+  /** The rows that the last attempt has left out for ON CONFLICT DO NOTHING. */
+  int skippedRows;
 
   /** Opens the session of the calling thread. */
   Session(Database database) throws SQLException {
     this.database = database;
     id = database.lastSessionId.incrementAndGet();
     connection =
-        database.store.connect(";NON_KEYWORDS=KEY,VALUE,YEAR,MONTH,DAY,HOUR,MINUTE,SECOND");
+        database.store.connect(
+            ";LOCK_TIMEOUT=1;NON_KEYWORDS=KEY,VALUE,YEAR,MONTH,DAY,HOUR,MINUTE,SECOND");
     connection.setAutoCommit(false);
+    inH2 = H2.call(connection, "getSession");
+    locks = new Locks(database, settings);
     database.sessions.put(id, this);
     CURRENT.set(this);
   }
@@ -89,15 +90,38 @@ final class Session implements AutoCloseable {
     return status;
   }
 
-  boolean isDeletingElsewhere(String table) {
-    return database.sessions.values().stream()
-        .anyMatch(other -> other.id != id && other.deletedFrom.contains(table));
+  /** Returns false on the threads that serve H2's own driver. */
+  static boolean isCurrent() {
+    return CURRENT.get() != null;
+  }
+
+  Stream<Session> others() {
+    return database.sessions.values().stream().filter(other -> other.id != id);
+  }
+
+  boolean isWriting() {
+    return isWriting;
+  }
+
+  boolean isMigrating() {
+    return definitions > 0 && status != Status.IDLE;
+  }
+
+  List<String> schemas() {
+    return schemas;
+  }
+
+  Object transaction() {
+    return H2.call(inH2, "getTransaction");
+  }
+
+  private boolean hasChanges() {
+    return isWriting && (Boolean) H2.call(transaction(), "hasChanges");
   }
 
   void cancel() {
-    isCancelled = true;
-    if (isWaiting && thread.getState() == Thread.State.TIMED_WAITING) {
-      thread.interrupt(); // nothing else ends H2's wait for a row
+    synchronized (database) {
+      locks.cancel();
     }
   }
 
@@ -120,12 +144,27 @@ final class Session implements AutoCloseable {
     if (query.isEmpty()) {
       return List.of();
     }
-    applySettings();
-    try (PreparedStatement prepared = connection.prepareStatement(sql.filled(query, parameters))) {
-      return Result.columnsOf(prepared.getMetaData());
-    } catch (SQLException error) {
-      throw Errors.translate(error, sql);
+    synchronized (database) {
+      var unused = begin(sql);
+      try (PreparedStatement prepared =
+          connection.prepareStatement(sql.filled(query, parameters))) {
+        return Result.columnsOf(prepared.getMetaData());
+      } catch (SQLException error) {
+        throw Errors.translate(error, sql);
+      }
     }
+  }
+
+  private Tables begin(Sql sql) throws SQLException {
+    if (status == Status.FAILED) {
+      throw new SQLException("current transaction is aborted", "25P02");
+    }
+    applySettings();
+    locks.beginStatement();
+    Tables tables = new Tables(this, sql);
+    tables.lockForUse();
+    locks.committedMeanwhile.clear(); // the statement reads from now on
+    return tables;
   }
 
   private static String shown(Sql sql) {
@@ -140,18 +179,24 @@ final class Session implements AutoCloseable {
     try {
       if (List.of("commit", "end", "rollback", "abort").contains(verb)) {
         return finish(sql, verb.equals("commit") || verb.equals("end"));
-      } else if (status == Status.FAILED) {
-        throw new SQLException("current transaction is aborted", "25P02");
       }
-      applySettings();
-      return switch (verb) {
-        case "select", "with", "values", "table" ->
-            sql.text().contains(" for update") ? write(sql, parameters) : await(sql, parameters);
-        case "insert", "update", "delete", "merge" -> write(sql, parameters);
-        case "create", "alter", "drop", "truncate", "comment" -> define(sql);
-        case "show" -> await(sql.with(shown(sql)), parameters);
-        default -> control(sql);
-      };
+      Result result;
+      synchronized (database) {
+        Tables tables = begin(sql);
+        result =
+            switch (verb) {
+              case "select", "with", "values", "table", "insert", "update", "delete", "merge" ->
+                  new Clauses(this, tables.withoutNewTables(), parameters).run();
+              case "create", "alter", "drop", "truncate", "comment" -> define(sql, tables);
+              case "show" -> h2(verb, shown(sql));
+              default -> control(sql);
+            };
+        tables.checkCatalog(parameters, result);
+      }
+      if (verb.equals("select") && SEQUENCE.matcher(sql.text()).find()) {
+        database.store.syncSequences();
+      }
+      return result;
     } catch (SQLException error) {
       database.store.exitIfBroken();
       throw Errors.translate(error, sql);
@@ -170,11 +215,7 @@ final class Session implements AutoCloseable {
       case "savepoint" ->
           marks.push(
               new Mark(
-                  last,
-                  connection.setSavepoint(),
-                  database.locks.mark(),
-                  settings.values,
-                  definitions));
+                  last, connection.setSavepoint(), locks.mark(), settings.values, definitions));
       case "release" -> {
         dropMarksAfter(last);
         marks.pop();
@@ -207,18 +248,11 @@ final class Session implements AutoCloseable {
   private void applySettings() throws SQLException {
     String path = settings.get("search_path");
     String zone = settings.get("timezone");
-    int patience =
-        Stream.of("lock_timeout", "statement_timeout")
-            .mapToInt(settings::millis)
-            .filter(millis -> millis > 0)
-            .min()
-            .orElse(Integer.MAX_VALUE);
-    if (applied.equals(path + zone + patience)) {
+    if (applied.equals(path + zone)) {
       return;
     }
-    applied = path + zone + patience;
-    h2("set lock_timeout " + patience);
-    List<String> schemas = new ArrayList<>();
+    applied = path + zone;
+    schemas.clear();
     for (String name : (path + ",pg_catalog,compat").replaceAll("[\" ]", "").split(",", -1)) {
       if (h2(
                   "select",
@@ -226,125 +260,117 @@ final class Session implements AutoCloseable {
                       + Sql.quote("'", name))
               .count()
           > 0) {
-        schemas.add(Sql.quote("\"", name));
+        schemas.add(name);
       } else {
         applied = ""; // a migration may yet create it
       }
     }
-    h2("set schema " + schemas.get(0));
-    h2("set schema_search_path " + String.join(",", schemas));
+    h2("set schema " + Sql.quote("\"", schemas.get(0)));
+    h2("set schema_search_path " + Sql.quoted(schemas.stream()));
     h2("set time zone " + Sql.quote("'", zone));
   }
 
-  private Result write(Sql sql, List<String> parameters) throws SQLException {
+  void beginWriting() throws SQLException {
     if (settings.get("transaction_read_only").equals("on")) {
       throw new SQLException("cannot write or lock in a read-only transaction", "25006");
     }
-    Matcher delete = DELETE.matcher(sql.text());
-    if (delete.find()) {
-      deletedFrom.add(sql.plain(delete.group(1)));
-    }
-    Result result = await(sql, parameters);
-    hasLocks = true;
-    return result;
+    isWriting = true;
   }
 
-  private Result define(Sql sql) throws SQLException {
-    if (hasLocks) {
+  private Result define(Sql sql, Tables tables) throws SQLException {
+    beginWriting();
+    tables.lockForChange();
+    Set<String> before = new TreeSet<>(database.relations(this).keySet());
+    if (hasChanges()) {
       definitions++; // H2 commits the earlier changes even if this one fails
     }
     h2("insert into compat.migrating values (" + id + ") on conflict do nothing");
     try {
-      Result result = write(sql, List.of());
-      definitions++;
-      return result;
-    } finally {
-      database.keys.schemaChanged();
-      h2("delete from compat.migrating where id = " + id);
-      if (definitions == 0) {
-        connection.commit();
-      }
-    }
-  }
-
-  /** Repeats a statement until it gets its locks. */
-  private Result await(Sql sql, List<String> parameters) throws SQLException {
-    long startNanos = System.nanoTime();
-    Locks locks = database.locks;
-    isCancelled = false;
-    isWaiting = true; // other threads run only while this one waits
-    try {
       while (true) {
-        long seen = locks.releases();
-        long mark = locks.mark();
-        h2("savepoint attempt");
+        database.forgetSchema();
         try {
-          return new Clauses(this, sql, parameters).run();
+          Result result = h2(sql.verb(), sql.filled(sql.text(), List.of()));
+          definitions++;
+          tables.noteChange(before);
+          return result;
         } catch (SQLException error) {
-          boolean isBlocked = isBlocked(error);
-          if (!isBlocked && !isWorthRepeating(error, sql, seen)) {
-            throw error;
-          }
-          // A change of the schema has committed, which ends the savepoint.
-          if ((Boolean) Store.call(Store.call(connection, "getSession"), "hasPendingTransaction")) {
-            h2("rollback to savepoint attempt");
-          }
-          locks.undo(id, mark);
-
-          if (isBlocked) {
-            locks.awaitRelease(seen);
-          }
-          checkWait(
-              (System.nanoTime() - startNanos) / 1_000_000, isBlocked && seen == locks.releases());
+          locks.await(Errors.asWait(error, this::lockOf));
         }
       }
     } finally {
-      isWaiting = false;
-    }
-  }
-
-  private static boolean isBlocked(SQLException error) {
-    for (Throwable cause = error; cause != null; cause = cause.getCause()) {
-      if (cause instanceof UnsupportedSqlException refusal) {
-        throw refusal;
-      } else if (cause instanceof Locks.Blocked) {
-        return true;
-      }
-    }
-    return false;
-  }
-
-  private boolean isWorthRepeating(SQLException error, Sql sql, long seen) {
-    return switch (error.getErrorCode()) {
-      case Errors.LOCK_TIMEOUT -> !sql.text().contains(" nowait");
-      // The key was committed after the statement had looked for it.
-      case Errors.DUPLICATE_KEY ->
-          sql.text().contains("on conflict") && seen != database.locks.releases();
-      default -> false;
-    };
-  }
-
-  private void checkWait(long millis, boolean isStuck) throws SQLException {
-    if (isCancelled || isOver("statement_timeout", millis)) {
-      throw new SQLException("the statement was cancelled or timed out", "57014");
-    } else if (isOver("lock_timeout", millis)) {
-      throw new SQLException("the wait for a lock timed out", "55P03");
-    } else if (isStuck && millis >= DEADLOCK_MILLIS && isHolder()) {
-      // H2 finds only cycles of row locks. There is also one if all holders wait.
-      List<Session> holders =
-          database.sessions.values().stream().filter(Session::isHolder).toList();
-      if (holders.size() > 1 && holders.stream().allMatch(holder -> holder.isWaiting)) {
-        throw new SQLException("deadlock detected", "40P01");
+      h2("delete from compat.migrating where id = " + id);
+      if (definitions == 0) {
+        connection.commit();
+        // That has ended H2's savepoints, none of which had changes before it.
+        for (int i = marks.size(); i > 0; i--) {
+          Mark mark = marks.removeLast();
+          marks.push(
+              new Mark(mark.name(), connection.setSavepoint(), mark.locks(), mark.settings(), 0));
+        }
       }
     }
   }
 
-  private boolean isHolder() {
-    return hasLocks || database.locks.isHolder(id);
+  /**
+   * Runs SQL that writes or locks. If it fails or is {@link Locks.Blocked}, its rows are undone,
+   * but it keeps their locks.
+   *
+   * @param selected the mode for the rows of a FOR UPDATE, which fire no trigger
+   */
+  Result attempt(String verb, String sql, Lock.@Nullable Mode selected) throws SQLException {
+    database.watchRows();
+    forbidWaitsInH2();
+    skippedRows = 0;
+    int lasting = locks.lasting.size();
+    Object savepoint = H2.call(inH2, "setSavepoint");
+    Object position = H2.call(transaction(), "setSavepoint");
+    try {
+      Result result = h2(verb, sql);
+      if (selected != null) {
+        lockRowsSince(position, selected);
+      }
+      return result;
+    } catch (SQLException | Locks.Blocked failed) {
+      database.store.exitIfBroken();
+      H2.tell(inH2, "rollbackTo", savepoint);
+      Locks.Blocked blocked =
+          failed instanceof SQLException error
+              ? Errors.asWait(error, this::lockOf)
+              : (Locks.Blocked) failed;
+      while (locks.lasting.size() > lasting) { // the next attempt takes them again
+        locks.lasting.remove(lasting);
+      }
+      throw blocked;
+    }
   }
 
-  private boolean isOver(String timeout, long millis) {
-    return settings.millis(timeout) > 0 && millis >= settings.millis(timeout);
+  private void lockRowsSince(Object position, Lock.Mode mode) throws SQLException {
+    for (var all = (Iterator<?>) H2.call(transaction(), "getChanges", position); all.hasNext(); ) {
+      Object change = all.next();
+      Keys keys = database.keys.get((String) H2.read(change, "mapName"));
+      Object row = H2.read(change, "value");
+      if (keys != null && row != null) {
+        keys.lockRow(this, H2.valuesOf(row, connection), mode);
+      }
+    }
+  }
+
+  /** Makes H2 fail at a locked row, since its own waits treat deadlocks in another way. */
+  void forbidWaitsInH2() {
+    H2.write(transaction(), "timeoutMillis", 0);
+    database.store.transactions().forEach(H2::forgetRollback);
+  }
+
+  /** Gives a transaction of H2 a lock that it frees when it ends or returns to a savepoint. */
+  private Locks.Blocked lockOf(int transactionId) {
+    for (Session other : others().filter(Session::hasChanges).toList()) {
+      if (H2.call(other.transaction(), "getId").equals(transactionId)) {
+        Lock lock = Lock.Kind.TRANSACTION.exclusive(String.valueOf(++database.rowWaits));
+        other.locks.add(lock);
+        return new Locks.Blocked(lock);
+      }
+    }
+    return new Locks.Blocked(null);
   }
 
   private Result finish(Sql sql, boolean wantsCommit) throws SQLException {
@@ -376,9 +402,11 @@ final class Session implements AutoCloseable {
     if (definitions > mark.definitions()) {
       throw new UnsupportedSqlException(PARTIAL_MIGRATION);
     }
-    connection.rollback(mark.rows());
     settings.values = mark.settings();
-    database.locks.release(id, mark.locks());
+    synchronized (database) {
+      connection.rollback(mark.rows());
+      locks.release(mark.locks());
+    }
   }
 
   /**
@@ -404,36 +432,37 @@ final class Session implements AutoCloseable {
   }
 
   private void end(boolean isCommit) throws SQLException {
-    if (isCommit) {
-      if (!deletedFrom.isEmpty() && database.keys.hasParent(this, deletedFrom)) {
-        database.sessions.values().forEach(other -> other.mayHaveOrphans = true);
-      }
-      if (mayHaveOrphans && hasLocks) {
-        database.keys.refuseOrphans(this);
-      }
-      database.locks.wake(); // H2 wakes its waiters before commit returns
-
-      connection.commit();
-    } else if (definitions > 0) {
+    if (!isCommit && definitions > 0) {
       throw new UnsupportedSqlException(PARTIAL_MIGRATION);
-    } else {
-      connection.rollback();
+    } else if (isCommit && hasChanges()) {
+      // A commit is durable before others see it: a recovery commits all that is prepared.
+      synchronized (database) {
+        H2.tell(inH2, "prepareCommit", "session" + id);
+      }
+      database.store.sync();
     }
-    definitions = 0;
-    hasLocks = false;
-    deletedFrom.clear();
-    mayHaveOrphans = false;
+    synchronized (database) {
+      if (isCommit) {
+        connection.commit();
+        locks.reportCommit();
+      } else {
+        connection.rollback();
+      }
+      definitions = 0;
+      isWriting = false;
+      locks.release(0);
+    }
     marks.clear();
     settings.endTransaction(isCommit);
-    database.locks.release(id, 0);
   }
 
   @Override
   public void close() throws SQLException {
     try (connection) {
-      database.sessions.remove(id);
-      database.locks.undo(id, 0);
-      end(false);
+      synchronized (database) {
+        database.sessions.remove(id);
+        end(false);
+      }
     }
   }
 }

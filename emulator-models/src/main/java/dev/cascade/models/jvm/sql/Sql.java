@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A statement in a form that patterns can match.
@@ -76,6 +77,11 @@ record Sql(String text, List<String> quoted, String source, int line) {
 
   static String quote(String mark, String content) {
     return mark + content.replace(mark, mark + mark) + mark;
+  }
+
+  /** Lists names in quotes. */
+  static String quoted(Stream<String> names) {
+    return names.map(name -> quote("\"", name)).collect(Collectors.joining(","));
   }
 
   Sql with(String changed) {

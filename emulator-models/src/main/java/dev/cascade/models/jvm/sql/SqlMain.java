@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Serves one database on a port for PostgreSQL's driver, and on one for H2's. */
@@ -19,25 +20,30 @@ public final class SqlMain {
     void run() throws IOException, SQLException;
   }
 
-  private SqlMain() {}
+  private final Consumer<UnsupportedSqlException> refusals;
+
+  /** Takes the handler for the refusals on the server's own threads. */
+  public SqlMain(Consumer<UnsupportedSqlException> refusals) {
+    this.refusals = refusals;
+  }
 
   /** Takes the database's path, the address to listen on, and the two ports. */
-  public static void main(String[] arguments) throws Exception {
+  public void serve(String[] arguments) throws Exception {
     System.setProperty("h2.bindAddress", "127.0.0.1");
     Path name = Path.of(arguments[0]);
     Store.recover(name);
-    Store store = new Store(name);
+    Database database = new Database(name);
+    Store store = database.store;
     try (Connection connection = store.connect("")) {
       if (store.execute(connection, "select", "select * from compat.migrating").count() > 0) {
         throw new UnsupportedSqlException(Session.PARTIAL_MIGRATION);
       }
     }
-    Database database = new Database(store);
     Object h2 =
         Class.forName("org.h2.tools.Server")
             .getMethod("createTcpServer", String[].class)
             .invoke(null, (Object) new String[] {"-tcpPort", "0"});
-    int innerPort = (Integer) Store.call(Store.call(h2, "start"), "getPort");
+    int innerPort = (Integer) H2.call(H2.call(h2, "start"), "getPort");
 
     InetAddress address = InetAddress.getAllByName(arguments[1])[0];
     listen(
@@ -51,7 +57,7 @@ public final class SqlMain {
     System.out.println("The database accepts connections.");
   }
 
-  private static void listen(String name, ServerSocket server, Function<Socket, Task> service) {
+  private void listen(String name, ServerSocket server, Function<Socket, Task> service) {
     start(
         name + "-listener",
         server,
@@ -66,7 +72,8 @@ public final class SqlMain {
   }
 
   /** Passes bytes to H2's own server, and holds its replies until the file is synced. */
-  private static void relay(Socket client, int port, Store store) throws IOException {
+  private void relay(Socket client, int port, Store store) throws IOException {
+    store.hasH2Clients = true;
     try (Socket h2 = new Socket(InetAddress.getLoopbackAddress(), port)) {
       start("h2-requests", h2, () -> client.getInputStream().transferTo(h2.getOutputStream()));
       byte[] reply = new byte[8192];
@@ -77,7 +84,7 @@ public final class SqlMain {
     }
   }
 
-  private static void start(String name, Closeable socket, Task task) {
+  private void start(String name, Closeable socket, Task task) {
     new Thread(
             () -> {
               try (socket) {
@@ -85,7 +92,9 @@ public final class SqlMain {
               } catch (IOException ended) {
                 // The peer has gone.
               } catch (SQLException error) {
-                throw Errors.refusal(error);
+                refusals.accept(Errors.refusal(error));
+              } catch (UnsupportedSqlException unsupported) {
+                refusals.accept(unsupported);
               }
             },
             name)

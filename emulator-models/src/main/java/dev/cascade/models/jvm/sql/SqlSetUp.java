@@ -17,8 +17,8 @@ public final class SqlSetUp {
   private SqlSetUp() {}
 
   /** Takes the database's path, and then the name and the URL-encoded text of each script. */
-  public static void main(String[] arguments) throws Exception {
-    Database database = new Database(new Store(Path.of(arguments[0])));
+  public static void run(String[] arguments) throws SQLException {
+    Database database = new Database(Path.of(arguments[0]));
     try (Connection connection = database.store.connect("");
         Statement statement = connection.createStatement()) {
       createCatalog(statement);
@@ -27,7 +27,7 @@ public final class SqlSetUp {
       for (int i = 1; i < arguments.length; i += 2) {
         for (Sql sql :
             database.rewrites.parse(URLDecoder.decode(arguments[i + 1], StandardCharsets.UTF_8))) {
-          run(session, arguments[i], sql);
+          execute(session, arguments[i], sql);
         }
       }
     }
@@ -54,7 +54,7 @@ public final class SqlSetUp {
     statement.execute(Rewrites.resource("catalog.sql"));
   }
 
-  private static void run(Session session, String script, Sql sql) {
+  private static void execute(Session session, String script, Sql sql) {
     try {
       var unused = session.execute(sql, List.of());
       session.sync();

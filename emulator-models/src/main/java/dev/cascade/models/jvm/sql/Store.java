@@ -2,8 +2,6 @@ package dev.cascade.models.jvm.sql;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +11,10 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** The embedded H2 and its file. H2 is reached by reflection, as its version is the user's. */
+/** The embedded H2 and its file. */
 final class Store {
   /**
    * Each commit is written at once, and appended: H2 checks only a chunk's two ends, so it would
@@ -29,37 +29,47 @@ final class Store {
 
   private final Path name;
   private final Connection keeper;
+  private final Object database;
   private final Object pages;
 
   @SuppressWarnings("ThreadLocalUsage") // a process has one store
   private final ThreadLocal<int[]> starts = new ThreadLocal<>();
 
-  private long syncedVersion = -1;
+  private volatile long syncedVersion = -1;
 
-  /** Opens or creates the database with this path, which has no extension. */
-  Store(Path name) throws SQLException, ReflectiveOperationException {
+  /** The last version that a statement wrote by itself, as it does for a sequence. */
+  private volatile long sequenceVersion = -1;
+
+  /** Whether H2's driver has connected, whose commits are visible before they are synced. */
+  volatile boolean hasH2Clients;
+
+  /**
+   * Opens or creates the database with this path, which has no extension. The listener gets each
+   * statement before it runs.
+   */
+  Store(Path name, Consumer<String> listener) throws SQLException {
     this.name = name;
     keeper = connect(name, SETTINGS);
-    Object session = call(keeper, "getSession");
-    Object database = call(session, "getDatabase");
-    Object user = call(session, "getUser");
-    pages = call(call(database, "getStore"), "getMvStore");
-    install(
+    Object session = H2.call(keeper, "getSession");
+    database = H2.call(session, "getDatabase");
+    Object user = H2.call(session, "getUser");
+    pages = H2.call(H2.call(database, "getStore"), "getMvStore");
+    H2.install(
         database,
         "setAuthenticator",
         "org.h2.security.auth.Authenticator",
         (proxy, method, arguments) -> user);
-    install(
+    H2.install(
         database,
         "setEventListener",
         "org.h2.api.DatabaseEventListener",
         (proxy, method, arguments) -> {
-          int[] count = starts.get();
-          if (count != null
-              && method.getName().equals("setProgress")
-              && arguments[0].equals(STATEMENT_START)
-              && ++count[0] > 1) {
-            throw new Locks.Blocked();
+          if (method.getName().equals("setProgress") && arguments[0].equals(STATEMENT_START)) {
+            listener.accept((String) arguments[1]);
+            int[] count = starts.get();
+            if (count != null && ++count[0] > 1) {
+              throw new Locks.Blocked(null);
+            }
           }
           return null;
         });
@@ -69,7 +79,17 @@ final class Store {
   static void recover(Path name) throws IOException, SQLException {
     Path copy = name.resolveSibling("recovering");
     Files.copy(fileOf(name), fileOf(copy), StandardCopyOption.REPLACE_EXISTING);
-    connect(copy, SETTINGS).close();
+    try (Connection connection = connect(copy, SETTINGS);
+        Statement statement = connection.createStatement()) {
+      for (List<@Nullable String> row :
+          Result.of(
+                  "",
+                  statement.executeQuery(
+                      "select transaction_name from information_schema.in_doubt"))
+              .rows()) {
+        statement.execute("commit transaction " + Sql.quote("\"", String.valueOf(row.get(0))));
+      }
+    }
     force(fileOf(copy));
     Files.move(fileOf(copy), fileOf(name), StandardCopyOption.ATOMIC_MOVE);
     force(name.resolveSibling("."));
@@ -94,10 +114,11 @@ final class Store {
   }
 
   /**
-   * Executes one statement. Where it meets an uncommitted unique key, H2 would repeat it in a busy
-   * loop, without undoing its earlier rows. That is turned into {@link Locks.Blocked}.
+   * Executes one statement. Where it meets an uncommitted key of H2's own driver, H2 would repeat
+   * it in a busy loop, without undoing its earlier rows. That is turned into {@link Locks.Blocked}.
    */
   Result execute(Connection connection, String verb, String sql) throws SQLException {
+    long before = version();
     try (Statement statement = connection.createStatement()) {
       statement.setEscapeProcessing(false);
       if (!List.of("create", "alter", "drop").contains(verb)) { // these run statements of their own
@@ -105,6 +126,9 @@ final class Store {
       }
       boolean hasRows = statement.execute(sql);
       starts.remove(); // reading the columns runs statements too
+      if (version() > before) {
+        sequenceVersion = version();
+      }
       return hasRows
           ? Result.of(verb, statement.getResultSet())
           : Result.of(verb, statement.getUpdateCount());
@@ -113,9 +137,36 @@ final class Store {
     }
   }
 
-  /** Syncs all commits so far. Each reply waits for this, so none shows what a crash could undo. */
+  /** Returns H2's objects for the user's tables. */
+  List<?> tables() {
+    return ((List<?>) H2.call(database, "getAllTablesAndViews"))
+        .stream()
+            .filter(table -> (Boolean) H2.call(table, "isRowLockable"))
+            .filter(table -> !H2.call(H2.call(table, "getSchema"), "getName").equals("compat"))
+            .toList();
+  }
+
+  /** Returns H2's objects for the open transactions. */
+  List<?> transactions() {
+    return (List<?>)
+        H2.call(
+            H2.call(H2.call(database, "getStore"), "getTransactionStore"), "getOpenTransactions");
+  }
+
+  /** Makes sure that no crash repeats the numbers that sequences have given. */
+  void syncSequences() {
+    sync(sequenceVersion);
+  }
+
+  /** Syncs all that is written. */
   void sync() {
-    long needed = version();
+    sync(version());
+  }
+
+  private void sync(long needed) {
+    if (syncedVersion >= needed) {
+      return;
+    }
     synchronized (this) {
       if (syncedVersion < needed) {
         long covered = version();
@@ -131,8 +182,8 @@ final class Store {
 
   /** Ends the process if H2 has given up after a failed write, as on a full disk. */
   void exitIfBroken() {
-    if ((Boolean) call(pages, "isClosed")
-        || call(pages, "getPanicException") instanceof Exception) {
+    if ((Boolean) H2.call(pages, "isClosed")
+        || H2.call(pages, "getPanicException") instanceof Exception) {
       System.err.println("The database cannot write its file. Maybe the disk is full?");
       Runtime.getRuntime().halt(1);
     }
@@ -140,30 +191,10 @@ final class Store {
 
   private long version() {
     exitIfBroken();
-    return (Long) call(pages, "getCurrentVersion");
+    return (Long) H2.call(pages, "getCurrentVersion");
   }
 
   void close() throws SQLException {
     keeper.close();
-  }
-
-  static Object call(Object target, String method) {
-    try {
-      return target.getClass().getMethod(method).invoke(target);
-    } catch (ReflectiveOperationException failed) {
-      throw new IllegalStateException(
-          "H2's method " + method + " failed. Maybe use H2 2.3.232?", failed);
-    }
-  }
-
-  private static void install(
-      Object database, String setter, String type, InvocationHandler handler)
-      throws ReflectiveOperationException {
-    Class<?> api = Class.forName(type);
-    database
-        .getClass()
-        .getMethod(setter, api)
-        .invoke(
-            database, Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, handler));
   }
 }

@@ -18,12 +18,20 @@ select table_schema nspname, table_name relname, column_name attname, ordinal_po
 from information_schema.columns left join compat.types t on t.name = lower(data_type)
 where table_schema not in ('information_schema', 'pg_catalog', 'compat');
 
--- The same for getIndexInfo, and the first columns of getImportedKeys.
+-- The same for getIndexInfo and getPrimaryKeys, and the first columns of getImportedKeys.
 create view compat.indexes as
 select table_catalog table_cat, table_schema table_schem, table_name, not is_unique non_unique,
   null index_qualifier, regexp_replace(index_name, '_INDEX_\w+$', '') index_name, 3 type,
   ordinal_position, column_name, left(ordering_specification, 1) asc_or_desc
 from information_schema.index_columns;
+
+create view compat.primary_keys as
+select table_catalog table_cat, table_schema table_schem, table_name, column_name,
+  ordinal_position key_seq, constraint_name pk_name
+from information_schema.key_column_usage
+where (constraint_schema, constraint_name) in (
+  select constraint_schema, constraint_name from information_schema.table_constraints
+  where constraint_type = 'PRIMARY KEY');
 
 create view compat.foreign_keys as
 select p.table_catalog pktable_cat, p.table_schema pktable_schem, p.table_name pktable_name,

@@ -21,6 +21,13 @@ class SqlTest {
   }
 
   @Test
+  void readsBinaryNumbersButNoBinaryDates() {
+    assertThat(PgType.textOf(PgType.INT2.oid, new byte[] {-1, 0})).contains("-256");
+    assertThat(PgType.textOf(PgType.FLOAT4.oid, new byte[] {63, -64, 0, 0})).contains("1.5");
+    assertThat(PgType.textOf(PgType.DATE.oid, new byte[4])).isEmpty();
+  }
+
+  @Test
   void rewritesNoQuotedTextOrParameter() {
     Rewrites rewrites = new Rewrites();
     Random random = new Random(1);
