@@ -115,12 +115,23 @@ class SqlServerScenarioTest {
   @ValueSource(strings = {"42.7.4", "42.7.7"})
   void givesThemToOlderDrivers(String version) throws Exception {
     String lines = "a: @driver => " + version + "\n" + Files.readString(DIALOGUE);
+
+    assertAgreesWith("org.postgresql:postgresql:" + version, lines);
+  }
+
+  /** The versions of Spring Boot 3.2 and 4.0. */
+  @ParameterizedTest
+  @Tag("long")
+  @ValueSource(strings = {"2.2.224", "2.4.240"})
+  void givesThemWithOtherVersionsOfH2(String version) throws Exception {
+    assertAgreesWith("com.h2database:h2:" + version, Files.readString(DIALOGUE));
+  }
+
+  private static void assertAgreesWith(String artifact, String lines) throws Exception {
     String[] jars =
         Stream.concat(
-                Stream.of(RealSystems.jarsOf("org.postgresql:postgresql:" + version)),
-                Stream.of(RealSystems.classPath("sql")))
+                Stream.of(RealSystems.jarsOf(artifact)), Stream.of(RealSystems.classPath("sql")))
             .toArray(String[]::new);
-
     assertAgrees(emulation(jars, DB, speaker(DB.postgresUrl(), lines)));
   }
 
