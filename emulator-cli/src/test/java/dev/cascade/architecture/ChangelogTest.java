@@ -48,6 +48,7 @@ class ChangelogTest {
           // other commands, and the test kit
           "since 0.4, `audit --baseline` runs nothing",
           "an audit's comment, page and terminal",
+          "`audit` no longer crashes a load",
           "the gate judges memory limits",
           "the gate only lists a cut",
           "the gate no longer objects to a time",

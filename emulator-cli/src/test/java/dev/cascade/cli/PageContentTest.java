@@ -46,6 +46,17 @@ class PageContentTest {
   @TempDir Path folder;
 
   @Test
+  void badgeDoesNotDenyAnOutageThatNoPropertyForbids() throws IOException {
+    Cli cli = new Cli(folder);
+    String bare = SCENARIO.replaceFirst("(?s)  properties:.*", "");
+    cli.keeping("run", cli.file("pages.yaml", bare), "--no-metric-files", "--no-why");
+
+    assertThat(Files.readString(cli.runs().resolve("pages/latest/report.html")))
+        .contains("passed, but users were affected")
+        .doesNotContain("no outage");
+  }
+
+  @Test
   void reportHasEpisodesUnitsAndContents() throws IOException {
     Cli cli = new Cli(folder);
     String out =

@@ -153,6 +153,22 @@ class SweepBestTest {
         .startsWith("Best: configuration.threads=3 (0 % of requests fail).");
   }
 
+  @Test
+  void namesSlowRequestsIfTheBestFailsMore() {
+    String stalls =
+        SHOP.replaceFirst("(?s)  properties:.*", "")
+            .replace("rate: 20/s, threads: 1, least: 95%", "rate: 10/s, threads: 1")
+            .replace("duration: 20s", "duration: 90s")
+            .replace("timeout: 1s", "timeout: 30s")
+            .replace(
+                "at: 5s, action: latency, target: shop, latency: 1ms",
+                "at: 30s, action: slow, target: shop, extra: 4s");
+
+    assertThat(prose(sweep(stalls, "--set", "topology.shop.queue.capacity=0,200", "--seeds", "1,")))
+        .containsPattern(
+            "^Best: \\S+=0 .* are slow\\). Worst: 200 \\(0 % of requests fail;.* \\d\\d % of requests are slow");
+  }
+
   private Cli.Said sweep(String scenario, String... options) {
     Cli cli = new Cli(folder);
     List<String> all = new ArrayList<>(List.of("sweep", cli.file("shop.yaml", scenario), "-q"));

@@ -24,10 +24,18 @@ final class Opening {
   /** The verdict in a few words that cannot be misread. */
   static String verdict(FinishedRun run) {
     return switch (run.results().verdict()) {
-      case PASS -> (run.isReproduced() ? reproduced(run) : "no outage") + ", as expected";
+      case PASS -> run.isReproduced() ? reproduced(run) + ", as expected" : passed(run);
       case FAIL -> "not as expected";
       case INCONCLUSIVE -> "inconclusive";
     };
+  }
+
+  /** A run also passes with harm that no property forbids. */
+  private static String passed(FinishedRun run) {
+    Answer answer = run.results().answer();
+    return answer != null && answer.harm() != null
+        ? "passed, but users were affected"
+        : "no outage, as expected";
   }
 
   /** A violation counts as an outage only if users were affected. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -85,18 +86,25 @@ public final class BestSentences {
 
   private String facts(Ranked ranked) {
     Ranking.Row row = ranked.row();
-    double failed = Objects.requireNonNullElse(ranked.point().failedShare(), 0.0);
+    double failed = failedShare(ranked);
     List<String> facts =
         new ArrayList<>(List.of(RankingText.percent(failed) + " of requests fail"));
     List<LoadHarm> loads =
         row.scores().get(0).loads().stream().map(load -> row.load(load.load())).toList();
-    if (loads.stream().anyMatch(load -> Math.abs(load.unserved() - failed) >= NOTABLE)) {
+    if (loads.stream().anyMatch(load -> Math.abs(load.unserved() - failed) >= NOTABLE)
+        || decides(one -> one.mean(Lead.Criterion.UNSERVED))) {
       facts.add(
           loads.stream()
               .sorted(Comparator.comparingDouble(LoadHarm::unserved).reversed())
               .limit(NAMED_MAX)
               .map(load -> load.load() + " " + RankingText.percent(load.unserved()))
               .collect(Collectors.joining(", ", "not served: ", "")));
+    }
+    if (decides(one -> one.otherHarm().slow())) {
+      facts.add(RankingText.percent(row.otherHarm().slow()) + " of requests are slow");
+    }
+    if (decides(one -> one.otherHarm().late())) {
+      facts.add(RankingText.percent(row.otherHarm().late()) + " of messages are late");
     }
     if (row.otherHarm().lost() > 0) {
       facts.add(RankingText.lostMessages(row));
@@ -113,6 +121,24 @@ public final class BestSentences {
       facts.add(properties(row.unknown()) + " could not be judged");
     }
     return String.join("; ", facts);
+  }
+
+  private static double failedShare(Ranked ranked) {
+    return Objects.requireNonNullElse(ranked.point().failedShare(), 0.0);
+  }
+
+  /**
+   * Whether a kind of harm puts the best before the worst, although no fewer of its requests fail.
+   */
+  private boolean decides(ToDoubleFunction<Ranking.Row> harm) {
+    Ranking.Row first = best.first().row();
+    Ranking.Row last = best.last().row();
+    return failedShare(best.first()) >= failedShare(best.last())
+        && harm.applyAsDouble(first) < harm.applyAsDouble(last)
+        && Lead.of(first, last)
+            .map(Lead::criterion)
+            .filter(by -> by == Lead.Criterion.HARM || by == Lead.Criterion.UNSERVED)
+            .isPresent();
   }
 
   /** The time with a violation, where nothing else sets the best apart from the worst. */

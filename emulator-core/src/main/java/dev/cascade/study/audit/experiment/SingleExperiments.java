@@ -50,7 +50,7 @@ public final class SingleExperiments {
         notTried.add(
             "Faults of %s: a single balancer without a zone before a cluster is taken for the cloud's."
                 .formatted(part.name()));
-      } else {
+      } else if (outline.loads().stream().noneMatch(load -> load.caller().equals(part.name()))) {
         add(part);
       }
     }
