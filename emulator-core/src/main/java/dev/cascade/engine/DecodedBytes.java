@@ -13,6 +13,9 @@ public interface DecodedBytes {
    */
   @Nullable String route();
 
+  /** Whether its connection carries TLS or HTTP/2, so that it may be a request for any path. */
+  boolean hidesPaths();
+
   Slice slice();
 
   /**

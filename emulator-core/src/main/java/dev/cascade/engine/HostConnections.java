@@ -2,8 +2,8 @@ package dev.cascade.engine;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.EphemeralPorts;
-import dev.cascade.node.Hangup;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.node.internal.Hangup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -8,12 +8,13 @@ import dev.cascade.engine.census.Tally;
 import dev.cascade.node.Address;
 import dev.cascade.node.Fallible;
 import dev.cascade.node.Fin;
-import dev.cascade.node.Hangup;
+import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WireRequest;
+import dev.cascade.node.internal.Hangup;
 import dev.cascade.time.Event;
 import java.time.Duration;
 import java.util.List;
@@ -163,7 +164,7 @@ final class OpenRequest {
       case REFUSED -> end(new Outcome.Refused(), notice.cause());
       case RESET -> end(new Outcome.Reset(), notice.cause());
       case CONNECTED -> connected();
-      case UNANSWERED -> sendAgain(isConnected());
+      case UNANSWERED -> unanswered();
       case SYN_DROPPED -> {
         state = state == Segment.Kind.SHARED ? Segment.Kind.SYN : state;
         sendAgain(true);
@@ -173,6 +174,20 @@ final class OpenRequest {
         halfOpenUntilNanos = sentNanos + TcpTimers.HALF_OPEN_NANOS;
         sendAgain(true);
       }
+    }
+  }
+
+  /** Whether a JVM program sends it on a connection whose handshake was a request of its own. */
+  boolean isOnProgramSocket() {
+    return client.isKernel && (purpose == Purpose.REQUEST || request instanceof KeepaliveProbe);
+  }
+
+  private void unanswered() {
+    if (!isOnProgramSocket()) {
+      sendAgain(isConnected());
+    } else if (purpose == Purpose.REQUEST) { // the socket repeats its probes itself
+      connected();
+      sendAgain(true);
     }
   }
 
@@ -188,6 +203,14 @@ final class OpenRequest {
       long at =
           inSteps ? host.shard().transport().expiryNanos(host, sentNanos, wait) : sentNanos + wait;
       host.shard().schedule(host, retransmit, Math.max(at, host.nowNanos()));
+    } else if (isOnProgramSocket() && !retransmit.isQueued()) { // ETIMEDOUT
+      long last = TcpTimers.dataWaitNanos(TcpTimers.RESENDS, 0);
+      long at =
+          Math.min(
+              timedOut.timeNanos(), host.shard().transport().expiryNanos(host, sentNanos, last));
+      timeout = Duration.ofNanos(at - startNanos);
+      host.shard().cancel(timedOut);
+      timeOutAfter(Duration.ofNanos(at - host.nowNanos()));
     }
   }
 

@@ -31,6 +31,7 @@ import dev.cascade.node.ReplyTo;
 import dev.cascade.node.Slowdown;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
+import dev.cascade.node.internal.ProgramEnv;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.List;
@@ -49,7 +50,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.jspecify.annotations.Nullable;
 
 /** The world as one process sees it, made of its shard and its host. */
-final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel {
+final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, ProgramEnv {
   /**
    * About what idle Consul and etcd use; with more they miss no heartbeat
    * (docs/evidence/real-programs.md).

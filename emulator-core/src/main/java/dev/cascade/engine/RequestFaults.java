@@ -106,8 +106,10 @@ final class RequestFaults {
 
   /** Ends the run if an error or a delay is aimed at these bytes, which it cannot affect. */
   void refuseBetweenPrograms(ProcessQueue kernel, Message message) {
-    String route =
-        !byStep.isEmpty() && message.payload instanceof DecodedBytes bytes ? bytes.route() : null;
+    if (byStep.isEmpty() || !(message.payload instanceof DecodedBytes bytes)) {
+      return;
+    }
+    String route = bytes.route();
     if (route == null) {
       return;
     }
@@ -120,7 +122,7 @@ final class RequestFaults {
           && affected.getOrDefault(one.step(), 0L) < fault.count()
           && hop.leads(fault.callers(), fault.servers())
           && (route.isEmpty()
-              ? path == null && !caller.equals(hop.to().host().entry())
+              ? (path == null || bytes.hidesPaths()) && !caller.equals(hop.to().host().entry())
               : path == null || PathPattern.matches(path, route))) {
         shard
             .guard()

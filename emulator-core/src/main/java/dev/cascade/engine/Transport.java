@@ -10,7 +10,6 @@ import dev.cascade.network.Network;
 import dev.cascade.node.Address;
 import dev.cascade.node.Fin;
 import dev.cascade.node.Handshake;
-import dev.cascade.node.Hangup;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.node.LingeringClose;
@@ -21,6 +20,7 @@ import dev.cascade.node.RealClients;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
+import dev.cascade.node.internal.Hangup;
 import dev.cascade.time.Event;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -302,7 +302,9 @@ final class Transport {
       }
       case REJECTED -> {
         shard.ledger().dropAtSender(host, message, "rejected");
-        if (message.kind == Message.Kind.REQUEST && message.connection != null) {
+        if (message.kind == Message.Kind.REQUEST
+            && message.connection != null
+            && !isOnProgramSocket(host, message.connection)) {
           // Assume that the rejecting router is at the far end: a full round trip.
           notifyRejected(host, message.connection, message, 2 * fate.delayNanos());
         } else {
@@ -310,6 +312,11 @@ final class Transport {
         }
       }
     }
+  }
+
+  private static boolean isOnProgramSocket(HostRuntime host, ReplyTo connection) {
+    OpenRequest open = host.connections().find(connection.connection());
+    return open != null && open.connection().equals(connection) && open.isOnProgramSocket();
   }
 
   private void carry(HostRuntime host, Message message, long delayNanos) {

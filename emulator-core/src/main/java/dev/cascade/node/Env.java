@@ -4,7 +4,6 @@ import dev.cascade.history.Invocation;
 import dev.cascade.history.SequentialOperation;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -225,17 +224,6 @@ public interface Env<C> {
    */
   default long closesAtNanos(ReplyTo connection) {
     return Long.MAX_VALUE;
-  }
-
-  /**
-   * Runs a listener at the {@link Hangup} of a request that this process has yet to answer, or at
-   * once if that has come. It may run outside any turn, and should only tell an actor.
-   */
-  default void onHangup(ReplyTo connection, Runnable listener) {}
-
-  /** The processes that run JVM programs, on all hosts. */
-  default List<Address> jvmPrograms() {
-    return List.of();
   }
 
   /** Counts a message that a queue inside this process dropped, with the given reason. */

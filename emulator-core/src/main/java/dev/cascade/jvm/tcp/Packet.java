@@ -1,5 +1,6 @@
 package dev.cascade.jvm.tcp;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.cascade.engine.DecodedBytes;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
@@ -63,7 +64,14 @@ public sealed interface Packet extends WireMessage {
    * @param starts the number of messages that start in it
    */
   record Segment(
-      End to, Address from, long number, Part part, String bytes, Label frame, int starts)
+      End to,
+      Address from,
+      long number,
+      Part part,
+      String bytes,
+      Label frame,
+      int starts,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidesPaths)
       implements Connected, DecodedBytes {
     private static final Pattern REQUEST_LINE = Pattern.compile("[A-Z]++ /[^?\\s]*+");
 

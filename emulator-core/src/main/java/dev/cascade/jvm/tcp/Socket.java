@@ -40,6 +40,12 @@ public final class Socket {
   /** The time for which the end that closed first keeps its port (TCP_TIMEWAIT_LEN). */
   private static final long TIME_WAIT_NANOS = 60_000_000_000L;
 
+  /** The first bytes of a TLS client (RFC 8446, 5.1). */
+  private static final String TLS_HELLO = "\026\003";
+
+  /** The first bytes of an HTTP/2 client, also after an upgrade (RFC 9113, 3.4). */
+  private static final String HTTP2_PREFACE = "PRI * ";
+
   /** The reasons for which a connection breaks. */
   public enum Failure {
     REFUSED("Connection refused"),
@@ -95,6 +101,7 @@ public final class Socket {
   private boolean hasClosedFirst;
   private boolean isClosed;
   private boolean isPeerFull;
+  private boolean hidesPaths;
   private @Nullable Failure error;
 
   Socket(Kernel kernel, End end, Address peer) {
@@ -151,7 +158,8 @@ public final class Socket {
             Part.DATA,
             last.bytes() + bytes,
             last.frame().followedBy(label),
-            last.starts() + startsOf(bytes, label)));
+            last.starts() + startsOf(bytes, label),
+            hidesPaths));
     return true;
   }
 
@@ -161,16 +169,25 @@ public final class Socket {
 
   /** Returns the segment that a write would send. */
   public Segment segment(Part part, String bytes, Label label) {
-    return new Segment(end.other(), kernel.self(), written, part, bytes, label, 0);
+    return new Segment(end.other(), kernel.self(), written, part, bytes, label, 0, hidesPaths);
   }
 
   public void write(Part part, String bytes, Label label) {
     if (error == null && !hasSentFin) {
       hasSentFin = part == Part.FIN;
+      hidesPaths |=
+          (written == 0 && bytes.startsWith(TLS_HELLO)) || bytes.startsWith(HTTP2_PREFACE);
       unconfirmedBytes += bytes.length();
       unsent.add(
           new Segment(
-              end.other(), kernel.self(), written, part, bytes, label, startsOf(bytes, label)));
+              end.other(),
+              kernel.self(),
+              written,
+              part,
+              bytes,
+              label,
+              startsOf(bytes, label),
+              hidesPaths));
       written++;
       transmit();
     }
@@ -338,7 +355,9 @@ public final class Socket {
 
   /** Asks the peer whether it still knows the connection. */
   public void probe() {
-    kernel.send(peer, new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, 0));
+    kernel.send(
+        peer,
+        new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, 0, hidesPaths));
   }
 
   public void shutdownOutput() {

@@ -1,5 +1,6 @@
 package dev.cascade.models.alarms;
 
+import dev.cascade.models.discovery.ProgramStart;
 import dev.cascade.models.http.HttpChecker;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
@@ -34,6 +35,7 @@ final class Monitor extends HttpChecker<Monitor.CheckDue, Monitor.Checked> {
   private final List<Alarm> alarms = new ArrayList<>();
   private final Metrics.Gauge firing;
   private final Metrics.Counter fired;
+  private final ProgramStart.Gate<Command> programs;
   private int firingNow;
 
   private Monitor(
@@ -44,6 +46,7 @@ final class Monitor extends HttpChecker<Monitor.CheckDue, Monitor.Checked> {
       List<Address> targets) {
     super(env, CheckDue.class, Checked.class);
     this.timers = timers;
+    this.programs = new ProgramStart.Gate<>(env);
     this.config = config;
     this.monitor = monitor;
     this.targets = List.copyOf(targets);
@@ -70,6 +73,9 @@ final class Monitor extends HttpChecker<Monitor.CheckDue, Monitor.Checked> {
 
   @Override
   protected Behavior<Command> onDue(CheckDue due) {
+    if (programs.defers(due)) {
+      return this;
+    }
     checkAfter(due.target(), config.interval());
     check(
         targets.get(due.target()),

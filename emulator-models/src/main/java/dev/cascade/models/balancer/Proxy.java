@@ -19,7 +19,6 @@ import dev.cascade.models.limit.Take;
 import dev.cascade.node.Address;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
-import dev.cascade.node.Hangup;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Overflow;
 import dev.cascade.node.ProcessSpec;
@@ -27,6 +26,8 @@ import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.Site;
 import dev.cascade.node.WireMessage;
+import dev.cascade.node.internal.Hangup;
+import dev.cascade.node.internal.ProgramEnv;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -274,7 +275,7 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
               env.serving());
       if (lane.rules().abortOnClose() && request.deadlineNanos() == HttpRequest.UNKNOWN) {
         ActorRef<WireMessage> self = getContext().getSelf();
-        env.onHangup(request.replyTo(), () -> self.tell(new ClientLeft(exchange)));
+        ((ProgramEnv) env).onHangup(request.replyTo(), () -> self.tell(new ClientLeft(exchange)));
       }
       if (lane.guard() == null) {
         forwarder.arrived(exchange);

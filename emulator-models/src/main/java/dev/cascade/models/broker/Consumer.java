@@ -1,5 +1,6 @@
 package dev.cascade.models.broker;
 
+import dev.cascade.models.discovery.ProgramStart;
 import dev.cascade.models.heartbeat.Heartbeats;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
@@ -81,7 +82,9 @@ final class Consumer extends AbstractBehavior<WireMessage> {
     /** The coordinator has answered no heartbeat for a session's timeout. */
     SILENCE,
     /** The member has left its group. */
-    STOP
+    STOP,
+    /** JVM programs have started. */
+    PROGRAMS_READY
   }
 
   /** A record. */
@@ -109,6 +112,7 @@ final class Consumer extends AbstractBehavior<WireMessage> {
   private static final int MAX_IN_FLIGHT = 100;
 
   private final Env<WireMessage> env;
+  private final ProgramStart.Gate<WireMessage> programs;
   private final TimerScheduler<WireMessage> timers;
   private final ConsumerConfig config;
   private final String group;
@@ -147,6 +151,7 @@ final class Consumer extends AbstractBehavior<WireMessage> {
       Heartbeats.charge(env, Beat.class);
     }
     this.env = env;
+    this.programs = new ProgramStart.Gate<>(env);
     this.timers = timers;
     this.config = config;
     this.group = config.groupOf(name);
@@ -387,7 +392,8 @@ final class Consumer extends AbstractBehavior<WireMessage> {
         && env.nowNanos() - lastCommitNanos >= config.autoCommitInterval().toNanos()) {
       commit(false);
     }
-    while (!buffer.isEmpty() && batch.size() < config.maxPollRecords()) {
+    boolean isHeld = programs.defers(Due.PROGRAMS_READY); // it still fetches, to fix its position
+    while (!isHeld && !buffer.isEmpty() && batch.size() < config.maxPollRecords()) {
       batch.add(buffer.remove());
     }
     state = batch.isEmpty() ? State.WAITING : State.PROCESSING;
@@ -463,6 +469,11 @@ final class Consumer extends AbstractBehavior<WireMessage> {
       case POLL -> poll();
       case POLL_LIMIT -> checkPollInterval();
       case SILENCE -> onSilence();
+      case PROGRAMS_READY -> {
+        if (state == State.WAITING) {
+          poll();
+        }
+      }
       case STOP -> {}
     }
     return due == Due.STOP ? Behaviors.stopped() : this;

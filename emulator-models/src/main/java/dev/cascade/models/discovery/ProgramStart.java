@@ -5,9 +5,13 @@ import dev.cascade.node.Caption;
 import dev.cascade.node.Env;
 import dev.cascade.node.Observation;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.internal.ProgramEnv;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -29,6 +33,33 @@ public final class ProgramStart {
     }
   }
 
+  /** Holds back the messages by which an actor begins work of its own. */
+  public static final class Gate<C> {
+    private final Set<C> deferred = new LinkedHashSet<>(0);
+    private boolean isClosed;
+
+    public Gate(Env<C> env) {
+      ActorRef<C> owner = env.context().getSelf();
+      isClosed =
+          await(
+              env,
+              () -> {
+                isClosed = false;
+                deferred.forEach(owner::tell);
+              });
+    }
+
+    /**
+     * Whether programs still start. If so, the actor gets the message afterwards, equal ones once.
+     */
+    public boolean defers(C due) {
+      if (isClosed) {
+        deferred.add(due);
+      }
+      return isClosed;
+    }
+  }
+
   private enum PollDue {
     INSTANCE
   }
@@ -37,10 +68,14 @@ public final class ProgramStart {
   private final Runnable whenReady;
   private final Map<Address, Integer> unanswered = new TreeMap<>();
 
+  /** Whether the start may be long over, as no program has said otherwise; it then waits less. */
+  private boolean isLate;
+
   private ProgramStart(Env<Object> env, Runnable whenReady) {
     this.env = env;
     this.whenReady = whenReady;
-    env.jvmPrograms().forEach(program -> unanswered.put(program, 0));
+    this.isLate = env.monotonicNanos() > 0;
+    ((ProgramEnv) env).jvmPrograms().forEach(program -> unanswered.put(program, 0));
   }
 
   /**
@@ -50,7 +85,7 @@ public final class ProgramStart {
    * @return false if there is nothing to wait for; the callback then never runs
    */
   public static boolean await(Env<?> parent, Runnable whenReady) {
-    if (parent.monotonicNanos() > 0 || parent.jvmPrograms().isEmpty()) {
+    if (((ProgramEnv) parent).jvmPrograms().isEmpty()) {
       return false;
     }
     parent.spawn(
@@ -69,15 +104,20 @@ public final class ProgramStart {
     if (message instanceof Probe answer) {
       unanswered.computeIfPresent(
           answer.from(), (program, count) -> answer.isStarting() ? 0 : null);
-      return Behaviors.same();
+      isLate &= !answer.isStarting();
+      return isLate && unanswered.isEmpty() ? finish() : Behaviors.same();
     }
-    unanswered.values().removeIf(count -> count == UNANSWERED_MAX);
+    unanswered.values().removeIf(count -> count == (isLate ? 1 : UNANSWERED_MAX));
     if (unanswered.isEmpty()) {
-      whenReady.run();
-      return Behaviors.stopped();
+      return finish();
     }
     unanswered.replaceAll((program, count) -> count + 1);
     unanswered.keySet().forEach(program -> env.send(program, new Probe(env.self(), false)));
     return Behaviors.same();
+  }
+
+  private Behavior<Object> finish() {
+    whenReady.run();
+    return Behaviors.stopped();
   }
 }

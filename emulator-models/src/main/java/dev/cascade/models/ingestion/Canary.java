@@ -1,5 +1,6 @@
 package dev.cascade.models.ingestion;
 
+import dev.cascade.models.discovery.ProgramStart;
 import dev.cascade.models.http.Ending;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.node.Address;
@@ -50,6 +51,7 @@ final class Canary extends AbstractBehavior<Canary.Command> implements SendBuffe
               "canary"));
 
   private final Env<Command> env;
+  private final ProgramStart.Gate<Command> programs;
   private final CanaryConfig config;
   private final List<Address> targets;
   private final List<SendBuffer<Command>> outboxes = new ArrayList<>();
@@ -64,6 +66,7 @@ final class Canary extends AbstractBehavior<Canary.Command> implements SendBuffe
       List<Address> targets) {
     super(env.context());
     this.env = env;
+    this.programs = new ProgramStart.Gate<>(env);
     this.config = config;
     this.targets = targets;
     for (Address target : targets) {
@@ -100,6 +103,9 @@ final class Canary extends AbstractBehavior<Canary.Command> implements SendBuffe
   }
 
   private Behavior<Command> onRoundDue() {
+    if (programs.defers(RoundDue.INSTANCE)) {
+      return this;
+    }
     for (int i = 0; i < targets.size(); i++) {
       int address = i;
       env.request(

@@ -1,5 +1,6 @@
 package dev.cascade.models.ingestion;
 
+import dev.cascade.models.discovery.ProgramStart;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.MetricInfo;
@@ -48,6 +49,7 @@ final class Sender extends AbstractBehavior<Sender.Command> implements SendBuffe
               "sender"));
 
   private final Env<Command> env;
+  private final ProgramStart.Gate<Command> programs;
   private final SenderConfig config;
   private final Address target;
   private final int hosts;
@@ -67,6 +69,7 @@ final class Sender extends AbstractBehavior<Sender.Command> implements SendBuffe
       int hosts) {
     super(env.context());
     this.env = env;
+    this.programs = new ProgramStart.Gate<>(env);
     this.config = config;
     this.target = target;
     this.hosts = hosts;
@@ -105,6 +108,9 @@ final class Sender extends AbstractBehavior<Sender.Command> implements SendBuffe
   }
 
   private Behavior<Command> onFlushDue() {
+    if (programs.defers(FlushDue.INSTANCE)) {
+      return this;
+    }
     double made = rest + config.rate().perSecond() * config.flushEvery().toNanos() / 1e9 / hosts;
     int points = (int) made;
     rest = made - points;

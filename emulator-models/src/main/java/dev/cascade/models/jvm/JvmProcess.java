@@ -81,6 +81,7 @@ final class JvmProcess implements GuestJvm.Observer {
   private final ProgramLife life;
   private final Timers timers;
   private final StartOrder startOrder;
+  private final boolean isFirstBoot;
   private Phase phase = Phase.WAITING;
   private @Nullable Launcher launcher;
   private @Nullable RestartOrder order;
@@ -94,6 +95,7 @@ final class JvmProcess implements GuestJvm.Observer {
     this.costs = new JvmCosts(env, config);
     this.timers = new Timers(env);
     this.startOrder = new StartOrder(env, timers, awaited);
+    this.isFirstBoot = env.monotonicNanos() == 0;
   }
 
   static ProcessSpec<Object> spec(JvmConfig config, JvmModel model, List<Address> awaited) {
@@ -123,7 +125,7 @@ final class JvmProcess implements GuestJvm.Observer {
       if (delay >= 0) { // a second start would report effects again
         timers.after(delay, this::start);
       }
-    } else if (env.monotonicNanos() == 0) {
+    } else if (isFirstBoot) {
       awaitSign();
       startOrder.await(
           life,
@@ -186,7 +188,8 @@ final class JvmProcess implements GuestJvm.Observer {
     } else if (message instanceof StartOrder.Probe probe) {
       startOrder.handle(probe, life);
     } else if (message instanceof ProgramStart.Probe probe) {
-      env.send(probe.from(), new ProgramStart.Probe(env.self(), life.isStartingUp()));
+      env.send(
+          probe.from(), new ProgramStart.Probe(env.self(), isFirstBoot && life.isStartingUp()));
     } else if (message instanceof RestartOrder restart) {
       restart(restart);
     } else if (message instanceof WireRequest request) {

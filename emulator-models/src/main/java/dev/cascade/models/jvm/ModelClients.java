@@ -18,6 +18,7 @@ import dev.cascade.node.MetricInfo;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WireMessage;
+import dev.cascade.node.internal.ProgramEnv;
 import dev.cascade.port.HttpCodec;
 import java.net.ProtocolException;
 import java.util.LinkedHashMap;
@@ -202,7 +203,7 @@ final class ModelClients {
       open = carrier;
       if (kept == null) {
         ActorRef<Object> kernel = env.context().getSelf();
-        env.onHangup(carrier.replyTo(), () -> kernel.tell(new Step(this::leave)));
+        ((ProgramEnv) env).onHangup(carrier.replyTo(), () -> kernel.tell(new Step(this::leave)));
       }
     }
 

@@ -15,13 +15,13 @@ import dev.cascade.models.http.KeptRequest;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Handshake;
-import dev.cascade.node.Hangup;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
+import dev.cascade.node.internal.Hangup;
 import dev.cascade.port.HttpCodec;
 import java.net.ProtocolException;
 import java.time.Duration;
@@ -90,7 +90,7 @@ final class ModelConnection {
   }
 
   /**
-   * Sends a request. Without a reply, it resets the program's connection or refuses its connect.
+   * Sends a request. Without a reply, it breaks the program's connection or refuses its connect.
    */
   private void ask(
       Purpose purpose, Function<ReplyTo, WireRequest> request, Consumer<WireMessage> onReply) {
@@ -124,6 +124,9 @@ final class ModelConnection {
     }
     if (outcome instanceof Outcome.Reply reply) {
       onReply.accept(reply.message());
+    } else if (outcome instanceof Outcome.TimedOut) {
+      program.fail(Socket.Failure.TIMED_OUT);
+      close();
     } else {
       reset();
     }

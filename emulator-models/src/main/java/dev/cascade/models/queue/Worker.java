@@ -1,5 +1,6 @@
 package dev.cascade.models.queue;
 
+import dev.cascade.models.discovery.ProgramStart;
 import dev.cascade.models.discovery.Upstream;
 import dev.cascade.models.heartbeat.Heartbeats;
 import dev.cascade.models.http.HttpRequest;
@@ -71,6 +72,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
   }
 
   private final Env<WireMessage> env;
+  private final ProgramStart.Gate<WireMessage> programs;
   private final TimerScheduler<WireMessage> timers;
   private final String name;
   private final WorkerConfig config;
@@ -101,6 +103,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
       Heartbeats.charge(env, ReplyTo.class, Wire.Delivery.class);
     }
     this.env = env;
+    this.programs = new ProgramStart.Gate<>(env);
     this.timers = timers;
     this.name = name;
     this.config = config;
@@ -146,7 +149,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
 
   private void poll() {
     int room = config.places() - held;
-    if (isPolling || isFinishing || room == 0) {
+    if (isPolling || isFinishing || room == 0 || programs.defers(PollDue.INSTANCE)) {
       return;
     }
     isPolling = true;

@@ -1,5 +1,6 @@
 package dev.cascade.models.service;
 
+import dev.cascade.models.discovery.ProgramStart;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.limit.NamedLimits;
@@ -45,6 +46,7 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
   private record Free(ActorRef<Cost> thread, HttpResponse result) implements Command {}
 
   private final Env<Command> env;
+  private final ProgramStart.Gate<Command> programs;
   private final Job job;
   private final Address server;
   private final Handler handler;
@@ -67,6 +69,7 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
       Handler handler) {
     super(env.context());
     this.env = env;
+    this.programs = new ProgramStart.Gate<>(env);
     this.job = job;
     Holder holder = new Holder(service, Holder.Kind.JOB, job.name());
     env.worksFor(holder);
@@ -147,6 +150,9 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
   }
 
   private Behavior<Command> onDue(Due due) {
+    if ((job.extras().path() != null || !job.extras().calls().isEmpty()) && programs.defers(due)) {
+      return this;
+    }
     if (free.isEmpty() && threads == job.maxConcurrency()) {
       skipped.increment();
       return this;

@@ -133,6 +133,21 @@ final class BridgePrograms {
     }
   }
 
+  /** Connects within a second, writes three seconds later, and reads without a timeout. */
+  static void patientClient() throws Exception {
+    long start = System.nanoTime();
+    try (Socket socket = new Socket("api", 80)) {
+      Thread.sleep(3000);
+      socket.getOutputStream().write(given());
+      result(new String(socket.getInputStream().readNBytes(12), UTF_8));
+    } catch (IOException failed) {
+      result(
+          failed.getMessage()
+              + " after "
+              + TimeUnit.NANOSECONDS.toMinutes(System.nanoTime() - start));
+    }
+  }
+
   static void probingClient() throws Exception {
     Thread.sleep(1000);
     try (Socket socket = new Socket("api", PORT)) {

@@ -7,9 +7,14 @@ import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.metrics.CounterSeries;
+import dev.cascade.models.alarms.MonitorModel;
 import dev.cascade.models.balancer.BalancerModel;
+import dev.cascade.models.broker.BrokerModel;
+import dev.cascade.models.broker.ConsumerModel;
 import dev.cascade.models.code.JavaCode;
 import dev.cascade.models.load.LoadModel;
+import dev.cascade.models.queue.WorkQueueModel;
+import dev.cascade.models.queue.WorkerModel;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.node.Model;
 import dev.cascade.run.Emulation;
@@ -84,7 +89,11 @@ class BridgeScenarioTest {
 
   /** Takes steps such as {@code 5 crash app-1, duration: 2s}; {@code 3 x2} sends two requests. */
   private static Emulation emulation(String steps, TopologyEntry<?>... entries) {
-    ScenarioBuilder scenario = Scenario.named("bridge").duration(Duration.ofSeconds(20));
+    return emulation(Duration.ofSeconds(20), steps, entries);
+  }
+
+  private static Emulation emulation(Duration length, String steps, TopologyEntry<?>... entries) {
+    ScenarioBuilder scenario = Scenario.named("bridge").duration(length);
     for (TopologyEntry<?> entry : entries) {
       scenario = scenario.entry(entry);
     }
@@ -398,6 +407,56 @@ class BridgeScenarioTest {
   }
 
   @Test
+  void otherCallersWaitForThePort() {
+    String calls = "cpu: 1ms, calls: [{target: app, timeout: 1s, path: /%s}]";
+    RunResult run =
+        runOnAnyShards(
+            "1 x1; 4 send writers, count: 1",
+            app(1, "lateServer").entry(),
+            users("target: queue, path: /"),
+            entry("queue", new WorkQueueModel(), ""),
+            entry(
+                "worker",
+                new WorkerModel(),
+                "queue: queue, threads: 1, " + calls.replace("%s", "worker")),
+            entry(
+                "writers",
+                new LoadModel(),
+                "executor: constant-arrival-rate, rate: 0/s, target: kafka, path: /t"),
+            entry("kafka", new BrokerModel(), "topics: [{name: t, partitions: 1}]"),
+            entry(
+                "consumer",
+                new ConsumerModel(),
+                "broker: kafka, topic: t, " + calls.replace("%s", "consumer")),
+            entry(
+                "monitor",
+                new MonitorModel(),
+                "targets: [app], path: /monitor, interval: 2s, timeout: 1s"),
+            oneThread(
+                "cron",
+                "endpoints: [{path: /, cpu: 1ms}], jobs: [{name: j, every: 1h, initialDelay: 1s, "
+                    + calls.replace("%s", "job")
+                    + "}]"));
+    assertThat(results(run))
+        .map(line -> line.split(" ", -1)[1])
+        .containsOnly("/worker", "/consumer", "/monitor", "/job");
+    assertThat(run.recording().messages().dropped().keySet())
+        .extracting(drop -> drop.reason())
+        .doesNotContain("no-listener");
+  }
+
+  @Test
+  void balancerThatStartsLateWaitsToo() {
+    RunResult run =
+        run(
+            "0.5 crash proxy-1, duration: 1s",
+            app(1, "lateServer").entry(),
+            entry("proxy", new BalancerModel(), "target: app, healthCheck: {}, preset: haproxy"),
+            load("target: proxy, executor: constant-arrival-rate, rate: 3/s"));
+    assertThat(outcomes(run, ENDED)).matches("success=\\d+");
+  }
+
+  @Test
   void loadDoesNotWaitForAProgramThatAStepHasStopped() {
     assertThat(
             outcomes(
@@ -471,6 +530,8 @@ class BridgeScenarioTest {
     "'pause %s, duration: 7s', end",
     "'partition %s, duration: 2s', end",
     "partition %s, Connection timed out",
+    "'partition %s, cut: refuse, duration: 2s', end",
+    "'partition %s, cut: refuse', Connection timed out",
     "crash %s, Connection timed out",
     "'crash %s, duration: 1s', Connection reset"
   })
@@ -516,6 +577,40 @@ class BridgeScenarioTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({"'\026\003\001hello', true", "PRI * HTTP/2.0~~SM~~, true", "*1~$4~PING~, false"})
+  void refusesAFaultWhosePathMayBeHidden(String bytes, boolean isRefused) {
+    Emulation emulation =
+        emulation(
+            "0.5 error api, path: /a",
+            program("api", 1, "probingServer").httpPort(BridgePrograms.PORT).entry(),
+            program("client", 1, "probingClient").property("bytes", bytes).entry());
+    if (isRefused) {
+      assertRefused(emulation, "cannot affect the requests of (client)");
+    } else {
+      assertThat(emulation.run().end().failure()).isNull();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "partition api-1, Connection timed out after 1[56]",
+    "crash api-1, Connection timed out after 1[56]",
+    "'partition api-1, duration: 100s', HTTP/1.1 200",
+    "'partition api-1, cut: refuse, duration: 5s', HTTP/1.1 200"
+  })
+  void lostRequestIsSentAgainFor15Minutes(String fault, String seen) {
+    for (String reuse : List.of("", ", keepAliveTimeout: 1h")) {
+      Emulation emulation =
+          emulation(
+              Duration.ofMinutes(17),
+              "2 " + fault,
+              oneThread("api", "endpoints: [{path: /, cpu: 1ms}]" + reuse),
+              program("client", 1, "patientClient").property("bytes", "GET / HTTP/1.1~~").entry());
+      assertThat(results(emulation.run())).as(reuse).singleElement().asString().matches(seen);
+    }
+  }
+
   @Test
   void refusesAHostThatModelsWouldNotKnow() {
     assertRefused(
@@ -554,6 +649,7 @@ class BridgeScenarioTest {
         .contains(
             "Faults of the calls of app: an audit does not know a JVM program's calls.",
             "Faults of api: no model's call leads there or from there.");
+    assertThat(system.experiments().only(List.of("users"))).isEmpty();
   }
 
   @Test
