@@ -1,6 +1,7 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.copy.Copied;
@@ -316,6 +317,14 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
     } else if (bill != null) {
       bill.onHangup = listener;
     }
+  }
+
+  @Override
+  public boolean awaitsLastCheck() {
+    return !shard.machines().kernels.isEmpty()
+        && isEnding()
+        && shard.inspection().scrutiny().invariants().stream()
+            .anyMatch(one -> one.condition() instanceof LastCheck.Assertions);
   }
 
   @Override

@@ -519,9 +519,16 @@ final class Transport {
     }
   }
 
-  /** Sends a reply or a FIN again, for as long as Linux does for a socket that has been closed. */
+  /**
+   * Sends a reply or a FIN again, for as long as Linux does for a socket that has been closed. A
+   * JVM program may have no timeout, so its reply gets the time of an open one.
+   */
   private void resend(HostRuntime here, Message reply) {
-    if (reply.resent >= TcpTimers.ORPHAN_RESENDS
+    boolean isForProgram =
+        reply.kind == Message.Kind.REPLY
+            && !shard.machines().kernels.isEmpty()
+            && shard.machines().kernels.containsKey(peer(reply.to()).host().entry());
+    if (reply.resent >= (isForProgram ? TcpTimers.RESENDS : TcpTimers.ORPHAN_RESENDS)
         || reply.from == null
         || reply.from.hostKey() != here.key()) {
       shard.work().fell(reply, WorkCounts.End.LOST);

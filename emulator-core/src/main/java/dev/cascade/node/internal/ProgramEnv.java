@@ -14,4 +14,7 @@ public interface ProgramEnv {
 
   /** The processes that run JVM programs, on all hosts. */
   List<Address> jvmPrograms();
+
+  /** Whether the system should come to rest now, as a last check follows. */
+  boolean awaitsLastCheck();
 }

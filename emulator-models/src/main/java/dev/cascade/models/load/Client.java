@@ -20,6 +20,7 @@ import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.RoundRobin;
 import dev.cascade.node.WireMessage;
+import dev.cascade.node.internal.ProgramEnv;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
 import java.util.List;
@@ -479,6 +480,9 @@ final class Client extends AbstractBehavior<Client.Command> {
   // ---- request lifecycle
 
   private void begin(int user) {
+    if (((ProgramEnv) env).awaitsLastCheck()) {
+      return;
+    }
     open++;
     retrier.requested();
     long key = keys == null ? HttpRequest.UNKNOWN : keys.draw(keysRandom);

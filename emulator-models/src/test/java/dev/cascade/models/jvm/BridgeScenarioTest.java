@@ -612,6 +612,33 @@ class BridgeScenarioTest {
   }
 
   @Test
+  void lostAnswerOutlastsALongPartition() {
+    Emulation emulation =
+        emulation(
+            Duration.ofMinutes(5),
+            "9 partition api-1, duration: 100s",
+            oneThread("api", "endpoints: [{path: /, cpu: 10s}], keepAliveTimeout: 1h"),
+            program("client", 1, "patientClient").property("bytes", "GET / HTTP/1.1~~").entry());
+
+    assertThat(results(emulation.run())).containsExactly("HTTP/1.1 200");
+  }
+
+  /** The clients' end begins at 18 s. */
+  @Test
+  void loadStopsOnlyBeforeALastCheck() {
+    TopologyEntry<?> app = app(1, "server").entry();
+    TopologyEntry<?> users = users("target: app, path: /");
+    TopologyEntry<?> audit =
+        JvmProgram.of("audit", 1)
+            .main(MessageCheckScenarioTest.Reporter.class)
+            .asLastCheck()
+            .entry();
+
+    assertThat(outcomes(run("17 x1; 18.5 x1", app, users), ENDED)).isEqualTo("success=2");
+    assertThat(outcomes(run("17 x1; 18.5 x1", app, users, audit), ENDED)).isEqualTo("success=1");
+  }
+
+  @Test
   void refusesAHostThatModelsWouldNotKnow() {
     assertRefused(
         emulation("3 join app", app(1, "server").entry(), users("target: app, path: /")),
