@@ -5,6 +5,9 @@ import dev.cascade.jvm.hook.JdkStatics;
 import dev.cascade.jvm.hook.StaticLayout;
 import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.Statics;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
@@ -29,6 +32,11 @@ record MovedField(Field field, int slot) implements InvocationHandler {
             ? JdkStatics.slot(Type.getInternalName(field.getDeclaringClass()), field.getName())
             : layout.slot(field.getName());
     return slot == null ? null : new MovedField(field, slot);
+  }
+
+  MethodHandle getter() {
+    return Outside.get(
+        () -> MethodHandles.lookup().bind(this, "read", MethodType.methodType(Object.class)));
   }
 
   Object accessor() {

@@ -11,6 +11,7 @@ import dev.cascade.jvm.hook.StaticLayout;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.Statics;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
@@ -94,11 +95,7 @@ public final class SharingHooks {
 
   @Hook(
       at = BEFORE,
-      of = {
-        LOOKUP + "findStaticGetter",
-        LOOKUP + "findStaticSetter",
-        LOOKUP + "findStaticVarHandle"
-      })
+      of = {LOOKUP + "findStaticSetter", LOOKUP + "findStaticVarHandle"})
   public static void findHandle(Object lookup, Class<?> type, String field) {
     SharedClasses shared = SharedClasses.of(type);
     if (shared != null
@@ -114,6 +111,14 @@ public final class SharingHooks {
     if (!lookup.equals(Internals.LOOKUP)) { // with which reflection makes its accessors
       findHandle(lookup, field.getDeclaringClass(), field.getName());
     }
+  }
+
+  /** Loggers find their generated instances in this way. */
+  @Hook(at = AFTER, of = LOOKUP + "findStaticGetter")
+  public static MethodHandle getterOf(MethodHandle real, Object lookup, Class<?> type) {
+    MovedField moved =
+        isShared(type) ? MovedField.of(MethodHandles.reflectAs(Field.class, real)) : null;
+    return moved == null ? real : moved.getter().asType(real.type());
   }
 
   /** The call site would keep the constants of the first process. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.testkit.Counterexample;
 import dev.cascade.testkit.EmulationAssertions;
 import dev.cascade.testkit.FaultSearchAssert;
+import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
@@ -82,6 +83,13 @@ class SharingScenarioTest {
       System.out.println("defined");
     }
 
+    static void getter() throws Throwable {
+      MethodHandle getter =
+          MethodHandles.lookup().findStaticGetter(Apps.class, "counter", int.class);
+      counter += Driver.number();
+      System.out.println((int) getter.invokeExact());
+    }
+
     static void syntheticField() throws Exception {
       generate(Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC);
     }
@@ -127,6 +135,12 @@ class SharingScenarioTest {
     assertThat(Probes.run(app("publicField").classes(JvmConfig.Classes.SHARED)).end().failure())
         .asString()
         .containsIgnoringWhitespaces("generates different classes with one name");
+  }
+
+  @Test
+  void getterReadsTheFieldOfItsProcess() {
+    assertThat(Programs.log(app("getter").classes(JvmConfig.Classes.SHARED)))
+        .contains("app-1 8", "app-2 9");
   }
 
   @Test
