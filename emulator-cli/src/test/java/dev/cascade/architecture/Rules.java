@@ -143,7 +143,7 @@ final class Rules {
               "dev.cascade.jvm.jdk.ThreadHooks",
               "really waits for a lock that a real thread holds"),
           Map.entry(PROGRAMS + ".SelfTestProgram", "a program, whose calls are emulated"),
-          Map.entry(PROGRAMS + ".sql.Session", "part of a program, whose calls are emulated"),
+          Map.entry(PROGRAMS + ".sql.Locks", "part of a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".sql.SqlMain", "part of a program, whose calls are emulated"),
           Map.entry(CODE + ".CodeProcess", "a Random for users' code, seeded from the run's"),
           Map.entry("dev.cascade.cluster.ClusterKey", "secrets must be random"));

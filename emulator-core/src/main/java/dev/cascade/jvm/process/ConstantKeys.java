@@ -55,7 +55,7 @@ public final class ConstantKeys {
     }
     Carrier carrier = Carrier.current();
     boolean isUnderDrawn =
-        carrier != null && carrier.inside != null
+        (carrier != null && carrier.inside != null)
             ? !contains(table, new Alias(key, key.hashCode()))
             : contains(table, drawn);
     return isUnderDrawn ? drawn : key;

@@ -61,6 +61,7 @@ public final class Driver {
   }
 
   /** Ends the run without a verdict, as when a stand-in lacks a feature. It never returns. */
+  @SuppressWarnings("DoNotCallSuggester")
   public static void inconclusive(String reason) {
     throw GuestJvm.current().refuse(Objects.requireNonNull(reason), List.of());
   }

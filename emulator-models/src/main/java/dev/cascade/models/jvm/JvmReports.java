@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The events, metrics and log lines of a host's JVMs. */
@@ -42,6 +43,8 @@ final class JvmReports {
 
   /** Lines in a failure's message, and the characters of each. */
   private static final int LAST_LINES = 8;
+
+  private static final Pattern STACK_FRAME = Pattern.compile("\t+(at |\\.{3})");
 
   private static final int LAST_LENGTH = 300;
 
@@ -96,8 +99,7 @@ final class JvmReports {
       consumer.accept(PrintedLines.stamped(env.monotonicNanos(), env.host().name(), line));
     }
     if (!line.isBlank()
-        && !line.startsWith("\tat ")
-        && !line.startsWith("\t...")) { // frames would hide their cause
+        && !STACK_FRAME.matcher(line).lookingAt()) { // frames would hide their cause
       last.add(line.length() > LAST_LENGTH ? line.substring(0, LAST_LENGTH) + "..." : line);
       if (last.size() > LAST_LINES) {
         last.remove();
