@@ -26,6 +26,7 @@ import dev.cascade.study.explore.Look;
 import dev.cascade.study.explore.OutsideCheck;
 import dev.cascade.study.explore.Repeatability;
 import dev.cascade.study.explore.Search;
+import dev.cascade.study.explore.Tally;
 import dev.cascade.text.Wrapping;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 public final class FaultSearchAssert {
   /** Runs for shrinking: seconds for a small protocol. */
   private static final int SHRINK_RUNS = 1000;
+
+  private static final int RUNS_PER_LINE = 5;
 
   private final Emulation emulation;
   private final @Nullable Runner runner;
@@ -254,7 +257,9 @@ public final class FaultSearchAssert {
     List<Long> seeds = Runner.seeds(search.plain().scenario().timing().seed(), runs);
     Search.Outcome outcome =
         search.run(
-            one -> runner().followedBy(new Warnings(), on -> one.run(on, seeds, 1, tally -> {})),
+            one ->
+                runner()
+                    .followedBy(new Warnings(), on -> one.run(on, seeds, 1, this::printProgress)),
             () -> false);
     Look failed = outcome.tally().failed();
     if (failed != null) {
@@ -263,6 +268,21 @@ public final class FaultSearchAssert {
     }
     new Warnings().printAll(outcome.coverage().unused());
     return outcome;
+  }
+
+  /** A search of whole programs takes minutes, and so does the repeat of a violation. */
+  private void printProgress(Tally tally) {
+    if (!Design.runsPrograms(emulation.scenario()) || tally.failed() != null) {
+      return;
+    }
+    if (!tally.hits().isEmpty()) {
+      Wrapping.ofLines(
+              "Run %d violates \"%s\". The search now checks and shrinks it."
+                  .formatted(tally.runs(), tally.hits().get(0).hits().get(0)))
+          .forEach(System.out::println);
+    } else if (tally.runs() % RUNS_PER_LINE == 0) {
+      System.out.println("No violation in " + tally.runs() + " runs so far.");
+    }
   }
 
   /** Behaviors and invariants may share the test's fields, so by default they run in its thread. */
