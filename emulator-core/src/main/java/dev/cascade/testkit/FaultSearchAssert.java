@@ -257,9 +257,15 @@ public final class FaultSearchAssert {
     List<Long> seeds = Runner.seeds(search.plain().scenario().timing().seed(), runs);
     Search.Outcome outcome =
         search.run(
-            one ->
-                runner()
-                    .followedBy(new Warnings(), on -> one.run(on, seeds, 1, this::printProgress)),
+            one -> {
+              Search.Outcome made =
+                  runner()
+                      .followedBy(new Warnings(), on -> one.run(on, seeds, 1, this::printProgress));
+              if (made.end() == Search.End.FOUND) {
+                printProgress(made.tally());
+              }
+              return made;
+            },
             () -> false);
     Look failed = outcome.tally().failed();
     if (failed != null) {
@@ -272,7 +278,7 @@ public final class FaultSearchAssert {
 
   /** A search of whole programs takes minutes, and so does the repeat of a violation. */
   private void printProgress(Tally tally) {
-    if (!Design.runsPrograms(emulation.scenario()) || tally.failed() != null) {
+    if (!Design.runsPrograms(emulation.scenario())) {
       return;
     }
     if (!tally.hits().isEmpty()) {
