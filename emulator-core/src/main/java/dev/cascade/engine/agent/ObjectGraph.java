@@ -118,7 +118,8 @@ final class ObjectGraph {
   private static boolean isMutable(Object object) {
     Class<?> type = object.getClass();
     if (type.isArray()) {
-      return Array.getLength(object) > 0;
+      return Array.getLength(object) > 0
+          && !(object instanceof Enum<?>[]); // all EnumMaps share their keys
     } else if (isContainer(object)) {
       return Modifier.isPublic(type.getModifiers())
           && (object instanceof Collection<?>
