@@ -323,8 +323,9 @@ final class Checking {
     }
     if (watch.invariant().condition() instanceof ExplainedCondition condition) {
       return condition
-          .gap(world)
-          .map(gap -> Check.untested(name, gap))
+          .doubt(world)
+          .map(doubt -> Check.unknown(name, doubt))
+          .or(() -> condition.gap(world).map(gap -> Check.untested(name, gap)))
           .orElseGet(() -> liveness.atEnd(watch, operations.history(), condition.violation(world)));
     }
     return liveness.atEnd(watch, operations.history(), Optional.empty());

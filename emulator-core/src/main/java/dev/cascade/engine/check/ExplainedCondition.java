@@ -13,6 +13,14 @@ public interface ExplainedCondition extends Predicate<World> {
   Optional<String> gap(World world);
 
   /**
+   * Describes why these states could give a false verdict; one such run makes a search
+   * inconclusive.
+   */
+  default Optional<String> doubt(World world) {
+    return Optional.empty();
+  }
+
+  /**
    * Whether it can be false only because work is still under way. Its oldest blamed state is when
    * that began.
    */

@@ -100,7 +100,15 @@ public final class MessageCheck {
     return Optional.empty();
   }
 
-  private record NoneLost(String earlier, String later) implements ExplainedCondition {
+  /** A check for which each id must stand for one message. */
+  private interface OfIds extends ExplainedCondition {
+    @Override
+    default Optional<String> doubt(World world) {
+      return reusedId(world);
+    }
+  }
+
+  private record NoneLost(String earlier, String later) implements OfIds {
     @Override
     public Optional<String> violation(World world) {
       Set<String> arrived = places(world, later).keySet();
@@ -128,7 +136,7 @@ public final class MessageCheck {
 
     @Override
     public Optional<String> gap(World world) {
-      return absence(world, earlier).or(() -> reusedId(world));
+      return absence(world, earlier);
     }
 
     @Override
@@ -137,7 +145,7 @@ public final class MessageCheck {
     }
   }
 
-  private record NoneTwice(String effect) implements ExplainedCondition {
+  private record NoneTwice(String effect) implements OfIds {
     @Override
     public Optional<String> violation(World world) {
       Map<String, Integer> counts = new LinkedHashMap<>();
@@ -163,10 +171,12 @@ public final class MessageCheck {
 
     @Override
     public Optional<String> gap(World world) {
-      return absence(world, effect)
-          .or(() -> reusedId(world))
-          .or(() -> unknownIds(world))
-          .or(() -> doubleReports(world));
+      return absence(world, effect).or(() -> unknownIds(world));
+    }
+
+    @Override
+    public Optional<String> doubt(World world) {
+      return reusedId(world).or(() -> doubleReports(world));
     }
 
     private Optional<String> unknownIds(World world) {
@@ -200,7 +210,7 @@ public final class MessageCheck {
     }
   }
 
-  private record InOrder(String effect) implements ExplainedCondition {
+  private record InOrder(String effect) implements OfIds {
     /** A message, and the place of its first effect. */
     private record Placed(MessageStage message, int place) {}
 
@@ -247,7 +257,6 @@ public final class MessageCheck {
     @Override
     public Optional<String> gap(World world) {
       return absence(world, effect)
-          .or(() -> reusedId(world))
           .or(
               () ->
                   pairs(world).isEmpty()
