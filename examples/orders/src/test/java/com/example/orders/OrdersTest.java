@@ -28,7 +28,7 @@ class OrdersTest {
     var scenario = Scenario.named("orders").duration(ofSeconds(75))
         .entry(kafka.entry()).entry(db.entry()).entry(orders.entry())
         .entry(customer.entry()).entry(audit.asLastCheck().entry());
-    return assertThat(Emulation.of(scenario))
+    return assertThat(Emulation.of(scenario).withSeed(Long.getLong("seed", 1)))
         .under(kills("orders"))
         .perRun(6).progressWithin(ofSeconds(30)).shrinkingIn(3)
         .checking(noneLost("stored", "announced"), noneLost("charged"))
