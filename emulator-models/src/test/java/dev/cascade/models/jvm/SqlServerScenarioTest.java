@@ -245,6 +245,7 @@ class SqlServerScenarioTest {
       a: insert into entry values (1, 1, 1, '')/a: begin; update entry set note = 'x'/b: select 1 from entry e, entry o for update => waits/a: commit | while public.entry changed
       a: create table p (i int primary key); insert into p values (1)/a: begin; update p set i = 2/b: delete from p => waits/a: commit | while public.p changed
       a: create table p (i int primary key); create table c (i int references p); insert into p values (1)/a: begin; update p set i = 1/c: begin; insert into c values (1)/b: update p set i = 2 => waits/a: commit | An update of a key waited
+          a: create table p (i int)/a: begin; select 1 from p/b: begin; select 1 from entry/c: truncate p => waits/d: truncate entry => waits/a: select 1 from entry => waits/b: select 1 from p | PostgreSQL would reorder
       """)
   void refusesWhereH2WouldDiffer(String lines, String reason) throws Exception {
     assertThat(

@@ -164,8 +164,11 @@ final class Locks {
       while (!isFree(lock) && nowMillis() < startMillis + DEADLOCK_MILLIS) {
         pause(startMillis, startMillis + DEADLOCK_MILLIS);
       }
-      if (waitsFor(this, Locks::blockers)) {
+      if (waitsFor(this, Locks::holders)) {
         throw new SQLException("deadlock detected", "40P01");
+      } else if (waitsFor(this, Locks::blockers)) {
+        throw new UnsupportedSqlException(
+            "Waits form a cycle through queues of locks, which PostgreSQL would reorder. Maybe migrate before the load?");
       }
       while (!isFree(lock)) {
         pause(startMillis, Long.MAX_VALUE);
