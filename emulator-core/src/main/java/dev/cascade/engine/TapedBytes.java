@@ -25,7 +25,7 @@ final class TapedBytes {
   /** A shorter id would occur in other bytes by chance; a guess. */
   private static final int ID_BYTES_MIN = 4;
 
-  /** By the message, or by the stream while the message is unfinished. */
+  /** The bytes of each message. The key is its stream until the message is finished. */
   private final Map<Object, StringBuilder> kept = new LinkedHashMap<>();
 
   private final Map<Object, Long> lastNumbers = Tape.bounded();
