@@ -56,8 +56,8 @@ costs: []
 #   int) for one overload. (a text)
 #   method:
 
-#   Name of the threads that pay for each piece of work, such as a task, an element of a blocking
-#   queue or a message from a socket. A * stands for any text. (a text)
+#   Name of the workers of a ThreadPoolExecutor or ForkJoinPool that pay once for each task. A *
+#   stands for any text. (a text)
 #   thread:
 
 #   CPU time of each payment, on the host's cores. (a duration such as 500ms)

@@ -36,7 +36,7 @@ class JvmProgramIT {
           new Thread(() -> {
             while (true) {
               try (Socket peer = server.accept()) {
-                peer.getOutputStream().write(new java.util.Random().nextInt(100));
+                peer.getOutputStream().write(answer());
               } catch (IOException broken) {}
             }
           }).start();
@@ -50,6 +50,7 @@ class JvmProgramIT {
             }
           }
         }
+        static int answer() { return new java.util.Random().nextInt(100); }
       }""";
 
   @TempDir private static Path folder;
@@ -167,7 +168,7 @@ class JvmProgramIT {
             text ->
                 text.replace(
                     "[lib/*]",
-                    "[lib/*]\n        costs: [{thread: main, cpu: 1ms}, {thread: Thread-0, cpu: 1ms}]"));
+                    "[lib/*]\n        costs: [{method: com.example.Ring.main, cpu: 1ms}, {method: com.example.Ring.answer, cpu: 1ms}]"));
     String late = "topology.ring.costs.0.cpu=1ms,1h"; // main then starts no thread
     Cli.Said some = cli.keeping("sweep", file, "--no-report", "--seeds", "1", "--set", late);
     Cli.Said none =
@@ -176,7 +177,7 @@ class JvmProgramIT {
 
     assertThat(some.code()).as(some.err()).isZero();
     assertThat(none.code()).isEqualTo(2);
-    assertThat(none.err()).contains("(Thread-0) matched no thread");
+    assertThat(none.err()).contains("(com.example.Ring.answer) matched no call");
   }
 
   @Test

@@ -57,6 +57,7 @@ final class Checking {
   private final long bytesHash;
   private final List<String> unwatchedCalls;
   private final List<Outage> outages;
+  private final List<CostUse.OfHost> costUses;
   private final List<Usage> costs;
 
   Checking(Scenario scenario, Engine engine, long quietFromNanos, long endNanos) {
@@ -74,7 +75,8 @@ final class Checking {
                 .progressBound(timing.measured())
                 .toNanos(),
             endNanos);
-    this.costs = Design.runsPrograms(scenario) ? CostUse.usagesOf(engine.costUses()) : List.of();
+    this.costUses = Design.runsPrograms(scenario) ? engine.costUses() : List.of();
+    this.costs = CostUse.usagesOf(costUses);
     this.outages =
         Design.runsPrograms(scenario) ? engine.outages(liveness.quietFromNanos()) : List.of();
   }
@@ -183,7 +185,10 @@ final class Checking {
     }
     uses.values().removeIf(count -> count > 0);
     return Stream.of(
-            unwatchedCalls.stream(), uncheckedOutages(), costProblems(), uses.keySet().stream())
+            unwatchedCalls.stream(),
+            uncheckedOutages(),
+            Stream.concat(costProblems(), CostUse.warningsOf(costUses)).distinct(),
+            uses.keySet().stream())
         .flatMap(warnings -> warnings)
         .toList();
   }

@@ -1,5 +1,6 @@
 package dev.cascade.run;
 
+import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.WorkCounts;
 import dev.cascade.engine.host.CpuUse;
@@ -59,6 +60,7 @@ public final class Emulation implements AutoCloseable {
   private int ownJvms = 1;
   private boolean isBrief;
   private boolean isInStudy;
+  private @Nullable RunFailure unmatchedAtGiveUp;
   private boolean isControl;
   private @Nullable Run run;
   private @Nullable Exposure exposure;
@@ -759,8 +761,7 @@ public final class Emulation implements AutoCloseable {
           step(Long.MAX_VALUE);
         }
         closePorts();
-        RunResult own =
-            going.result(portReport(), !isInStudy && scenario.timing().schedule() == null);
+        RunResult own = going.result(portReport(), isPlain());
         going.close(); // other JVMs are free for the control runs
         result = controls.isEmpty() ? own : own.measured(others.less(own));
         result = isBrief ? result : result.withDrawnSteps();
@@ -778,6 +779,7 @@ public final class Emulation implements AutoCloseable {
   /** Aborts the run and returns the result so far. */
   public RunResult giveUp() {
     if (finished == null) {
+      unmatchedAtGiveUp = unmatchedCost();
       running().giveUp();
     }
     return runToEnd();
@@ -790,15 +792,45 @@ public final class Emulation implements AutoCloseable {
     return run;
   }
 
-  /** Releases the resources of this emulation and of its variants that are still running. */
+  private boolean isPlain() {
+    return !isInStudy && scenario.timing().schedule() == null;
+  }
+
+  private @Nullable RunFailure unmatchedCost() {
+    return run == null || stopped || !isPlain() ? unmatchedAtGiveUp : run.unmatchedCost();
+  }
+
+  /**
+   * Checks the costs of programs before the run's end, as {@link #close} does.
+   *
+   * @throws IllegalStateException if one has matched nothing so far
+   */
+  public void requireMatchedCosts() {
+    RunFailure unmatched = unmatchedCost();
+    if (unmatched != null) {
+      throw new CannotEmulateException(new IllegalStateException(unmatched.message()));
+    }
+  }
+
+  /**
+   * Releases the resources of this emulation and of its variants that are still running.
+   *
+   * @throws IllegalStateException if it was not run to its end, and a program's cost has matched
+   *     nothing
+   */
   @Override
   public void close() {
     closePorts();
-    variants.closeAll();
-    if (run != null) {
-      run.close();
+    try {
+      variants.closeAll();
+      requireMatchedCosts();
+    } finally {
+      unmatchedAtGiveUp = null;
+      if (run != null) {
+        run.close();
+      }
+      release();
     }
-    release();
   }
 
   private void release() {

@@ -329,6 +329,19 @@ public final class Run implements AutoCloseable {
     }
   }
 
+  /** Returns the failure for a cost without a match so far, unless the run has another problem. */
+  synchronized @Nullable RunFailure unmatchedCost() {
+    boolean isSound = failure == null && (ending == null || ending == Ending.COMPLETED);
+    if (isClosed
+        || !isSound
+        || nowNanos() == 0
+        || !Design.runsPrograms(scenario)
+        || judges.hasFailed()) {
+      return null;
+    }
+    return new Checking(scenario, engine, method.quietFromNanos(), nowNanos()).unmatchedCost();
+  }
+
   /** Aborts the run at its current time. */
   synchronized void giveUp() {
     if (!isOver()) {

@@ -55,8 +55,10 @@ final class RunningVariants {
   }
 
   void closeAll() {
-    for (Emulation next = any(); next != null; next = any()) {
-      next.close();
+    try (Emulation next = any()) {
+      if (next != null) {
+        closeAll(); // each is closed, even if another one throws
+      }
     }
   }
 

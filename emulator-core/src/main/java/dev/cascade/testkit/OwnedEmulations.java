@@ -76,6 +76,10 @@ final class OwnedEmulations implements AutoCloseable, ExtensionContext.Store.Clo
 
   @Override
   public void close() {
-    all.forEach(Emulation::close);
+    try (Emulation last = all.isEmpty() ? null : all.remove(all.size() - 1)) {
+      if (last != null) {
+        close(); // each is closed, even if another one throws
+      }
+    }
   }
 }

@@ -81,6 +81,20 @@ public final class SharedEmulation
               .formatted(context.getRequiredTestClass().getName()));
     }
     isOfClass = true;
+    context
+        .getRoot()
+        .getStore(ExtensionContext.Namespace.create(SharedEmulation.class))
+        .put(this, new CostCheck(emulation));
+  }
+
+  /** Runs after JUnit's last test, since nobody has to close a shared emulation. */
+  @SuppressWarnings("deprecation") // before 5.13, JUnit closes only a CloseableResource
+  private record CostCheck(Emulation emulation)
+      implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+    @Override
+    public void close() {
+      emulation.requireMatchedCosts();
+    }
   }
 
   @Override

@@ -153,6 +153,7 @@ final class LiveRun implements AutoCloseable {
 
   @Override
   public void close() {
+    emulation.stop(); // a viewer may leave before a cost has matched
     emulation.close();
   }
 }

@@ -8,19 +8,17 @@ import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.process.Costs;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
-import dev.cascade.jvm.process.WorkPieces.Sign;
+import dev.cascade.jvm.process.Outside;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ForkJoinWorkerThread;
 
 /**
- * The places at which threads pay. A thread pays for the work that it takes, and not for a wake-up:
- * an overloaded one never sleeps.
+ * The places at which threads pay. A ThreadPoolExecutor's worker is a lock, which its thread
+ * acquires once for each task, whichever way that came. So is the worker in a library's copy.
  */
 public final class CostHooks {
-  private static final String CONCURRENT = "java/util/concurrent/";
-  private static final String DELAYED = CONCURRENT + "ScheduledThreadPoolExecutor$DelayedWorkQueue";
-  private static final String ADD_WORKER = CONCURRENT + "ThreadPoolExecutor.addWorker";
-  private static final String POLL = ".poll(JLjava/util/concurrent/TimeUnit;)";
+  private static final String LOCK = "java/util/concurrent/locks/AbstractQueuedSynchronizer";
+  private static final String FORKED = "java/util/concurrent/ForkJoinTask.doExec";
 
   private CostHooks() {}
 
@@ -29,51 +27,55 @@ public final class CostHooks {
     Objects.requireNonNull(GuestJvm.current().costs()).payForCall(GuestThread.current(), method);
   }
 
-  /** A result's type tells a method from its bridges. */
-  @Hook(
-      at = AFTER,
-      of = {
-        CONCURRENT + "ArrayBlockingQueue.take", CONCURRENT + "ArrayBlockingQueue" + POLL,
-        CONCURRENT + "LinkedBlockingQueue.take", CONCURRENT + "LinkedBlockingQueue" + POLL,
-        CONCURRENT + "LinkedTransferQueue.take", CONCURRENT + "LinkedTransferQueue" + POLL,
-        CONCURRENT + "PriorityBlockingQueue.take", CONCURRENT + "PriorityBlockingQueue" + POLL,
-        CONCURRENT + "SynchronousQueue.take", CONCURRENT + "SynchronousQueue" + POLL,
-        CONCURRENT + "LinkedBlockingDeque.takeFirst",
-            CONCURRENT + "LinkedBlockingDeque.pollFirst(J",
-        CONCURRENT + "LinkedBlockingDeque.takeLast", CONCURRENT + "LinkedBlockingDeque.pollLast(J",
-        CONCURRENT + "DelayQueue.take()Ljava/util/",
-            CONCURRENT + "DelayQueue" + POLL + "Ljava/util/",
-        DELAYED + ".take()Ljava/util/", DELAYED + POLL + "Ljava/util/"
-      })
-  public static @Nullable Object payForElement(@Nullable Object element) {
-    if (element instanceof Runnable) {
-      payForTask();
-    } else {
-      Costs.payFor(Sign.ELEMENT, element == null ? 0 : 1);
+  @Hook(at = AFTER, of = LOCK + ".acquire(I)")
+  public static void beginTask(Object lock) {
+    if (isWorker(lock)) {
+      Costs.beginTask();
     }
-    return element;
   }
 
-  @Hook(at = BEFORE, of = CONCURRENT + "ForkJoinTask.doExec")
-  public static void payForTask() {
-    Costs.payFor(Sign.TASK, 1);
+  /** A worker also unlocks at its start. So does any thread that has interrupted an idle one. */
+  @Hook(at = BEFORE, of = LOCK + ".release(I)")
+  public static void endTask(Object lock) {
+    if (isWorker(lock) && Costs.chargesTasks() && Outside.get(() -> isInWorkerLoop(lock))) {
+      Costs.awaitTask();
+    }
   }
 
-  /** A worker's first task passes through no queue. */
-  @Hook(at = BEFORE, of = ADD_WORKER)
-  public static void beginWorker(Object pool, @Nullable Runnable firstTask) {
-    Costs.addsWorker(firstTask == null ? 0 : 1);
+  private static boolean isWorker(Object lock) {
+    return lock instanceof Runnable
+        && lock.getClass().getName().endsWith(".ThreadPoolExecutor$Worker");
   }
 
-  @Hook(at = AFTER, of = ADD_WORKER)
-  public static boolean endWorker(boolean isAdded) {
-    Costs.addsWorker(null);
-    return isAdded;
+  private static boolean isInWorkerLoop(Object worker) {
+    String name = worker.getClass().getName();
+    String pool = name.substring(0, name.lastIndexOf('$'));
+    return StackWalker.getInstance()
+        .walk(
+            frames ->
+                frames
+                    .filter(frame -> frame.getClassName().equals(pool))
+                    .limit(1)
+                    .anyMatch(frame -> frame.getMethodName().equals("runWorker")));
   }
 
-  @Hook(at = AFTER, of = "sun/nio/ch/SelectorImpl.lockAndDoSelect")
-  public static int payForChannels(int ready) {
-    Costs.payFor(Sign.CHANNEL, ready);
-    return ready;
+  @Hook(at = BEFORE, of = FORKED)
+  public static void beginForkedTask() {
+    if (GuestThread.current().thread() instanceof ForkJoinWorkerThread) {
+      Costs.beginTask();
+    }
+  }
+
+  @Hook(at = AFTER, of = FORKED + "()V", since = 25)
+  public static void endForkedTask() {
+    if (GuestThread.current().thread() instanceof ForkJoinWorkerThread) {
+      Costs.awaitTask();
+    }
+  }
+
+  @Hook(at = AFTER, of = FORKED + "()I", until = 21)
+  public static int endForkedTaskWith(int status) {
+    endForkedTask();
+    return status;
   }
 }

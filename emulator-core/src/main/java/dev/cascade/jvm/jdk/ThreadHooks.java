@@ -5,14 +5,12 @@ import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
 import dev.cascade.engine.agent.StuckThreads;
 import dev.cascade.jvm.hook.Hook;
-import dev.cascade.jvm.process.Costs;
 import dev.cascade.jvm.process.Deadlocks;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.ThreadStatus;
 import dev.cascade.jvm.process.Threads;
-import dev.cascade.jvm.process.WorkPieces.Sign;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
@@ -69,10 +67,6 @@ public final class ThreadHooks {
       throw GuestJvm.current().refuseForeign("thread");
     }
     GuestJvm.current().threads().start(thread);
-    Costs costs = GuestJvm.current().costs();
-    if (costs != null) {
-      costs.started(Objects.requireNonNull(own(thread)));
-    }
     if (!Threads.isVirtual(thread)) {
       GuestJvm.current().part(ThreadBeanHooks.class).countStart();
     }
@@ -150,7 +144,6 @@ public final class ThreadHooks {
     do {
       thread.throwIfInterrupted("sleep interrupted");
     } while (thread.await(end, Thread.State.WAITING));
-    Costs.payFor(Sign.SLEEP, 1);
   }
 
   static long nanosOf(long millis) {

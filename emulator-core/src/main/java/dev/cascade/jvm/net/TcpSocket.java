@@ -4,10 +4,8 @@ import dev.cascade.engine.HostKernel;
 import dev.cascade.jvm.decode.Conversation;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.os.Timers;
-import dev.cascade.jvm.process.Costs;
 import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestThread;
-import dev.cascade.jvm.process.WorkPieces.Sign;
 import dev.cascade.jvm.tcp.IpPort;
 import dev.cascade.jvm.tcp.Label;
 import dev.cascade.jvm.tcp.Packet;
@@ -92,9 +90,6 @@ final class TcpSocket extends IpSocket {
     accepted.remote = next.from();
     network.tcpPorts.add(accepted, next.to());
     GuestThread.current().systemRun(() -> accepted.attach(next.socket()));
-    if (isBlocking) {
-      Costs.payFor(Sign.CONNECTION, 1);
-    }
     return accepted;
   }
 
@@ -240,13 +235,7 @@ final class TcpSocket extends IpSocket {
   public int read(@Nullable Object base, long offset, int length) throws IOException {
     Socket socket = connection();
     if (socket.unreadBytes() > 0 && !isClosing) {
-      long before = socket.readMessages();
-      int count =
-          store(GuestThread.current().systemCall(() -> receive(socket, length)), base, offset);
-      if (socket.readMessages() > before) {
-        Costs.payFor(isServer ? Sign.REQUEST : Sign.REPLY, (int) (socket.readMessages() - before));
-      }
-      return count;
+      return store(GuestThread.current().systemCall(() -> receive(socket, length)), base, offset);
     } else if (isClosing || isInputShut || socket.hasGotFin()) {
       return idle(END);
     }

@@ -1,8 +1,6 @@
 package dev.cascade.jvm.net;
 
-import dev.cascade.jvm.process.Costs;
 import dev.cascade.jvm.process.GuestThread;
-import dev.cascade.jvm.process.WorkPieces.Sign;
 import dev.cascade.jvm.tcp.IpPort;
 import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.node.Address;
@@ -112,7 +110,6 @@ final class UdpSocket extends IpSocket {
     }
     String bytes = next.bytes();
     usedBytes -= OVERHEAD_BYTES + bytes.length();
-    Costs.payFor(Sign.REQUEST, 1);
     lastSource = next.from();
     return store(
         bytes.substring(0, Math.min(length, bytes.length())).getBytes(StandardCharsets.ISO_8859_1),

@@ -5,13 +5,11 @@ import dev.cascade.engine.check.CostUse;
 import dev.cascade.engine.check.CostUse.Kind;
 import dev.cascade.engine.check.CostUse.Need;
 import dev.cascade.jvm.os.Step;
-import dev.cascade.jvm.process.WorkPieces.Sign;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Metrics;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -48,9 +46,7 @@ public final class Costs {
   /** The debt and the CPU time of one thread. */
   final class Account {
     private final GuestThread thread;
-    private final WorkPieces pieces = new WorkPieces();
     private @Nullable String name;
-    private String namePattern = "";
     private List<Rule> ofName = List.of();
     private Cost debt = Cost.FREE;
     private CpuThreads.@Nullable Worker worker;
@@ -58,11 +54,11 @@ public final class Costs {
     private long leadNanos;
     private boolean isMounted;
 
-    /** The first tasks of a pool's worker, 0 or 1; null for any other thread. */
-    private @Nullable Integer firstTasks;
+    /** The rules that its last task has paid. */
+    private List<Rule> ofTask = List.of();
 
-    /** The same for the worker that this thread is adding to a pool. */
-    private @Nullable Integer firstTasksOfNext;
+    /** Its entries as a thread outside the pools, until it turns out to be a worker. */
+    private List<CostUse.Outsider> asOutsider = List.of();
 
     private Account(GuestThread thread) {
       this.thread = thread;
@@ -73,51 +69,45 @@ public final class Costs {
       String present = thread.thread().getName();
       if (!present.equals(name)) {
         name = present;
-        namePattern = use.saw(present);
         ofName =
             rules.stream()
                 .filter(rule -> rule.threads() != null && rule.threads().matcher(present).matches())
                 .toList();
-        ofName.forEach(rule -> use.meet(rule.need()));
       }
       return ofName;
     }
 
-    private void owe(Rule rule, int times) {
-      rule.payments().add(times);
-      debt = debt.plus(new Cost(times * rule.cost().workNanos(), times * rule.cost().holdNanos()));
+    private void owe(Rule rule) {
+      rule.payments().add(1);
+      debt = debt.plus(rule.cost());
     }
 
-    private void take(Sign sign, int count) {
-      int begun = pieces.begunBy(sign, count);
-      if (!Outside.get(this::threadRules).isEmpty()) {
-        thread.systemRun(
-            () -> {
-              ofName.forEach(rule -> owe(rule, begun));
-              if (pieces.repeats()) {
-                use.meet(new Need(Kind.REPEATED_PAYMENT, namePattern));
-              }
-            });
+    private void start() {
+      if (!(thread.thread() instanceof ForkJoinWorkerThread)) {
+        String pattern = CostUse.patternOf(thread.thread().getName());
+        asOutsider =
+            threadRules().stream().map(rule -> new CostUse.Outsider(rule.name(), pattern)).toList();
+        asOutsider.forEach(use::addOutsider);
+      }
+    }
+
+    private void beginTask() {
+      ofTask = Outside.get(this::threadRules);
+      if (!ofTask.isEmpty()) {
+        thread.systemRun(() -> ofTask.forEach(this::owe));
         pay();
       }
     }
 
-    /** Notes the end of a wait that was no payment. */
-    void waited(long nanos) {
-      if (hasThreadRules) {
-        pieces.waited(nanos);
-        if (pieces.hasUnpaidLoop() && !Outside.get(this::threadRules).isEmpty()) {
-          Outside.run(() -> use.expect(new Need(Kind.REPEATED_PAYMENT, namePattern)));
-        }
-      }
-    }
-
-    boolean isPaying() {
-      return !debt.isFree();
+    private void awaitTask() {
+      asOutsider.forEach(use::removeOutsider);
+      asOutsider = List.of();
+      ofTask.forEach(rule -> use.meet(rule.need()));
+      use.sawWorker(thread.thread().getName());
     }
 
     private void pay() {
-      if (isPaying()) {
+      if (!debt.isFree()) {
         leadNanos = jvm.shownNanos() - jvm.nowNanos(); // no cost may look too short by nanoTime
         thread.isWoken = true; // neither an interrupt nor an unpark ends this wait
         thread.await(GuestThread.NEVER, Thread.State.RUNNABLE);
@@ -200,7 +190,7 @@ public final class Costs {
         () -> {
           for (Rule rule : rules) {
             if (rule.threads() == null && rule.name().equals(method)) {
-              account.owe(rule, 1);
+              account.owe(rule);
               use.meet(rule.need());
             }
           }
@@ -208,11 +198,31 @@ public final class Costs {
     account.pay();
   }
 
-  /** Lets the calling thread pay for the pieces of work that some signs begin. */
-  public static void payFor(Sign sign, int count) {
+  /** Whether any threads of the calling JVM have a cost. */
+  public static boolean chargesTasks() {
+    return ofCallingThread() != null;
+  }
+
+  /** Lets the calling worker pay for the task that it is about to run. */
+  public static void beginTask() {
     Account account = ofCallingThread();
     if (account != null) {
-      account.take(sign, count);
+      account.beginTask();
+    }
+  }
+
+  /** Notes that the calling thread is a pool's worker, and has finished its task if it had one. */
+  public static void awaitTask() {
+    Account account = ofCallingThread();
+    if (account != null) {
+      Outside.run(account::awaitTask);
+    }
+  }
+
+  static void noteStart() {
+    Account account = ofCallingThread();
+    if (account != null) {
+      Outside.run(account::start);
     }
   }
 
@@ -223,30 +233,6 @@ public final class Costs {
     return costs == null || !costs.hasThreadRules || thread.jvm().isDead()
         ? null
         : costs.accountOf(thread);
-  }
-
-  /** Notes that the calling thread adds a worker to a pool; null if it has done so. */
-  public static void addsWorker(@Nullable Integer firstTasks) {
-    Account account = ofCallingThread();
-    if (account != null) {
-      account.firstTasksOfNext = firstTasks;
-    }
-  }
-
-  /** Notes that the calling thread has started another. */
-  public void started(GuestThread child) {
-    accountOf(child).firstTasks =
-        child.thread() instanceof ForkJoinWorkerThread
-            ? Integer.valueOf(0)
-            : accountOf(GuestThread.current()).firstTasksOfNext;
-  }
-
-  /** A worker of the JDK's pools pays only for its tasks. */
-  static void payForStart() {
-    Account account = ofCallingThread();
-    if (account != null && !Objects.equals(account.firstTasks, 0)) {
-      account.take(account.firstTasks == null ? Sign.START : Sign.TASK, 1);
-    }
   }
 
   public CpuLoad load() {

@@ -109,7 +109,7 @@ public final class GuestThread {
   void live() {
     try {
       try {
-        Costs.payForStart();
+        Costs.noteStart();
         thread.run();
       } catch (Throwable thrown) {
         reportUncaught(thrown);
@@ -175,16 +175,11 @@ public final class GuestThread {
         shown == Thread.State.WAITING && untilNanos != NEVER ? Thread.State.TIMED_WAITING : shown;
     spins = 0;
     spinNanos = SPIN_NANOS_MIN;
-    Costs.Account idle = account == null || account.isPaying() ? null : account;
-    long fromNanos = jvm.nowNanos();
     if (!Objects.requireNonNull(carrier).suspend(held.realOneToRelease(wanted))) {
       Outside.run(() -> jvm.abort(GuestJvm.refusal(VirtualCarrier.CANNOT_WAIT, List.of(this))));
     }
     state = Thread.State.RUNNABLE;
     leaveIfDead();
-    if (idle != null) {
-      idle.waited(jvm.nowNanos() - fromNanos);
-    }
     return true;
   }
 

@@ -61,7 +61,6 @@ public sealed interface Packet extends WireMessage {
    * A numbered part of one direction.
    *
    * @param bytes one character for each byte
-   * @param starts the number of messages that start in it
    */
   record Segment(
       End to,
@@ -70,7 +69,6 @@ public sealed interface Packet extends WireMessage {
       Part part,
       String bytes,
       Label frame,
-      int starts,
       @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidesPaths)
       implements Connected, DecodedBytes {
     private static final Pattern REQUEST_LINE = Pattern.compile("[A-Z]++ /[^?\\s]*+");

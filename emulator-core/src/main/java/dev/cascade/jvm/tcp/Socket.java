@@ -78,7 +78,6 @@ public final class Socket {
   private @Nullable Runnable onPortFree;
   private @Nullable Runnable onProbe;
   private final ByteQueue unread = new ByteQueue();
-  private final MessageStarts messages = new MessageStarts();
   private int sendBufferBytes = BUFFER_BYTES;
   private int receiveBufferBytes = BUFFER_BYTES;
   private Supplier<Label> finLabel = () -> Label.NONE;
@@ -158,18 +157,13 @@ public final class Socket {
             Part.DATA,
             last.bytes() + bytes,
             last.frame().followedBy(label),
-            last.starts() + startsOf(bytes, label),
             hidesPaths));
     return true;
   }
 
-  private int startsOf(String bytes, Label label) {
-    return bytes.isEmpty() ? 0 : messages.wrote(label, isFull(), kernel.nowNanos());
-  }
-
   /** Returns the segment that a write would send. */
   public Segment segment(Part part, String bytes, Label label) {
-    return new Segment(end.other(), kernel.self(), written, part, bytes, label, 0, hidesPaths);
+    return new Segment(end.other(), kernel.self(), written, part, bytes, label, hidesPaths);
   }
 
   public void write(Part part, String bytes, Label label) {
@@ -178,16 +172,7 @@ public final class Socket {
       hidesPaths |=
           (written == 0 && bytes.startsWith(TLS_HELLO)) || bytes.startsWith(HTTP2_PREFACE);
       unconfirmedBytes += bytes.length();
-      unsent.add(
-          new Segment(
-              end.other(),
-              kernel.self(),
-              written,
-              part,
-              bytes,
-              label,
-              startsOf(bytes, label),
-              hidesPaths));
+      unsent.add(segment(part, bytes, label));
       written++;
       transmit();
     }
@@ -304,7 +289,6 @@ public final class Socket {
       expected++;
       isConnected = true;
       hasGotFin = next.part() == Part.FIN;
-      messages.arrived(next.starts(), readBytes + unread.size());
       unread.add(next.bytes());
     }
     acknowledge();
@@ -341,23 +325,16 @@ public final class Socket {
     boolean wasFull = unread.size() >= receiveBufferBytes;
     byte[] bytes = unread.take(length);
     readBytes += bytes.length;
-    messages.readUpTo(readBytes);
     if (wasFull && unread.size() < receiveBufferBytes) {
       acknowledge();
     }
     return bytes;
   }
 
-  /** The number of messages that the application has begun to read. */
-  public long readMessages() {
-    return messages.read();
-  }
-
   /** Asks the peer whether it still knows the connection. */
   public void probe() {
     kernel.send(
-        peer,
-        new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, 0, hidesPaths));
+        peer, new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, hidesPaths));
   }
 
   public void shutdownOutput() {

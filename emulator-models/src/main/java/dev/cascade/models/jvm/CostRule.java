@@ -12,7 +12,7 @@ public record CostRule(
             "Method that pays for each call, as com.example.Shop.price, or as com.example.Shop.price(String, int) for one overload.")
         @Nullable String method,
     @JsonPropertyDescription(
-            "Name of the threads that pay for each piece of work, such as a task, an element of a blocking queue or a message from a socket. A * stands for any text.")
+            "Name of the workers of a ThreadPoolExecutor or ForkJoinPool that pay once for each task. A * stands for any text.")
         @Nullable String thread,
     @JsonPropertyDescription("CPU time of each payment, on the host's cores.")
         @JsonProperty(defaultValue = "0s")

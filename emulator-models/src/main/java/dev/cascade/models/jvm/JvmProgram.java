@@ -171,8 +171,8 @@ public final class JvmProgram {
   }
 
   /**
-   * Gives some threads a cost for each piece of work, such as a task, an element of a blocking
-   * queue or a message from a socket.
+   * Gives the workers of a ThreadPoolExecutor or a ForkJoinPool a cost, which they pay once before
+   * each task. For other threads, or a loop inside a task, use {@link #cost}.
    *
    * @param thread a name in which * stands for any text, such as {@code http-nio-*-exec-*}
    */

@@ -15,24 +15,18 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLConnection;
-import java.nio.channels.Pipe;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.util.List;
 import java.util.Random;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.LinkedTransferQueue;
-import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -181,31 +175,26 @@ final class CostPrograms {
                 }));
   }
 
-  /** Sends 20 messages, each in two writes, and faster than their reader can pay for them. */
+  /** A task that loops is one task, and the method that it calls counts its rounds. */
+  static void mixed() throws Exception {
+    ExecutorService pool = Executors.newFixedThreadPool(2);
+    pool.execute(
+        new FutureTask<>(
+            () -> {
+              while (true) {
+                Thread.sleep(10_000);
+                work();
+              }
+            }));
+    fourTimes(pool, () -> {});
+  }
+
   static void stream() throws Exception {
-    begin();
     ServerSocket listener = new ServerSocket(7000);
-    List<Socket> ends = List.of(new Socket("app-1", 7000), listener.accept());
-    int reader = System.getProperty("reader").equals("client") ? 0 : 1;
-    Callable<?> reading =
-        () -> {
-          byte[] buffer = new byte[Integer.getInteger("read")];
-          while (ends.get(reader).getInputStream().read(buffer) > 0) {}
-          say(Math.round((System.nanoTime() - startNanos) / 1e9));
-          return 0;
-        };
-    if (System.getProperty("reader").equals("pool")) {
-      Executors.newFixedThreadPool(1, task -> new Thread(task, "worker"))
-          .execute(new FutureTask<>(reading));
-    } else {
-      startWorker(reading);
-    }
-    try (OutputStream out = ends.get(1 - reader).getOutputStream()) {
-      for (int i = 0; i < 20; i++) {
-        out.write(new byte[4]);
-        out.write(new byte[Integer.getInteger("written")]);
-        Thread.sleep(100);
-      }
+    startWorker(() -> listener.accept().getInputStream().readAllBytes());
+    try (OutputStream out = new Socket("app-1", 7000).getOutputStream()) {
+      out.write(1);
+      out.write(2);
     }
   }
 
@@ -228,7 +217,8 @@ final class CostPrograms {
   /** Only some seeds have a worker, which calls the job. */
   static void rare() throws Exception {
     if (new Random().nextBoolean()) {
-      new Thread(CostPrograms::work, "worker").start();
+      Executors.newFixedThreadPool(1, task -> new Thread(task, "worker"))
+          .execute(CostPrograms::work);
     }
     while (true) {
       Driver.invoke("rest").ok();
@@ -248,38 +238,18 @@ final class CostPrograms {
   }
 
   static void busy() {
+    ExecutorService pool = Executors.newCachedThreadPool();
     for (int i = 0; i < 3; i++) {
       new Thread(
               () -> {
                 while (!Driver.isEnding()) {
                   Invocation<Object> operation = Driver.invoke("work");
-                  work();
+                  CompletableFuture.runAsync(CostPrograms::work, pool).join();
                   operation.ok("done");
                 }
               })
           .start();
     }
-  }
-
-  static void inputs() throws Exception {
-    begin();
-    for (BlockingQueue<String> queue :
-        List.<BlockingQueue<String>>of(
-            new ArrayBlockingQueue<>(2),
-            new LinkedBlockingQueue<>(),
-            new LinkedBlockingDeque<>(),
-            new LinkedTransferQueue<>(),
-            new PriorityBlockingQueue<>())) {
-      queue.addAll(List.of("a", "b"));
-      var unused = queue.take() + queue.poll(0, TimeUnit.SECONDS) + queue.poll(0, TimeUnit.SECONDS);
-    }
-    sayTime();
-    Selector selector = Selector.open();
-    for (int i = 0; i < 3; i++) {
-      Pipe.open().sink().configureBlocking(false).register(selector, SelectionKey.OP_WRITE);
-    }
-    selector.select();
-    sayTime();
   }
 
   static void interrupted() throws Exception {

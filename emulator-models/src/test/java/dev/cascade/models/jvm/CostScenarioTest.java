@@ -15,6 +15,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.testkit.SharedEmulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,14 +31,21 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** Costs of one second on hosts with two cores; times are in hundredths of a second. */
 @OnLinux
@@ -105,31 +113,91 @@ class CostScenarioTest {
     "prestarted, pool-*, 100 200 300 400",
     "coreless, pool-*, 100 200 300 400",
     "borrowing, pool-*, 100 200 300 400",
-    "ownPool, worker, 100 200",
-    "sleeping, worker, 250 400 550",
-    "datagrams, worker, 100 200",
-    "inputs, main, 1000 1300"
+    "mixed, pool-*, 100 200 300 400",
+    "parallel, pool-*, 200 200 200 200"
   })
-  void threadPaysOnceForEachPieceOfWork(String method, String thread, String expected) {
+  void workerPaysOnceForEachTask(String method, String thread, String expected) {
     assertThat(said(program(method).threadCost(thread, SECOND))).isEqualTo(expected);
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "server, 10, 1",
-    "server, 10, 8192",
-    "server, 100000, 8192",
-    "pool, 2000, 500",
-    "client, 2000, 500"
-  })
-  void readerPaysForEachMessageHoweverItIsSplit(String reader, String written, String read) {
-    JvmProgram program =
-        program("stream")
-            .property("reader", reader)
-            .property("written", written)
-            .property("read", read);
+  @ValueSource(strings = {"ownPool", "sleeping", "datagrams", "stream", "timer"})
+  void refusesAThreadOutsideThePools(String method) {
+    assertRefused(
+        program(method).threadCost("worker", SECOND),
+        "cannot apply to a thread (worker)",
+        "the cost of a method");
+  }
 
-    assertThat(said(program.threadCost("worker", SECOND))).isEqualTo("20");
+  @Test
+  void warnsOfOtherThreadsThatAPatternMatches() {
+    RunResult run = Programs.emulation(program("prestarted").threadCost("*", SECOND)).run();
+
+    assertThat(run.end().failure()).isNull();
+    assertThat(run.findings().checks().unused())
+        .anyMatch(warning -> warning.contains("thread (main)"))
+        .noneMatch(warning -> warning.contains("(pool-"));
+  }
+
+  @Test
+  void loopingTaskPaysOnceAndItsMethodEachRound() {
+    try (Emulation emulation =
+        Programs.emulation(program("mixed").threadCost("pool-*", SECOND).cost(GET, SECOND))) {
+      emulation.start().advanceTo(Duration.ofSeconds(40));
+
+      assertThat(
+              Stream.of("pool-*", GET)
+                  .map(cost -> emulation.counter("jvm_cost_payments_total{cost=\"" + cost + "\"}")))
+          .containsExactly(5.0, 3.0);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, false", "5, true", "1000, false"})
+  void closingWithoutAResultRejectsAnUnmatchedCost(int seconds, boolean givesUp) {
+    Emulation emulation = rare("wroker").start().advanceTo(Duration.ofSeconds(seconds));
+    if (givesUp) {
+      emulation.giveUp();
+    }
+
+    assertThatThrownBy(emulation::close).hasMessageContaining("matched no");
+    emulation.close();
+  }
+
+  @Disabled("a sample for the next test")
+  static class NeverClosed {
+    @RegisterExtension static final SharedEmulation SHARED = SharedEmulation.of(rare("wroker"));
+
+    @Test
+    void advances(Emulation emulation) {
+      assertThat(emulation.start().advanceTo(Duration.ofSeconds(5)).isOver()).isFalse();
+    }
+  }
+
+  @Test
+  void sharedEmulationIsCheckedAfterTheLastTest() {
+    var listener = new SummaryGeneratingListener();
+    var request =
+        LauncherDiscoveryRequestBuilder.request()
+            .selectors(DiscoverySelectors.selectClass(NeverClosed.class))
+            .configurationParameter("junit.jupiter.conditions.deactivate", "*DisabledCondition");
+    LauncherFactory.create().execute(request.build(), listener);
+
+    assertThatThrownBy(NeverClosed.SHARED.emulation()::close).hasMessageContaining("matched no");
+    assertThat(listener.getSummary().getFailures())
+        .singleElement()
+        .satisfies(one -> assertThat(one.getException()).hasStackTraceContaining("matched no"));
+  }
+
+  @Test
+  void unmatchedCostLeavesNoVariantOpen() {
+    Emulation parent = rare("wroker");
+    List<Emulation> variants = List.of(parent.withSeed(1), parent.withSeed(2));
+    variants.forEach(one -> one.start().advanceTo(Duration.ofSeconds(5)));
+
+    assertThatThrownBy(parent::close)
+        .satisfies(thrown -> assertThat(thrown.getSuppressed()).hasSize(1));
+    variants.forEach(Emulation::close);
   }
 
   @ParameterizedTest
@@ -176,7 +244,7 @@ class CostScenarioTest {
   @Test
   void busyThreadsSurviveTheFaultsOfASearch() {
     JvmProgram program =
-        Programs.of(2, CostPrograms.class, "busy").cost(GET, SECOND).threadCost("Thread-*", SECOND);
+        Programs.of(2, CostPrograms.class, "busy").cost(GET, SECOND).threadCost("pool-*", SECOND);
 
     assertThat(Programs.emulation(program)).under(kills("app"), rollingRestarts()).holdsIn(5);
   }
@@ -260,8 +328,7 @@ class CostScenarioTest {
 
   @Test
   void refusesALoopThatWouldPayOnce() {
-    assertRefused(program("timer").threadCost("worker", SECOND), "(worker) of app keeps waking up");
-    assertRefused(program("endlessTask").threadCost("pool-*", SECOND), "keeps waking up");
+    assertRefused(program("endlessTask").threadCost("pool-*", SECOND), "a task that loops");
   }
 
   private static Emulation rare(String thread) {

@@ -91,6 +91,7 @@ class TomcatStormIT {
       String payments = "jvm_cost_payments_total{cost=\"*-exec-*\"}";
       double ofStartUp = emulation.advanceTo(Duration.ofSeconds(BEGIN - 1)).counter(payments);
 
+      assertThat(ofStartUp).as("the client's calls to warm up").isEqualTo(5);
       assertThat(emulation.advanceTo(Duration.ofSeconds(BEGIN + SECONDS)).counter(payments))
           .isEqualTo(ofStartUp + 3 * SECONDS);
       assertThat(emulation.runToEnd().end().failure()).isNull();
