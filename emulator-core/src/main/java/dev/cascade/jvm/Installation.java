@@ -4,10 +4,12 @@ import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.cascade.jvm.classes.AgentHooks;
+import dev.cascade.jvm.classes.CallSiteHooks;
 import dev.cascade.jvm.classes.GeneratedClasses;
 import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.classes.LoadingHooks;
 import dev.cascade.jvm.classes.SharingHooks;
+import dev.cascade.jvm.classes.StaticAddressHooks;
 import dev.cascade.jvm.classes.TraceHooks;
 import dev.cascade.jvm.disk.AttributeHooks;
 import dev.cascade.jvm.disk.FileChannelHooks;
@@ -75,6 +77,8 @@ public final class Installation implements ClassFileTransformer {
           // Classes
           LoadingHooks.class,
           SharingHooks.class,
+          StaticAddressHooks.class,
+          CallSiteHooks.class,
           GeneratedClasses.class,
           AgentHooks.class,
           TraceHooks.class,

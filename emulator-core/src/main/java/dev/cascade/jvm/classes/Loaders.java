@@ -9,6 +9,7 @@ import dev.cascade.jvm.hook.StaticLayout;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Outside;
+import java.lang.invoke.CallSite;
 import java.lang.invoke.MethodHandle;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,6 +30,9 @@ public final class Loaders {
 
   /** The constants of shared enums, by the name of their class. */
   final Map<String, Object[]> constants = new LinkedHashMap<>();
+
+  /** The call sites of shared classes that it has linked, by their numbers. */
+  final Map<Integer, CallSite> callSites = new LinkedHashMap<>();
 
   private final ProgramLoader system;
   private final List<String> opens;

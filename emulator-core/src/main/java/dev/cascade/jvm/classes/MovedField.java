@@ -34,9 +34,12 @@ record MovedField(Field field, int slot) implements InvocationHandler {
     return slot == null ? null : new MovedField(field, slot);
   }
 
-  MethodHandle getter() {
+  /** Returns a getter or a setter. */
+  MethodHandle handle(MethodType type) {
+    boolean isGetter = type.parameterCount() == 0;
+    MethodType own = isGetter ? type.generic() : type.generic().changeReturnType(void.class);
     return Outside.get(
-        () -> MethodHandles.lookup().bind(this, "read", MethodType.methodType(Object.class)));
+        () -> MethodHandles.lookup().bind(this, isGetter ? "read" : "write", own).asType(type));
   }
 
   Object accessor() {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,9 @@ import org.objectweb.asm.tree.FieldNode;
 final class SharedClasses implements ProgramRewriter.Sharing {
   final ProgramLoader loader;
   final GeneratedClasses generated = new GeneratedClasses(this);
+
+  /** Numbers the call sites that each process links. */
+  final AtomicInteger callSites = new AtomicInteger();
 
   private final ClassPath path;
   private final Map<String, Outline> outlines = new ConcurrentHashMap<>();

@@ -1,7 +1,6 @@
 package dev.cascade.jvm.classes;
 
 import static dev.cascade.jvm.hook.Hook.At.AFTER;
-import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
@@ -9,20 +8,15 @@ import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.StaticLayout;
 import dev.cascade.jvm.process.GuestJvm;
-import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.Statics;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.objectweb.asm.Type;
 
 /** Lets reflection, enums and handles of shared classes see the calling process's static fields. */
-@SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class SharingHooks {
   private static final String CLASS = "java/lang/Class.";
   private static final String UNSAFE_CLASS = "sun/misc/Unsafe.";
@@ -82,59 +76,25 @@ public final class SharingHooks {
     return moved == null ? real : moved.accessor();
   }
 
-  public static boolean isMoved(Object unsafe, Field field) {
-    return isShared(field.getDeclaringClass()) && MovedField.of(field) != null;
-  }
-
-  /** Scala 3 takes the class itself as the base, and would write into that. */
-  @Hook(at = INSTEAD, of = UNSAFE_CLASS + "staticFieldOffset", when = "isMoved")
-  public static long offset(Object unsafe, Field field) {
-    throw SharedClasses.refuse(
-        "takes the address of a static field (%s)".formatted(field.getName()));
-  }
-
   @Hook(
-      at = BEFORE,
-      of = {LOOKUP + "findStaticSetter", LOOKUP + "findStaticVarHandle"})
-  public static void findHandle(Object lookup, Class<?> type, String field) {
-    SharedClasses shared = SharedClasses.of(type);
-    if (shared != null
-        && Outside.get(() -> shared.slot(Type.getInternalName(type), field) != null)) {
-      throw SharedClasses.refuse("makes a handle of a static field (%s)".formatted(field));
-    }
+      at = AFTER,
+      of = {LOOKUP + "findStaticGetter", LOOKUP + "findStaticSetter"})
+  public static MethodHandle found(MethodHandle real, Object lookup, Class<?> type) {
+    return isShared(type)
+        ? reflected(real, lookup, MethodHandles.reflectAs(Field.class, real))
+        : real;
   }
 
+  /** Reflection makes its own accessors with the JDK's lookup. */
   @Hook(
-      at = BEFORE,
-      of = {LOOKUP + "unreflectGetter", LOOKUP + "unreflectSetter", LOOKUP + "unreflectVarHandle"})
-  public static void reflectHandle(Object lookup, Field field) {
-    if (!lookup.equals(Internals.LOOKUP)) { // with which reflection makes its accessors
-      findHandle(lookup, field.getDeclaringClass(), field.getName());
-    }
-  }
-
-  /** Loggers find their generated instances in this way. */
-  @Hook(at = AFTER, of = LOOKUP + "findStaticGetter")
-  public static MethodHandle getterOf(MethodHandle real, Object lookup, Class<?> type) {
+      at = AFTER,
+      of = {LOOKUP + "unreflectGetter", LOOKUP + "unreflectSetter"})
+  public static MethodHandle reflected(MethodHandle real, Object lookup, Field field) {
     MovedField moved =
-        isShared(type) ? MovedField.of(MethodHandles.reflectAs(Field.class, real)) : null;
-    return moved == null ? real : moved.getter().asType(real.type());
-  }
-
-  /** The call site would keep the constants of the first process. */
-  @Hook(
-      at = BEFORE,
-      of = {
-        "java/lang/runtime/SwitchBootstraps.enumSwitch",
-        "java/lang/runtime/SwitchBootstraps.typeSwitch"
-      })
-  public static void patternSwitch(
-      MethodHandles.Lookup caller, String name, MethodType type, Object[] labels) {
-    if (isShared(caller.lookupClass())
-        && (isSharedEnum(type.parameterType(0))
-            || Stream.of(labels).anyMatch(Enum.EnumDesc.class::isInstance))) {
-      throw SharedClasses.refuse("has a switch with patterns on an enum");
-    }
+        isShared(field.getDeclaringClass()) && !lookup.equals(Internals.LOOKUP)
+            ? MovedField.of(field)
+            : null;
+    return moved == null ? real : moved.handle(real.type());
   }
 
   public static boolean isSharedEnum(Class<?> type) {

@@ -76,7 +76,7 @@ public final class Bridge {
     if (callee.result().getSize() > 0) {
       switch (callee.otherwise()) {
         case FIRST_ARGUMENT -> code.loadArg(0);
-        case LAST_ARGUMENT -> code.loadArg(callee.parameters().size() - 1);
+        case LAST_ARGUMENT -> code.loadArg(callee.parameters().lastIndexOf(callee.result()));
         default -> code.push(false);
       }
     }

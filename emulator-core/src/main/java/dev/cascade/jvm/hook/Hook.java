@@ -19,7 +19,7 @@ public @interface Hook {
   enum At {
     /** Replaces the body, or each call of a native or abstract method. */
     INSTEAD,
-    /** Runs first. If it returns a value, that replaces the last argument that it takes. */
+    /** Runs first. If it returns a value, that replaces its last argument of that type. */
     BEFORE,
     /** Runs at each return. It takes the result first, if there is one, and returns a new one. */
     AFTER,

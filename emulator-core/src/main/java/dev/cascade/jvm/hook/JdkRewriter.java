@@ -266,7 +266,7 @@ public final class JdkRewriter {
       body.code.insert(body.when(rule.test(operands, 0), code));
     } else {
       if (!isVoid) {
-        int last = hook.parameters().size() - 1;
+        int last = hook.parameters().lastIndexOf(hook.result());
         code.add(Code.convert(hook.result(), operands.get(last)));
         code.add(
             new VarInsnNode(operands.get(last).getOpcode(ISTORE), Code.offsetOf(operands, last)));

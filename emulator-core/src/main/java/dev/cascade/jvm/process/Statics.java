@@ -44,8 +44,13 @@ public final class Statics {
 
   /** Returns the fields of a class, which is initialized first. */
   public Fields of(int id) {
-    Fields fields = id < byId.length ? byId[id] : null;
+    Fields fields = ifBegun(id);
     return fields != null && fields.isReady ? fields : initialize(id, fields);
+  }
+
+  /** Returns null until the initialization of a class begins. */
+  public @Nullable Fields ifBegun(int id) {
+    return id < byId.length ? byId[id] : null;
   }
 
   private Fields initialize(int id, @Nullable Fields begun) {

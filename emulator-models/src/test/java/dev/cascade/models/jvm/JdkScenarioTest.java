@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @OnLinux
 class JdkScenarioTest {
   static Stream<Arguments> probes() {
-    return Stream.of(ClassProbes.class, ConcurrencyProbes.class, ThreadProbes.class)
+    return Stream.of(
+            ClassProbes.class, HandleProbes.class, ConcurrencyProbes.class, ThreadProbes.class)
         .flatMap(type -> Probes.namesIn(type).map(name -> Arguments.of(name, type)));
   }
 

@@ -21,6 +21,10 @@ import org.junit.jupiter.api.Test;
 class SharingScenarioTest {
   record Seen(boolean isShared) {}
 
+  static final class Uninitialized {
+    static int counter = 7;
+  }
+
   static final class Apps {
     static int counter = 7;
 
@@ -47,7 +51,7 @@ class SharingScenarioTest {
 
     static void handle() throws Exception {
       VarHandle handle =
-          MethodHandles.lookup().findStaticVarHandle(Apps.class, "counter", int.class);
+          MethodHandles.lookup().findStaticVarHandle(Uninitialized.class, "counter", int.class);
       assert (int) handle.get() == 7;
       honest();
     }
