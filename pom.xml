@@ -83,8 +83,6 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <!-- The one that AssertJ asks for. -->
-    <byte-buddy.version>1.18.3</byte-buddy.version>
     <!-- models.code allows some of their calls: read their sources before a change. -->
     <resilience4j.version>2.3.0</resilience4j.version>
     <failsafe.version>3.3.2</failsafe.version>
@@ -272,11 +270,6 @@
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
         <version>${awaitility.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>net.bytebuddy</groupId>
-        <artifactId>byte-buddy</artifactId>
-        <version>${byte-buddy.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.resilience4j</groupId>

@@ -87,16 +87,10 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
 
-    <!-- For emulated JVMs; the copy in Byte Buddy lacks the tree and the analyzer. -->
+    <!-- The agent rewrites classes with it. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>
-    </dependency>
-    <!-- Only for engine.agent; tests have it from AssertJ, and the command line brings it. -->
-    <dependency>
-      <groupId>net.bytebuddy</groupId>
-      <artifactId>byte-buddy</artifactId>
-      <optional>true</optional>
     </dependency>
 
     <!-- What the test kit builds on; whoever tests with it has them. -->

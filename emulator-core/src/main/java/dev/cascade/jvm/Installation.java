@@ -143,10 +143,13 @@ public final class Installation implements ClassFileTransformer {
 
   /** The same with other hooks, which only tests have. */
   static synchronized void require(List<Class<?>> hooks) {
-    if (!isTried) {
-      isTried = true;
+    if (failure == null) {
       try {
-        install(hooks);
+        if (!isTried) {
+          isTried = true;
+          install(hooks);
+        }
+        rewriteUnseen();
       } catch (ReflectiveOperationException
           | UnmodifiableClassException
           | RuntimeException
@@ -193,7 +196,13 @@ public final class Installation implements ClassFileTransformer {
     rehearse();
     Internals.AGENT.addTransformer(new Installation(), true);
     Internals.AGENT.retransformClasses(Internals.type(AgentHooks.AGENTS)); // it acts on the others
-    for (loaded.addAll(unseen()); !loaded.isEmpty(); loaded = unseen()) {
+    loaded.addAll(unseen());
+    Internals.AGENT.retransformClasses(loaded.toArray(Class<?>[]::new));
+  }
+
+  /** Precedes each run, as the agent misses the classes that any of its transformers loads. */
+  private static void rewriteUnseen() throws UnmodifiableClassException {
+    for (List<Class<?>> loaded = unseen(); !loaded.isEmpty(); loaded = unseen()) {
       Internals.AGENT.retransformClasses(loaded.toArray(Class<?>[]::new));
     }
   }

@@ -13,28 +13,30 @@ import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.testkit.Processes;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** Runs of a search in a JVM without Byte Buddy, where each attempt to use the agent shows. */
+/** Runs of a search in a JVM that cannot write the agent's jar, so each attempt to use it shows. */
 class WithoutAgentIT {
   @Test
-  void onlyAUsersProcessNeedsTheAgentAndWarnsWithoutIt() throws IOException, InterruptedException {
-    String classPath =
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(jar -> !jar.contains("byte-buddy"))
-            .collect(Collectors.joining(File.pathSeparator));
+  void onlyAUsersProcessNeedsTheAgentAndWarnsWithoutIt(@TempDir Path folder)
+      throws IOException, InterruptedException {
+    String classPath = System.getProperty("java.class.path");
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     Process jvm =
-        new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classPath, getClass().getName())
+        new ProcessBuilder(
+                java,
+                "-XX:TieredStopAtLevel=1",
+                "-Djava.io.tmpdir=" + folder.resolve("missing"),
+                "-cp",
+                classPath,
+                getClass().getName())
             .redirectErrorStream(true)
             .start();
 

@@ -51,10 +51,10 @@ public final class Agent {
     }
   }
 
-  /** Loads one more agent, whose transformers are independent of the others. */
-  public static Instrumentation another() {
+  /** Loads the agent, once. No transformer sees the classes that another one loads. */
+  public static Instrumentation instrumentation() {
     try {
-      return attach();
+      return load();
     } catch (IOException | JMException | ReflectiveOperationException failed) {
       throw new IllegalStateException("It loads no agent (%s)".formatted(failed), failed);
     }
@@ -68,7 +68,7 @@ public final class Agent {
     return common;
   }
 
-  private static synchronized Instrumentation attach()
+  private static Instrumentation attach()
       throws IOException, JMException, ReflectiveOperationException {
     Path jar = Files.createTempFile("cascade-agent", ".jar");
     jar.toFile().deleteOnExit();
@@ -87,7 +87,7 @@ public final class Agent {
             .getDeclaredField("given");
     field.setAccessible(true);
     if (field.get(null) instanceof Instrumentation instrumentation) {
-      field.set(null, null);
+
       return instrumentation;
     }
     throw new JMException(String.valueOf(answer).strip());

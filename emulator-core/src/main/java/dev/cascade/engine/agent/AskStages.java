@@ -53,13 +53,12 @@ public final class AskStages {
     if (isInstalled) {
       return;
     }
-    // A method reference would load Byte Buddy before its absence can be explained.
     Agent.use(
-        jvm -> StageRewriter.install(jvm),
+        StageRewriter::install,
         failed ->
             new IllegalStateException(
                 ("Java's ask cannot run in emulated time in this JVM (%s). It needs"
-                        + " net.bytebuddy:byte-buddy, which AssertJ brings, and a JVM that loads agents"
+                        + " a JVM that loads agents"
                         + " (-XX:+EnableDynamicAgentLoading).")
                     .formatted(failed),
                 failed));

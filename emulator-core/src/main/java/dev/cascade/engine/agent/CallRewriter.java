@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import net.bytebuddy.jar.asm.ClassReader;
-import net.bytebuddy.jar.asm.ClassVisitor;
-import net.bytebuddy.jar.asm.ClassWriter;
-import net.bytebuddy.jar.asm.Handle;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * Puts {@link Hooks} around a method's calls that match a {@link RealCall}, and links those that
@@ -64,10 +64,10 @@ final class CallRewriter extends MethodVisitor {
 
   /** Returns a class with its hooks. */
   static byte[] rewrite(byte[] bytes) {
-    ClassReader reader = new ClassReader(bytes);
+    ClassReader reader = ClassFiles.reader(bytes);
     Map<String, Integer> locals = locals(reader);
     String type = reader.getClassName().replace('/', '.');
-    boolean hasInvokeDynamic = reader.readUnsignedShort(6) >= Opcodes.V1_7;
+    boolean hasInvokeDynamic = ClassFiles.versionOf(bytes) >= Opcodes.V1_7;
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     reader.accept(
         new ClassVisitor(Opcodes.ASM9, writer) {

@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import net.bytebuddy.jar.asm.ClassReader;
+import org.objectweb.asm.ClassReader;
 
 /** Finds the {@link RealCall} and the {@link Redirect} of a call. Thread-safe. */
 final class CallTable {
@@ -75,7 +75,7 @@ final class CallTable {
 
   /** Tests the owner, and the name with the descriptor, of each method that a class refers to. */
   static boolean refersTo(byte[] bytes, BiPredicate<String, String> test) {
-    ClassReader reader = new ClassReader(bytes);
+    ClassReader reader = ClassFiles.reader(bytes);
     char[] buffer = new char[reader.getMaxStringLength()];
     for (int i = 1; i < reader.getItemCount(); i++) {
       int at = reader.getItem(i);

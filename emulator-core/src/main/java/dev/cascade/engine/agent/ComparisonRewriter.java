@@ -1,14 +1,14 @@
 package dev.cascade.engine.agent;
 
 import java.util.regex.Pattern;
-import net.bytebuddy.jar.asm.ClassReader;
-import net.bytebuddy.jar.asm.ClassVisitor;
-import net.bytebuddy.jar.asm.ClassWriter;
-import net.bytebuddy.jar.asm.MethodTooLargeException;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** Shows {@link Hooks} both operands wherever a class compares or subtracts possible times. */
 final class ComparisonRewriter extends ClassVisitor {
@@ -37,12 +37,12 @@ final class ComparisonRewriter extends ClassVisitor {
       return false;
     }
     ComparisonRewriter trial = new ComparisonRewriter(null, type);
-    new ClassReader(bytes).accept(trial, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    ClassFiles.reader(bytes).accept(trial, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
     return trial.hasHooks;
   }
 
   static byte[] rewrite(String type, byte[] bytes) {
-    ClassReader reader = new ClassReader(bytes);
+    ClassReader reader = ClassFiles.reader(bytes);
     ClassWriter writer = new ClassWriter(reader, 0);
     reader.accept(new ComparisonRewriter(writer, type), 0);
     try {

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import net.bytebuddy.jar.asm.ClassReader;
-import net.bytebuddy.jar.asm.ClassVisitor;
-import net.bytebuddy.jar.asm.Handle;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * Finds method references, such as {@code Instant::now}, that the rewriting comes too late for: the
@@ -46,7 +46,7 @@ final class EarlyReferences {
     if (!Origins.isUsers(type) || !CallTable.current().concerns(type.getName(), file)) {
       return;
     }
-    new ClassReader(file)
+    ClassFiles.reader(file)
         .accept(
             new ClassVisitor(Opcodes.ASM9) {
               @Override

@@ -2,7 +2,6 @@ package dev.cascade.engine.agent;
 
 import dev.cascade.text.Wrapping;
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -11,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites the classes of users and their libraries, both loaded ones and later ones. */
@@ -69,8 +67,8 @@ public final class Instrumenting implements ClassFileTransformer {
     Agent.use(
         jvm -> {
           isInstalled = false; // until the loaded classes are rewritten
-          // Loads what transform() needs.
-          fileOf(Instrumenting.class)
+          // Loads what transform() needs: no transformer sees the classes that one of them loads.
+          ClassFiles.of(Instrumenting.class)
               .ifPresent(
                   file ->
                       LoopRewriter.rewrite(
@@ -107,7 +105,7 @@ public final class Instrumenting implements ClassFileTransformer {
       throws IOException {
     for (Class<?> type : jvm.getAllLoadedClasses()) {
       if (jvm.isModifiableClass(type) && !files.containsKey(type) && Origins.isChecked(type)) {
-        fileOf(type).ifPresent(file -> files.put(type, file));
+        ClassFiles.of(type).ifPresent(file -> files.put(type, file));
       }
     }
   }
@@ -182,17 +180,9 @@ public final class Instrumenting implements ClassFileTransformer {
 
   private static String undetected(String where) {
     return ("Calls to the real clock, randomness and threads cannot be detected in %s. The"
-            + " detection needs net.bytebuddy:byte-buddy, which AssertJ brings, in a version"
-            + " that reads your classes, and a JVM that loads agents"
+            + " detection needs a JVM that loads agents"
             + " (-XX:+EnableDynamicAgentLoading).")
         .formatted(where);
-  }
-
-  static Optional<byte[]> fileOf(Class<?> type) throws IOException {
-    try (InputStream file =
-        type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-      return file == null ? Optional.empty() : Optional.of(file.readAllBytes());
-    }
   }
 
   @Override

@@ -3,15 +3,15 @@ package dev.cascade.engine.agent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import net.bytebuddy.jar.asm.ClassReader;
-import net.bytebuddy.jar.asm.ClassVisitor;
-import net.bytebuddy.jar.asm.ClassWriter;
-import net.bytebuddy.jar.asm.Label;
-import net.bytebuddy.jar.asm.MethodTooLargeException;
-import net.bytebuddy.jar.asm.MethodVisitor;
-import net.bytebuddy.jar.asm.Opcodes;
-import net.bytebuddy.jar.asm.Type;
 import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodTooLargeException;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /**
  * Adds {@link Hooks#looping} to a class's loops, and to its lambdas, which loops of the JDK and of
@@ -30,12 +30,12 @@ final class LoopRewriter extends ClassVisitor {
 
   static boolean concerns(byte[] bytes, boolean isOwn) {
     LoopRewriter trial = new LoopRewriter(null, isOwn);
-    new ClassReader(bytes).accept(trial, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
+    ClassFiles.reader(bytes).accept(trial, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
     return trial.hasPolls;
   }
 
   static byte[] rewrite(byte[] bytes, boolean isOwn) {
-    ClassReader reader = new ClassReader(bytes);
+    ClassReader reader = ClassFiles.reader(bytes);
     ClassWriter writer = new ClassWriter(reader, 0);
     reader.accept(new LoopRewriter(writer, isOwn), 0);
     try {

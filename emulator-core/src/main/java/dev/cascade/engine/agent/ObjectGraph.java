@@ -71,7 +71,7 @@ final class ObjectGraph {
                   Object.class.getModule(), Set.of(), Map.of(), opens, Set.of(), Map.of()),
           IllegalStateException::new);
       try {
-        byte[] file = Instrumenting.fileOf(Opener.class).orElseThrow();
+        byte[] file = ClassFiles.of(Opener.class).orElseThrow();
         return (Predicate<AccessibleObject>)
             defineClass(null, file, 0, file.length).getConstructor().newInstance();
       } catch (IOException | ReflectiveOperationException failed) {

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import net.bytebuddy.jar.asm.ClassReader;
+import org.objectweb.asm.ClassReader;
 
 /** The user's classes that a test refers to, directly or not; libraries are no part of it. */
 final class OwnCode {
@@ -67,14 +67,14 @@ final class OwnCode {
 
   private static List<String> namedBy(Class<?> type) {
     try {
-      return Instrumenting.fileOf(type).map(OwnCode::namedIn).orElse(List.of());
+      return ClassFiles.of(type).map(OwnCode::namedIn).orElse(List.of());
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
   }
 
   private static List<String> namedIn(byte[] file) {
-    ClassReader reader = new ClassReader(file);
+    ClassReader reader = ClassFiles.reader(file);
     char[] buffer = new char[reader.getMaxStringLength()];
     return IntStream.range(1, reader.getItemCount())
         .map(reader::getItem)

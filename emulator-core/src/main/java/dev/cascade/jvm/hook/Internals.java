@@ -23,8 +23,7 @@ import org.objectweb.asm.commons.GeneratorAdapter;
 public final class Internals {
   private static final String JDK_UNSAFE = "jdk/internal/misc/Unsafe";
 
-  /** An agent of its own, as a transformer misses the classes that its agent's others load. */
-  public static final Instrumentation AGENT = Agent.another();
+  public static final Instrumentation AGENT = Agent.instrumentation();
 
   public static final RawMemory UNSAFE = new UnsafeLoader().create();
 
