@@ -24,6 +24,10 @@ public class Dialogue {
       }
       char name = line.charAt(0);
       String[] sides = line.substring(3).split(" => ");
+      if (sides[0].startsWith("@connect ")) {
+        sessions.put(name, DriverManager.getConnection(sides[0].split(" ", 2)[1]));
+        continue;
+      }
       if (!sessions.containsKey(name) || sessions.get(name).isClosed()) {
         sessions.put(name, DriverManager.getConnection(arguments[0]));
       }
@@ -52,6 +56,10 @@ public class Dialogue {
       switch (words[0]) {
         case "@drop" -> ((org.postgresql.jdbc.PgConnection) session).getQueryExecutor().abort();
         case "@sleep" -> Thread.sleep(3000);
+        case "@first" -> {
+          statement.setMaxRows(1);
+          statement.execute(words[1]);
+        }
         case "@impatient" -> {
           statement.setQueryTimeout(1);
           statement.execute(words[1]);

@@ -245,7 +245,19 @@ class SqlServerScenarioTest {
       a: insert into entry values (1, 1, 1, '')/a: begin; update entry set note = 'x'/b: select 1 from entry e, entry o for update => waits/a: commit | while public.entry changed
       a: create table p (i int primary key); insert into p values (1)/a: begin; update p set i = 2/b: delete from p => waits/a: commit | while public.p changed
       a: create table p (i int primary key); create table c (i int references p); insert into p values (1)/a: begin; update p set i = 1/c: begin; insert into c values (1)/b: update p set i = 2 => waits/a: commit | An update of a key waited
-          a: create table p (i int)/a: begin; select 1 from p/b: begin; select 1 from entry/c: truncate p => waits/d: truncate entry => waits/a: select 1 from entry => waits/b: select 1 from p | PostgreSQL would reorder
+      a: create table p (i int)/a: begin; select 1 from p/b: begin; select 1 from entry/c: truncate p => waits/d: truncate entry => waits/a: select 1 from entry => waits/b: select 1 from p | PostgreSQL would reorder
+      a: create table p (i int primary key); create table c (i int references p)/a: begin; alter table p add x int/b: insert into c values (null) | A new row refers to public.p
+      a: create table p (i int primary key); create table c (i int references p)/a: begin; insert into p values (1); truncate entry/b: insert into c values (1) | uncommitted changes of public.p
+      a: create table p (i int primary key); create table c (i int references p)/a: begin; table p/b: drop table c | A drop also affects public.p
+      a: create schema s/a: begin; create table s.entry (i int)/b: set search_path = s, public; table entry | uncommitted changes of s.entry
+      a: with entry as (select 1 i) select * from entry | has the name of public.entry
+      a: table U&"entry" | no Unicode escapes
+      a: select 1 from entry e, page p limit 1 for update | would lock other rows
+      a: create table p (i int unique, j int unique); create sequence s; insert into p values (1, 1)/a: insert into p values (2, nextval('s')) on conflict (i) do nothing | which key of a row conflicts
+      a: insert into page values (1), (2)/a: @first select * from page for update | more rows than the client fetches
+      a: listen news | lacks this kind of statement
+      a: begin; commit and chain | no chained or prepared transactions
+      a: begin; drop table page; table page | A migration failed
       """)
   void refusesWhereH2WouldDiffer(String lines, String reason) throws Exception {
     assertThat(
@@ -253,6 +265,23 @@ class SqlServerScenarioTest {
                 dialogue(LEDGER, DB.postgresUrl(), lines.replace('/', '\n')),
                 "{at: 6s, action: crash, target: db, duration: 1s}"))
         .containsIgnoringWhitespaces(reason);
+  }
+
+  @Test
+  @Tag("long")
+  void refusesAWaitInH2ThatCouldHideADeadlock() throws Exception {
+    String lines =
+        """
+        h: @connect %s
+        h: begin; insert into page values (1)
+        a: begin; select pg_advisory_xact_lock(1)
+        b: select pg_advisory_xact_lock(1) => waits
+        a: alter table page add x int
+        """
+            .formatted(DB.h2Url());
+
+    assertThat(failureOf(dialogue(LEDGER, DB.postgresUrl(), lines)))
+        .containsIgnoringWhitespaces("could hide a deadlock");
   }
 
   @ParameterizedTest

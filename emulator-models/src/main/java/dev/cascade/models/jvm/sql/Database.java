@@ -21,8 +21,16 @@ final class Database {
       union all select sequence_schema, sequence_name, '' from information_schema.sequences
       union all select table_schema, table_name, view_definition from information_schema.views
       union all select index_schema, index_name,
-        'from ' || quote_ident(table_schema) || '.' || quote_ident(table_name)
+        'table ' || quote_ident(table_schema) || '.' || quote_ident(table_name)
       from information_schema.indexes
+      """;
+
+  private static final String PARENTS =
+      """
+      select k.table_schema, k.table_name from information_schema.referential_constraints r
+      left join information_schema.table_constraints k
+        on k.constraint_schema = r.unique_constraint_schema
+        and k.constraint_name = r.unique_constraint_name
       """;
 
   private static final Pattern DEFINITION = Pattern.compile("(?i)\\b(create|alter|drop)\\s");
@@ -74,6 +82,13 @@ final class Database {
       }
     }
     return relations;
+  }
+
+  /** Returns the table that each foreign key refers to. */
+  static List<String> parents(Session session) throws SQLException {
+    return session.h2("select", PARENTS).rows().stream()
+        .map(row -> row.get(0) + "." + row.get(1))
+        .toList();
   }
 
   /** Gives each table its triggers, unless that is done. */

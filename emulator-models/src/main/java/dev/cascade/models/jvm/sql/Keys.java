@@ -23,6 +23,9 @@ final class Keys {
   private final List<Key> unique = new ArrayList<>();
   private final List<Key> foreign = new ArrayList<>();
 
+  /** The tables that refer to this one, each with the places of the columns that it refers to. */
+  private final List<Key> children = new ArrayList<>();
+
   /** The place of an integer primary key, which H2 uses as the row id; else negative. */
   private final int rowIdPlace;
 
@@ -38,13 +41,15 @@ final class Keys {
     }
     if (H2.call(h2Table, "getConstraints") instanceof Iterable<?> constraints) {
       for (Object one : constraints) {
-        if (H2.call(one, "getConstraintType").toString().equals("REFERENTIAL")
-            && H2.call(one, "getTable").equals(h2Table)) {
-          foreign.add(
-              key(
-                  nameOf(H2.call(one, "getRefTable")),
-                  (Object[]) H2.call(one, "getRefColumns"),
-                  (Object[]) H2.call(one, "getColumns")));
+        if (H2.call(one, "getConstraintType").toString().equals("REFERENTIAL")) {
+          Object child = H2.call(one, "getTable");
+          Object parent = H2.call(one, "getRefTable");
+          Object[] referred = (Object[]) H2.call(one, "getRefColumns");
+          if (child.equals(h2Table)) {
+            foreign.add(key(nameOf(parent), referred, (Object[]) H2.call(one, "getColumns")));
+          } else {
+            children.add(key(nameOf(child), referred, referred));
+          }
         }
       }
     }
@@ -154,6 +159,21 @@ final class Keys {
         .map(Kind.KEY::exclusive)
         .forEach(locks::add);
     onlyIn(foreign, old, next).forEach(name -> locks.add(Kind.CHILDREN.shared(name)));
+    for (Key child : children) {
+      if (!onlyIn(List.of(child), old, next).isEmpty()) {
+        lockForCheck(session, child.table());
+      }
+    }
+    for (Key parent : foreign) {
+      // PostgreSQL waits here even for a null, but then keeps no lock.
+      if (old == null && !locks.isFree(Kind.TABLE.shared(parent.table()))) {
+        throw new UnsupportedSqlException(
+            "A new row refers to %s, whose schema is changing, and H2 cannot wait for that within an insert. Maybe migrate before the load?"
+                .formatted(parent.table()));
+      } else if (!onlyIn(List.of(parent), next, old).isEmpty()) {
+        lockForCheck(session, parent.table());
+      }
+    }
     for (String name : onlyIn(unique, old, next)) {
       await(session, Kind.CHILDREN.exclusive(name), false);
       locks.add(Kind.DELETED.shared(name));
@@ -168,6 +188,12 @@ final class Keys {
     } else if (rowIdPlace >= 0 && next != null && !old[rowIdPlace].equals(next[rowIdPlace])) {
       locks.add(Kind.REKEYED.shared(table));
     }
+  }
+
+  /** Locks the table that the check of a foreign key reads. */
+  private static void lockForCheck(Session session, String other) throws SQLException {
+    take(session, Kind.TABLE.shared(other), false);
+    Tables.refuseExposed(session, other);
   }
 
   private static void take(Session session, Lock lock, boolean isInsert) throws SQLException {

@@ -281,6 +281,7 @@ final class Session implements AutoCloseable {
     beginWriting();
     tables.lockForChange();
     Set<String> before = new TreeSet<>(database.relations(this).keySet());
+    List<String> parents = tables.parentsAtRisk();
     if (hasChanges()) {
       definitions++; // H2 commits the earlier changes even if this one fails
     }
@@ -291,7 +292,7 @@ final class Session implements AutoCloseable {
         try {
           Result result = h2(sql.verb(), sql.filled(sql.text(), List.of()));
           definitions++;
-          tables.noteChange(before);
+          tables.noteChange(before, parents);
           return result;
         } catch (SQLException error) {
           locks.await(Errors.asWait(error, this::lockOf));

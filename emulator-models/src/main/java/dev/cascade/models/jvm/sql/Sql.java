@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 record Sql(String text, List<String> quoted, String source, int line) {
   /** Matches a name, with or without its schema. */
-  static final String NAME = "[\\p{L}\\w\"#.]+";
+  static final String NAME = "[\\p{L}\\w\"#.$]+";
 
   private static final Pattern TOKEN =
       Pattern.compile(

@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * transaction ends, others must wait for its changes, overlook them, or be refused.
  */
 final class Tables {
-  private static final String LIST =
-      "(" + Sql.NAME + "(?:(?: as)?(?: " + Sql.NAME + ")? ?, ?" + Sql.NAME + ")*)";
-  private static final Pattern USED =
-      Pattern.compile("(?:\\b(?:from|join|into|update|using)|^table) (?=\\(*" + LIST + ")");
+  private static final String LIST = "(" + Sql.NAME + "(?: , " + Sql.NAME + ")*)";
+  private static final Pattern WITH_QUERY =
+      Pattern.compile(
+          "(?:\\bwith(?: recursive)?|\\) ,) (" + Sql.NAME + ") (?:\\([^()]*\\) )?as \\(");
   private static final Pattern CREATED =
       Pattern.compile("^create (?:table|view|sequence) (?:if not exists )?" + LIST);
   private static final Pattern CHANGED =
@@ -49,29 +49,50 @@ final class Tables {
 
   /** Returns the name of a table with its schema. */
   String resolve(String written) throws SQLException {
+    int dot = written.lastIndexOf('.');
+    if (dot >= 0) {
+      return sql.plain(written.substring(written.lastIndexOf('.', dot - 1) + 1));
+    }
     String name = sql.plain(written);
-    return name.contains(".")
-        ? name
-        : session.schemas().stream()
-            .map(schema -> schema + "." + name)
-            .filter(relations()::containsKey)
-            .findFirst()
-            .orElse(session.schemas().get(0) + "." + name);
+    List<String> found = new ArrayList<>();
+    for (String schema : session.schemas()) {
+      if (exists(schema + "." + name)) {
+        found.add(schema + "." + name);
+      }
+    }
+    if (found.size() > 1 && elsewhere(Kind.CREATED).contains(found.get(0))) {
+      throw seenEarly(found.get(0));
+    }
+    return found.isEmpty() ? session.schemas().get(0) + "." + name : found.get(0);
   }
 
-  private List<String> find(Pattern pattern, String text) throws SQLException {
+  /** A dropped table exists until that is committed. */
+  private boolean exists(String name) throws SQLException {
+    return relations().containsKey(name) || elsewhere(Kind.ALTERED).contains(name);
+  }
+
+  private List<String> find(Pattern pattern) throws SQLException {
     List<String> names = new ArrayList<>();
-    for (Matcher list = pattern.matcher(text); list.find(); ) {
-      for (String item : list.group(1).split(",", -1)) {
-        names.add(resolve(item.strip().split(" ", 2)[0]));
+    for (Matcher list = pattern.matcher(String.join(" ", TableNames.tokens(sql.text())));
+        list.find(); ) {
+      for (String item : list.group(1).split(" , ", -1)) {
+        names.add(resolve(item));
       }
     }
     return names;
   }
 
-  /** Returns each use of a table in a part of the statement, and some words that are no tables. */
+  private List<String> namedIn(String text) throws SQLException {
+    List<String> names = new ArrayList<>();
+    for (String written : TableNames.in(text)) {
+      names.add(resolve(written));
+    }
+    return names;
+  }
+
+  /** Returns each use of a table in a part of the statement, and in the views that it uses. */
   List<String> usedIn(String text) throws SQLException {
-    return withSources(find(USED, text));
+    return withSources(namedIn(text));
   }
 
   private List<String> withSources(List<String> names) throws SQLException {
@@ -80,7 +101,7 @@ final class Tables {
     for (int i = 0; i < all.size(); i++) {
       if (expanded.add(all.get(i))) {
         for (Sql source : Sql.parse(relations().getOrDefault(all.get(i), ""))) {
-          all.addAll(new Tables(session, source).find(USED, source.text()));
+          all.addAll(new Tables(session, source).namedIn(source.text()));
         }
       }
     }
@@ -88,6 +109,10 @@ final class Tables {
   }
 
   private List<String> elsewhere(Kind kind) {
+    return elsewhere(session, kind);
+  }
+
+  private static List<String> elsewhere(Session session, Kind kind) {
     return session
         .others()
         .filter(Session::isMigrating)
@@ -103,8 +128,12 @@ final class Tables {
       throw new SQLException("The table " + lock.name() + " does not exist.", "42P01");
     }
     session.locks.take(lock);
-    if (elsewhere(Kind.EXPOSED).contains(lock.name())) {
-      throw seenEarly(lock.name());
+    refuseExposed(session, lock.name());
+  }
+
+  static void refuseExposed(Session session, String table) {
+    if (elsewhere(session, Kind.EXPOSED).contains(table)) {
+      throw seenEarly(table);
     }
   }
 
@@ -115,19 +144,40 @@ final class Tables {
   }
 
   void lockForUse() throws SQLException {
-    for (String name : usedIn(sql.text())) {
-      lock(Kind.TABLE.shared(name));
-    }
+    refuseUnclearNames();
+    long waits;
+    do { // after a wait, a name or a view may lead to other tables
+      waits = session.locks.waits();
+      for (String name : usedIn(sql.text())) {
+        if (waits == session.locks.waits()) {
+          lock(Kind.TABLE.shared(name));
+        }
+      }
+    } while (waits != session.locks.waits());
     if (sql.verb().equals("insert")) { // its trigger could only wait by a second attempt
-      for (String target : find(USED, Sql.outline(sql.text())).stream().limit(1).toList()) {
+      for (String target : namedIn(sql.text()).stream().limit(1).toList()) {
         session.locks.await(Kind.WRITTEN.shared(target));
+      }
+    }
+  }
+
+  private void refuseUnclearNames() throws SQLException {
+    if (sql.text().contains("u&\"")) {
+      throw new UnsupportedSqlException(
+          "It reads no Unicode escapes in names. Maybe write the letters themselves?");
+    }
+    for (String name : sql.text().contains("with") ? find(WITH_QUERY) : List.<String>of()) {
+      if (exists(name)) {
+        throw new UnsupportedSqlException(
+            "A WITH query has the name of %s, and H2 may confuse them. Maybe rename the query?"
+                .formatted(name));
       }
     }
   }
 
   /** Takes the locks for a change of the schema. */
   void lockForChange() throws SQLException {
-    for (String name : find(CREATED, sql.text())) {
+    for (String name : find(CREATED)) {
       if (elsewhere(Kind.CREATED).contains(name)) {
         session.locks.await(Kind.CREATED.exclusive(name));
         throw new SQLException("Another transaction has created " + name + ".", "23505");
@@ -136,22 +186,27 @@ final class Tables {
       }
     }
     Kind kind = NEW_FOREIGN_KEY.matcher(sql.text()).find() ? Kind.WRITTEN : Kind.TABLE;
-    List<String> changed = find(CHANGED, sql.text());
+    List<String> changed = find(CHANGED);
     for (String name : sql.text().startsWith("drop index") ? withSources(changed) : changed) {
-      if (relations().containsKey(name) || elsewhere(Kind.ALTERED).contains(name)) {
+      if (exists(name)) {
         lock(kind.exclusive(name));
         session.locks.add(Kind.ALTERED.shared(name));
       }
     }
-    for (String name : find(FROZEN, sql.text())) {
+    for (String name : find(FROZEN)) {
       lock(Kind.TABLE.shared(name));
       lock(Kind.WRITTEN.exclusive(name));
       session.locks.add(Kind.ALTERED.shared(name));
     }
   }
 
-  /** Notes the effects of a change, given the relations before it. */
-  void noteChange(Set<String> before) throws SQLException {
+  /** Returns the parent of each foreign key, if the change may drop one. */
+  List<String> parentsAtRisk() throws SQLException {
+    return TableNames.tokens(sql.text()).contains("drop") ? Database.parents(session) : List.of();
+  }
+
+  /** Notes the effects of a change, given the relations and {@link #parentsAtRisk} before it. */
+  void noteChange(Set<String> before, List<String> parents) throws SQLException {
     Locks locks = session.locks;
     locks.names(Kind.WRITTEN).forEach(name -> locks.add(Kind.EXPOSED.shared(name)));
     List<String> replaced = locks.names(Kind.DELETED);
@@ -162,10 +217,24 @@ final class Tables {
     }
     for (String name : before) {
       if (!relations().containsKey(name)) {
-        List.of(Kind.TABLE.exclusive(name), Kind.ALTERED.shared(name), Kind.DELETED.shared(name))
-            .forEach(locks::add);
+        lockAfterChange(name);
+        locks.add(Kind.DELETED.shared(name));
       }
     }
+    List<String> formerParents = new ArrayList<>(parents);
+    parentsAtRisk().forEach(formerParents::remove);
+    formerParents.forEach(this::lockAfterChange);
+  }
+
+  /** Locks a table that the change has affected, maybe without naming it. */
+  private void lockAfterChange(String name) {
+    if (!session.locks.isFree(Kind.TABLE.exclusive(name))) {
+      throw new UnsupportedSqlException(
+          "A drop also affects %s, and H2 has not waited for its users. Maybe migrate before the load?"
+              .formatted(name));
+    }
+    session.locks.add(Kind.TABLE.exclusive(name));
+    session.locks.add(Kind.ALTERED.shared(name));
   }
 
   /** Returns the statement with lists of tables that lack the uncommitted ones. */
