@@ -4,6 +4,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Placement;
+import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import java.util.List;
 import java.util.Objects;
@@ -83,6 +84,12 @@ public abstract class HostKernel {
   /** Whether a host has a kernel too. */
   public final boolean runsOn(HostInfo host) {
     return env.runtime().shard().machines().kernels.containsKey(host.entry());
+  }
+
+  /** Whether the server has dropped the connection of an open request, and would reset a probe. */
+  public final boolean isForgotten(ReplyTo request) {
+    OpenRequest open = env.runtime().connections().find(request.connection());
+    return open != null && open.isForgotten();
   }
 
   final ProcessQueue queue() {

@@ -16,7 +16,9 @@ final class Notice extends Parcel {
     /** As UNANSWERED, for a SYN that found the listen queue full. */
     SYN_DROPPED,
     /** The SYN was answered, but the last ACK and the data were dropped. */
-    HALF_OPEN
+    HALF_OPEN,
+    /** The server has dropped the connection unheard. It is no packet; only a probe reveals it. */
+    FORGOTTEN
   }
 
   private final ReplyTo connection;

@@ -43,6 +43,7 @@ final class OpenRequest {
   private @Nullable Duration connectTimeout; // null if there is none, or it is over
   private Segment.Kind state = Segment.Kind.SYN;
   private boolean orphan;
+  private boolean forgotten;
   private PortRange.@Nullable Destination port; // only where ports are limited
 
   private final Event timedOut =
@@ -165,6 +166,7 @@ final class OpenRequest {
       case RESET -> end(new Outcome.Reset(), notice.cause());
       case CONNECTED -> connected();
       case UNANSWERED -> unanswered();
+      case FORGOTTEN -> forgotten = true;
       case SYN_DROPPED -> {
         state = state == Segment.Kind.SHARED ? Segment.Kind.SYN : state;
         sendAgain(true);
@@ -261,12 +263,11 @@ final class OpenRequest {
   /** Lets a JVM program see that its client has left. */
   private void hangUp() {
     Shard shard = host.shard();
-    if (!shard.machines().kernels.isEmpty()
-        && host.isUp()
+    if (host.isUp()
         && !orphan
         && purpose != Purpose.CONNECTION
         && request instanceof TcpRequest
-        && shard.machines().kernels.containsKey(shard.transport().peer(server).host().entry())) {
+        && shard.transport().isProgram(server)) {
       shard.transport().datagram(host, connection().client(), server, new Hangup(connection()));
     }
   }
@@ -277,6 +278,10 @@ final class OpenRequest {
     connectTimeout = null;
     host.shard().cancel(timedOut);
     timeOutAfter(Duration.ZERO);
+  }
+
+  boolean isForgotten() {
+    return forgotten;
   }
 
   /** Whether only the kernel still knows it; its client has had the outcome. */

@@ -524,11 +524,8 @@ final class Transport {
    * JVM program may have no timeout, so its reply gets the time of an open one.
    */
   private void resend(HostRuntime here, Message reply) {
-    boolean isForProgram =
-        reply.kind == Message.Kind.REPLY
-            && !shard.machines().kernels.isEmpty()
-            && shard.machines().kernels.containsKey(peer(reply.to()).host().entry());
-    if (reply.resent >= (isForProgram ? TcpTimers.RESENDS : TcpTimers.ORPHAN_RESENDS)
+    boolean isForProgram = reply.kind == Message.Kind.REPLY && isProgram(reply.to());
+    if ((!isForProgram && reply.resent >= TcpTimers.ORPHAN_RESENDS)
         || reply.from == null
         || reply.from.hostKey() != here.key()) {
       shard.work().fell(reply, WorkCounts.End.LOST);
@@ -539,17 +536,27 @@ final class Transport {
         new Event() {
           @Override
           public void fire() {
-            if (here.isUp()) {
+            if (!here.isUp()) {
+              shard.work().fell(reply, WorkCounts.End.LOST);
+            } else if (reply.resent < TcpTimers.RESENDS) {
               here.enter();
               Message copy = reply.copy(reply.payload);
               copy.resent = reply.resent + 1;
               dispatch(here, copy);
             } else {
+              here.enter();
               shard.work().fell(reply, WorkCounts.End.LOST);
+              Transport.this.notify(
+                  here, Objects.requireNonNull(reply.connection), Notice.Kind.FORGOTTEN, null);
             }
           }
         };
     shard.schedule(here, again, expiryNanos(here, shard.nowNanos(), wait));
+  }
+
+  boolean isProgram(Address process) {
+    return !shard.machines().kernels.isEmpty()
+        && shard.machines().kernels.containsKey(peer(process).host().entry());
   }
 
   /** The time at which a timer of a host's kernel fires. */
@@ -592,7 +599,10 @@ final class Transport {
     Notice.Kind heard = kind;
     if (fate.kind() != Fate.Kind.DELIVERED) {
       if (kind == Notice.Kind.RESET) {
-        return; // nobody resends an RST: the client finds out by its time-out
+        if (!isProgram(connection.client())) {
+          return; // nobody resends an RST: the client finds out by its time-out
+        }
+        heard = Notice.Kind.FORGOTTEN;
       }
       if (kind == Notice.Kind.REFUSED) {
         heard = Notice.Kind.UNANSWERED; // the client's kernel heard nothing, and sends again

@@ -128,7 +128,7 @@ final class HttpBridge implements ModelBridge {
                 0,
                 () ->
                     new ModelConnection(
-                            network.env(), timers, entry, server, pair, !offer.closesConnections())
+                            network, timers, entry, server, pair, !offer.closesConnections())
                         .open());
           }
         });

@@ -12,6 +12,7 @@ import dev.cascade.node.ReplyTo;
 import dev.cascade.port.HttpCodec;
 import java.net.ProtocolException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A model's end of a connection with the program, which carries whole messages. */
@@ -64,8 +65,13 @@ final class HttpSocket {
     }
   }
 
-  /** Passes the program's keepalive probes on to the model's host. */
-  void relayProbes(Env<Object> env, ReplyTo connection, Runnable reset) {
+  /**
+   * Passes the program's keepalive probes on to the model's host.
+   *
+   * @param isForgotten whether that host has dropped the connection, though the model still runs
+   */
+  void relayProbes(
+      Env<Object> env, ReplyTo connection, BooleanSupplier isForgotten, Runnable reset) {
     socket.onProbe(
         () ->
             env.request(
@@ -73,13 +79,15 @@ final class HttpSocket {
                 socket.peer(),
                 replyTo -> new KeepaliveProbe(replyTo, connection),
                 PROBE_TIMEOUT,
-                outcome -> new Step(() -> probed(outcome, reset))));
+                outcome -> new Step(() -> probed(outcome, isForgotten.getAsBoolean(), reset))));
   }
 
-  private void probed(Outcome outcome, Runnable reset) {
-    if (outcome instanceof Outcome.Reply) {
+  private void probed(Outcome outcome, boolean isForgotten, Runnable reset) {
+    if (outcome instanceof Outcome.Reply && !isForgotten) {
       socket.acknowledge();
-    } else if (outcome instanceof Outcome.Refused && !socket.isClosed() && !socket.hasSentFin()) {
+    } else if (!(outcome instanceof Outcome.TimedOut)
+        && !socket.isClosed()
+        && !socket.hasSentFin()) {
       reset.run();
     }
   }

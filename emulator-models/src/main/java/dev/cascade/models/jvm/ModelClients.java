@@ -143,7 +143,7 @@ final class ModelClients {
     if (socket != null) {
       Link link = new Link(socket, kept);
       socket.onChange(link::changed);
-      link.http.relayProbes(env, kept == null ? request.replyTo() : kept, link::reset);
+      link.http.relayProbes(env, kept == null ? request.replyTo() : kept, () -> false, link::reset);
       if (kept != null) {
         links.put(kept, link);
       }

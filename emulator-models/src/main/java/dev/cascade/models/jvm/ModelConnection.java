@@ -1,5 +1,6 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.jvm.net.HostNetwork;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.process.GuestJvm;
@@ -48,6 +49,7 @@ final class ModelConnection {
   /** Only the program knows its timeouts. */
   private static final Duration UNTIL_CLOSED = Duration.ofDays(365);
 
+  private final HostNetwork network;
   private final Env<Object> env;
   private final Timers timers;
   private final String target;
@@ -64,15 +66,17 @@ final class ModelConnection {
   private boolean isFirst = true;
   private boolean isClosedByServer;
   private boolean isClosed;
+  private boolean isReset;
 
   ModelConnection(
-      Env<Object> env,
+      HostNetwork network,
       Timers timers,
       String target,
       Address server,
       Kernel.Pair pair,
       boolean isKept) {
-    this.env = env;
+    this.network = network;
+    this.env = network.env();
     this.timers = timers;
     this.target = target;
     this.server = server;
@@ -84,7 +88,7 @@ final class ModelConnection {
 
   void open() {
     ask(Purpose.CONNECTION, Handshake::new, reply -> connected());
-    http.relayProbes(env, Objects.requireNonNull(open), this::reset);
+    http.relayProbes(env, Objects.requireNonNull(open), this::isForgotten, this::reset);
     socket.onChange(this::advance);
     advance();
   }
@@ -116,7 +120,7 @@ final class ModelConnection {
               "target",
               target,
               "outcome",
-              Ending.of(outcome).label())
+              (isReset ? Ending.RESET : Ending.of(outcome)).label())
           .increment();
     }
     if (isClosed) {
@@ -132,7 +136,13 @@ final class ModelConnection {
     }
   }
 
+  private boolean isForgotten() {
+    return (open != null && network.isForgotten(open))
+        || (connection != null && network.isForgotten(connection));
+  }
+
   private void reset() {
+    isReset = true;
     socket.abort();
     close();
   }

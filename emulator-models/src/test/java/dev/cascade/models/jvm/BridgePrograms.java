@@ -166,7 +166,7 @@ final class BridgePrograms {
   /** Gives a silent peer up after 2 + 3 × 1 seconds. */
   private static void readWithKeepalive(Socket socket) {
     try {
-      socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 2);
+      socket.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, Integer.getInteger("idleSeconds", 2));
       socket.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 1);
       socket.setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
       socket.setKeepAlive(true);

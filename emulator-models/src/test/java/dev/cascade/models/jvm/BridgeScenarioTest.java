@@ -623,6 +623,33 @@ class BridgeScenarioTest {
     assertThat(results(emulation.run())).containsExactly("HTTP/1.1 200");
   }
 
+  /** The first probe follows the partition, which has swallowed the answer or the idle close. */
+  @ParameterizedTest
+  @CsvSource({
+    "10s, '', 20m, Connection reset, reset=1",
+    "10s, ', keepAliveTimeout: 1h', 20m, Connection reset, reset=1",
+    "1s, ', keepAliveTimeout: 30s', 20m, Connection reset, success=1",
+    "10s, '', 13m, end, success=1",
+    "22m, '', 20m, end, success=1"
+  })
+  void keepaliveFindsThatAModelHasGivenUp(
+      String work, String reuse, String cut, String seen, String calls) {
+    Emulation emulation =
+        emulation(
+            Duration.ofMinutes(23),
+            "9 partition api-1, duration: " + cut,
+            oneThread("api", "endpoints: [{path: /, cpu: " + work + "}]" + reuse),
+            program("client", 1, "probingClient")
+                .property("bytes", "GET / HTTP/1.1~~")
+                .property("idleSeconds", "1260")
+                .entry());
+
+    RunResult run = emulation.options(RunOptions.DEFAULT.shards(3).checked(true)).run();
+
+    assertThat(results(run)).containsExactly(seen);
+    assertThat(outcomes(run, ModelConnection.CALLS.name())).isEqualTo(calls);
+  }
+
   /** The clients' end begins at 18 s. */
   @Test
   void loadStopsOnlyBeforeALastCheck() {
