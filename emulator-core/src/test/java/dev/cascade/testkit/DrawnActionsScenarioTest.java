@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
@@ -169,6 +170,29 @@ class DrawnActionsScenarioTest {
       }
       assertThat(free).isLessThanOrEqualTo(PERIOD);
     }
+  }
+
+  @Test
+  void mostRollingRestartsBeginEarlyAndGoByAge() {
+    Emulation drawing =
+        drawing("{kinds: [rolling-restart]}")
+            .with(ScenarioPatch.EMPTY.set("topology.node.replicas", 11));
+    List<String> upwards = IntStream.rangeClosed(1, 11).mapToObj(n -> "node-" + n).toList();
+    List<String> downwards = IntStream.range(0, 11).mapToObj(n -> "node-" + (11 - n)).toList();
+
+    List<DrawnFault> firsts =
+        IntStream.rangeClosed(1, 20)
+            .mapToObj(seed -> drawing.withSeed(seed).run().findings().checks().drawn())
+            .flatMap(faults -> faults.stream().limit(1))
+            .toList();
+
+    assertThat(firsts)
+        .filteredOn(fault -> fault.at().compareTo(PERIOD.dividedBy(8)) <= 0)
+        .hasSizeBetween(firsts.size() / 2 + 1, firsts.size() - 1);
+    assertThat(firsts)
+        .map(DrawnFault::hosts)
+        .contains(upwards, downwards)
+        .anyMatch(order -> !order.equals(upwards) && !order.equals(downwards));
   }
 
   @Test

@@ -213,10 +213,14 @@ final class FaultChoice {
     return restarts(kind) ? List.of(effect.host()) : List.of();
   }
 
+  /** Whether this run may have a kind. */
+  boolean mayDraw(FaultKind.Type type) {
+    return kinds.stream().anyMatch(kind -> kind.kind() == type);
+  }
+
   /** Whether this run may have both. */
   boolean killsAndCrashes() {
-    return kinds.stream().filter(FaultChoice::restarts).map(FaultKind::kind).distinct().count()
-        == 2;
+    return mayDraw(FaultKind.Type.KILL) && mayDraw(FaultKind.Type.CRASH);
   }
 
   private static boolean restarts(FaultKind kind) {
@@ -260,11 +264,12 @@ final class FaultChoice {
     if (most <= 0 || failures.rolling(nowNanos - rest).contains(first.entry())) {
       return null;
     }
-    List<String> order =
+    List<String> shuffled =
         Stream.concat(Stream.of(first), some(peers, peers.size()).stream())
             .map(HostInfo::name)
             .distinct()
             .toList();
+    List<String> order = random.pick(List.of(RollingOrder.values())).arrange(shuffled, drawn);
     long within = random.chance(0.7) ? twoDigits(most) : time(random, most, 0);
     return DrawnFault.rollingRestart(
         Duration.ofNanos(nowNanos), Duration.ofNanos(within), first.entry(), order, isCued);

@@ -5,6 +5,7 @@ import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.check.UsersWrites;
+import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.node.Address;
 import dev.cascade.property.SteadyState;
@@ -98,6 +99,14 @@ final class FaultDraw {
     for (int i = 0; i < timed; i++) {
       plan(
           fromNanos + grainNanos * (1 + random.nextLong(periodNanos / grainNanos - 1)),
+          List.of(),
+          random);
+    }
+    // At a uniform time, a rolling restart is often cut short, or does not fit. Some runs keep
+    // that risk, so that an upgrade also meets a system that has run for long.
+    if (choice.mayDraw(FaultKind.Type.ROLLING_RESTART) && random.chance(0.75)) {
+      plan(
+          fromNanos + grainNanos * (1 + random.nextLong(periodNanos / grainNanos / 8)),
           List.of(),
           random);
     }
