@@ -1,6 +1,6 @@
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.cascade.models.pekko.store.StoreClient;
+import dev.cascade.models.pekko.adapter.StoreClient;
 import dev.cascade.models.pekko.store.StoreReply;
 import dev.cascade.models.pekko.store.StoreRequest;
 import dev.cascade.models.pekko.store.Tables;

@@ -229,7 +229,9 @@ public final class Inspection {
 
   void publish(Address process, Object given, BooleanSupplier alive) {
     Object value = Copied.unwrap(given);
-    if (value instanceof Swallowed defect) {
+    if (value instanceof Usage usage) {
+      activity.note(usage);
+    } else if (value instanceof Swallowed defect) {
       if (isStrict && !isClosed) {
         shard.guard().unplanned(shard.current(), defect.exception());
       }

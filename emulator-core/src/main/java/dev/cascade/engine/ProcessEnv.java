@@ -328,6 +328,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   }
 
   @Override
+  public boolean isSearch() {
+    return shard.inspection().scrutiny().isStrict();
+  }
+
+  @Override
   public List<Address> jvmPrograms() {
     return shard.machines().kernels.keySet().stream()
         .sorted()

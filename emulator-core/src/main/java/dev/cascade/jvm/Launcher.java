@@ -153,7 +153,7 @@ public final class Launcher {
   }
 
   private MethodHandle findMain() {
-    String name = jvm.launch().mainClass();
+    String name = loaders.starterOf(jvm.launch().mainClass());
     try {
       Class<?> type = Class.forName(name, false, loaders.system());
       return Internals.LOOKUP

@@ -81,7 +81,7 @@ public record Design(EngineSettings settings, List<Entry> entries) {
 
   private static void prepare(Scenario scenario) {
     for (TopologyEntry<?> entry : scenario.topology()) {
-      if (entry.model() instanceof ProgramModel<?> programs) {
+      if (entry.model() instanceof ProgramModel<?> programs && runsProgram(entry)) {
         try {
           programs.prepare();
         } catch (IllegalStateException unfit) {
@@ -94,7 +94,11 @@ public record Design(EngineSettings settings, List<Entry> entries) {
 
   /** Whether an entry runs a user's whole programs. */
   public static boolean runsPrograms(Scenario scenario) {
-    return scenario.topology().stream().anyMatch(entry -> entry.model() instanceof ProgramModel);
+    return scenario.topology().stream().anyMatch(Design::runsProgram);
+  }
+
+  public static <C> boolean runsProgram(TopologyEntry<C> entry) {
+    return entry.model() instanceof ProgramModel<C> model && model.runsProgram(entry.config());
   }
 
   private static Scrutiny scrutiny(Scenario scenario) {

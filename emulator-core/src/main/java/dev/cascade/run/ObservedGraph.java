@@ -2,7 +2,6 @@ package dev.cascade.run;
 
 import dev.cascade.engine.census.Census;
 import dev.cascade.engine.census.Sign;
-import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.node.Dependency;
 import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.scenario.TopologyEntry;
@@ -22,7 +21,7 @@ public final class ObservedGraph {
     SystemGraph declared = SystemGraph.of(result.scenario());
     List<String> programs =
         result.scenario().topology().stream()
-            .filter(entry -> entry.model() instanceof ProgramModel)
+            .filter(Design::runsProgram)
             .map(TopologyEntry::name)
             .toList();
     if (programs.isEmpty()) {

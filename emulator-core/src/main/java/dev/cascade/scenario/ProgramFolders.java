@@ -5,6 +5,7 @@ import dev.cascade.scenario.config.RecordWriter;
 import dev.cascade.scenario.config.Substitution;
 import dev.cascade.scenario.config.Tree;
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes the folder of a file into its entries of programs, so that a copy of it finds their jars
@@ -25,16 +26,32 @@ record ProgramFolders(Path folder, ModelCatalog catalog) {
 
   private Tree inEntry(Tree item) {
     if (item instanceof Tree.Mapping entry
-        && catalog.find(String.valueOf(entry.text("model"))).orElse(null) instanceof ProgramModel
-        && entry.get("config") instanceof Tree.Mapping config
-        && config.get(ProgramModel.FOLDER) == null) {
-      Tree value =
-          Substitution.escaped(RecordWriter.write(folder.toAbsolutePath().normalize().toString()));
-      return entry.with(
+        && catalog.find(String.valueOf(entry.text("model"))).orElse(null)
+            instanceof ProgramModel<?> model) {
+      return below(
+          entry,
           "config",
-          entry.keyLocation("config"),
-          config.with(ProgramModel.FOLDER, config.location(), value));
+          config ->
+              model
+                  .programKey()
+                  .map(key -> below(config, key, this::withFolder))
+                  .orElseGet(() -> withFolder(config)));
     }
     return item;
+  }
+
+  private static Tree.Mapping below(
+      Tree.Mapping parent, String key, UnaryOperator<Tree.Mapping> change) {
+    return parent.get(key) instanceof Tree.Mapping child
+        ? parent.with(key, parent.keyLocation(key), change.apply(child))
+        : parent;
+  }
+
+  private Tree.Mapping withFolder(Tree.Mapping config) {
+    Tree value =
+        Substitution.escaped(RecordWriter.write(folder.toAbsolutePath().normalize().toString()));
+    return config.get(ProgramModel.FOLDER) != null
+        ? config
+        : config.with(ProgramModel.FOLDER, config.location(), value);
   }
 }

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites the classes of users and their libraries, both loaded ones and later ones. */
@@ -18,6 +19,7 @@ public final class Instrumenting implements ClassFileTransformer {
 
   private static boolean isTransforming;
   private static boolean isInstalled;
+  private static volatile UnaryOperator<byte[]> nodeHooks = UnaryOperator.identity();
   private static @Nullable String failure; // why it cannot be installed
   private static volatile @Nullable String gap; // a class that could not be rewritten, and why
 
@@ -37,7 +39,9 @@ public final class Instrumenting implements ClassFileTransformer {
   /**
    * The same with the redirects of nodes, which apply to Pekko and Scala too. The first list stays.
    */
-  public static synchronized void installForNodes(List<Redirect> redirects) {
+  public static synchronized void installForNodes(
+      List<Redirect> redirects, UnaryOperator<byte[]> hooks) {
+    nodeHooks = hooks;
     if (!isInstalled || !CallTable.current().coversRuntime()) {
       extend(redirects, true);
     }
@@ -118,6 +122,7 @@ public final class Instrumenting implements ClassFileTransformer {
         (type, file) -> {
           if ((CallTable.current().concerns(type.getName(), file)
                   || getsPolls(type.getName(), type.getProtectionDomain(), file)
+                  || nodeHooks.apply(file) != file
                   || ComparisonRewriter.concerns(type.getName(), file))
               && canBeLinked(type)) {
             concerned.add(type);
@@ -202,6 +207,8 @@ public final class Instrumenting implements ClassFileTransformer {
       if (ComparisonRewriter.concerns(type, bytes)) {
         hooked = ComparisonRewriter.rewrite(type, hooked == null ? bytes : hooked);
       }
+      byte[] adapted = nodeHooks.apply(hooked == null ? bytes : hooked);
+      hooked = adapted == bytes ? null : adapted;
       return getsPolls(type, domain, bytes)
           ? LoopRewriter.rewrite(hooked == null ? bytes : hooked, Origins.isInFolder(domain))
           : hooked;

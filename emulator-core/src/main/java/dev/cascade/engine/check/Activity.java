@@ -18,6 +18,7 @@ public final class Activity {
   private final Set<Address> started = new LinkedHashSet<>();
   private final Map<Route, Long> lastSentNanos = new LinkedHashMap<>();
   private final Usages timers = new Usages();
+  private final Usages notes = new Usages();
   private long effects;
   private long unfollowedMessages;
   private boolean hasExceededAtOnce;
@@ -43,6 +44,11 @@ public final class Activity {
     } else {
       unfollowedMessages++;
     }
+  }
+
+  /** Keeps a doubt that a bundled model has published. */
+  public void note(Usage usage) {
+    notes.add(usage);
   }
 
   /** The number of messages that {@link #receivers} omits. */
@@ -88,6 +94,7 @@ public final class Activity {
             usages.add(new Usage(Usage.Topic.FAULT, "", kind.toString(), count, count)));
     usages.add(new Usage(Usage.Topic.EFFECTS, "", "", effects, effects));
     timers.all().forEach(usages::add);
+    notes.all().forEach(usages::add);
     lastSentNanos.keySet().stream()
         .map(Route::to)
         .distinct()

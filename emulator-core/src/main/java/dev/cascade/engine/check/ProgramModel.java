@@ -1,6 +1,7 @@
 package dev.cascade.engine.check;
 
 import dev.cascade.node.Model;
+import java.util.Optional;
 
 /**
  * A bundled model that runs a user's whole programs; no API.
@@ -26,6 +27,18 @@ public interface ProgramModel<C> extends Model<C>, UsersWrites {
    * @throws IllegalStateException if it does not fit
    */
   void prepare();
+
+  /** Whether an entry with these settings is such a program. */
+  default boolean runsProgram(C config) {
+    return true;
+  }
+
+  /**
+   * The key below which its settings have the {@link #FOLDER}; empty if they have it themselves.
+   */
+  default Optional<String> programKey() {
+    return Optional.empty();
+  }
 
   /** A text that changes whenever the program's code does. */
   String fingerprint(C config);

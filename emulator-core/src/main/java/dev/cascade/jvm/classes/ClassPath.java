@@ -52,7 +52,7 @@ public final class ClassPath {
   private final Map<String, Optional<String>> costProblems = new ConcurrentHashMap<>();
   private final URLClassLoader finder;
   private final List<Long> stamps;
-  private final Map<List<List<String>>, SharedClasses> shared = new LinkedHashMap<>();
+  private final Map<List<Object>, SharedClasses> shared = new LinkedHashMap<>();
 
   /**
    * One element of the class path.
@@ -78,10 +78,15 @@ public final class ClassPath {
     final byte[] bytes;
     private byte @Nullable [] given;
     private byte[] rewritten = {};
+    private final Map<Adapter, byte[]> adapted = new ConcurrentHashMap<>(0);
 
     private ClassFile(Source source, byte[] bytes) {
       this.source = source;
       this.bytes = bytes;
+    }
+
+    byte[] withHooksOf(Adapter adapter) {
+      return adapted.computeIfAbsent(adapter, any -> adapter.hooks.rewrite(bytes));
     }
 
     /** Rewrites it for a fresh loader; another agent may have changed it first. */
@@ -213,6 +218,12 @@ public final class ClassPath {
     return List.copyOf(sources.values());
   }
 
+  /** Takes a name with slashes, and returns null if there is no such class. */
+  public byte @Nullable [] fileOf(String name) {
+    ClassFile file = find(name);
+    return file == null ? null : file.bytes;
+  }
+
   public boolean hasClass(String name) {
     return find(name.replace('.', '/')) != null;
   }
@@ -287,9 +298,9 @@ public final class ClassPath {
     return found;
   }
 
-  /** A loader keeps its open packages and its methods with costs, so each choice has its own. */
+  /** A loader keeps its open packages, costs and adapter, so each choice has its own. */
   synchronized SharedClasses shared(
-      List<String> opens, List<String> costed, Function<SharedClasses, ProgramLoader> loader) {
-    return shared.computeIfAbsent(List.of(opens, costed), any -> new SharedClasses(this, loader));
+      List<Object> choice, Function<SharedClasses, ProgramLoader> loader) {
+    return shared.computeIfAbsent(choice, any -> new SharedClasses(loader));
   }
 }

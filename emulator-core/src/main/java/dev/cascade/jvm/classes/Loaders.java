@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -48,18 +49,30 @@ public final class Loaders {
    * @param costed the names of the methods that have a cost
    */
   public Loaders(
-      ClassPath path, boolean isShared, Class<?> api, List<String> opens, List<String> costed) {
+      ClassPath path,
+      boolean isShared,
+      Class<?> api,
+      List<String> opens,
+      List<String> costed,
+      @Nullable Adapter adapter) {
     this.system =
         isShared
-            ? path.shared(opens, costed, shared -> new ProgramLoader(path, shared, api, costed))
+            ? path.shared(
+                    List.of(opens, costed, Optional.ofNullable(adapter)),
+                    shared -> new ProgramLoader(path, shared, api, costed, adapter))
                 .loader
-            : new ProgramLoader(path, null, api, costed);
+            : new ProgramLoader(path, null, api, costed, adapter);
     this.opens = opens;
     open(system);
   }
 
   public ClassLoader system() {
     return system;
+  }
+
+  /** Returns the class whose main method starts a program. */
+  public String starterOf(String mainClass) {
+    return system.adapter == null ? mainClass : system.adapter.starter;
   }
 
   public boolean areShared() {
@@ -126,7 +139,7 @@ public final class Loaders {
     } else if (CostedMethods.areIn(name, program.costed)) { // the cache serves all programs
       return ProgramRewriter.rewrite(file, null, false, program.costed);
     }
-    ClassPath.ClassFile stored = program.path.find(name);
+    ClassPath.ClassFile stored = program.find(name);
     return stored == null ? rewriteOwn(file) : stored.rewrite(file);
   }
 

@@ -17,7 +17,10 @@ import java.util.jar.Attributes;
 import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
-/** A program's system class loader. It sees the JDK, and of Cascade only the API of drivers. */
+/**
+ * A program's system class loader. It sees the JDK, and of Cascade only the API of drivers, or what
+ * its adapter needs.
+ */
 final class ProgramLoader extends SecureClassLoader implements Origins.Isolated {
   static {
     registerAsParallelCapable();
@@ -31,14 +34,21 @@ final class ProgramLoader extends SecureClassLoader implements Origins.Isolated 
   /** The names of the methods that have a cost. */
   final List<String> costed;
 
+  final @Nullable Adapter adapter;
   private final Class<?> api;
 
-  ProgramLoader(ClassPath path, @Nullable SharedClasses shared, Class<?> api, List<String> costed) {
+  ProgramLoader(
+      ClassPath path,
+      @Nullable SharedClasses shared,
+      Class<?> api,
+      List<String> costed,
+      @Nullable Adapter adapter) {
     super(getPlatformClassLoader());
     this.path = path;
     this.shared = shared;
     this.api = api;
     this.costed = costed;
+    this.adapter = adapter;
     clearAssertionStatus();
     IdentityHashes.stampWith(this, 1);
     IdentityHashes.stampWith(getUnnamedModule(), 2);
@@ -67,12 +77,18 @@ final class ProgramLoader extends SecureClassLoader implements Origins.Isolated 
   boolean isApi(String name) {
     return name.startsWith("dev/cascade/")
         && (name.startsWith("dev/cascade/history/")
-            || name.equals(api.getName().replace('.', '/')));
+            || name.equals(api.getName().replace('.', '/'))
+            || (adapter != null && adapter.exposes(name)));
+  }
+
+  /** Takes a name with slashes, and returns null if there is no such class. */
+  ClassPath.@Nullable ClassFile find(String name) {
+    return (adapter != null && adapter.isInside(name) ? adapter.code : path).find(name);
   }
 
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
-    ClassPath.ClassFile file = name.contains("/") ? null : path.find(name.replace('.', '/'));
+    ClassPath.ClassFile file = name.contains("/") ? null : find(name.replace('.', '/'));
     if (file == null) {
       throw new ClassNotFoundException(name);
     }
@@ -83,12 +99,12 @@ final class ProgramLoader extends SecureClassLoader implements Origins.Isolated 
     if (file.source.jar() == null) { // the user's own classes, as in a test
       setClassAssertionStatus(name, true);
     }
+    byte[] bytes =
+        adapter == null || adapter.isInside(name.replace('.', '/'))
+            ? file.bytes
+            : file.withHooksOf(adapter);
     return defineClass(
-        name,
-        file.bytes,
-        0,
-        file.bytes.length,
-        new CodeSource(file.source.url(), (CodeSigner[]) null));
+        name, bytes, 0, bytes.length, new CodeSource(file.source.url(), (CodeSigner[]) null));
   }
 
   private synchronized void describePackage(String name, Attributes manifest) {

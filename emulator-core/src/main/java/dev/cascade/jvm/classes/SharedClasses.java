@@ -36,7 +36,6 @@ final class SharedClasses implements ProgramRewriter.Sharing {
   /** Numbers the call sites that each process links. */
   final AtomicInteger callSites = new AtomicInteger();
 
-  private final ClassPath path;
   private final Map<String, Outline> outlines = new ConcurrentHashMap<>();
   private final List<StaticLayout> layouts = new ArrayList<>(JdkStatics.layouts());
 
@@ -53,8 +52,8 @@ final class SharedClasses implements ProgramRewriter.Sharing {
       @Nullable StaticLayout layout,
       List<StaticLayout> inherited) {}
 
-  SharedClasses(ClassPath path, Function<SharedClasses, ProgramLoader> loader) {
-    this.path = path;
+  SharedClasses(Function<SharedClasses, ProgramLoader> loader) {
+
     this.loader = loader.apply(this);
   }
 
@@ -87,7 +86,7 @@ final class SharedClasses implements ProgramRewriter.Sharing {
     ClassPath.ClassFile file =
         known != null || JdkClasses.hasPackageOf(name) || loader.isApi(name)
             ? null
-            : path.find(name);
+            : loader.find(name);
     if (file != null) {
       add(name, file.bytes);
     }

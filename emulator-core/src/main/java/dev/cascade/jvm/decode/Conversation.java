@@ -5,6 +5,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ public final class Conversation {
     long leftBytes;
   }
 
-  private final List<Class<? extends Decoder>> own;
+  private final List<Supplier<Decoder>> own;
   private final Direction requests = new Direction();
   private final Direction replies = new Direction();
 
@@ -32,7 +33,7 @@ public final class Conversation {
   private boolean isDecoded;
 
   /** Asks a user's decoders before the built-in ones. */
-  public Conversation(List<Class<? extends Decoder>> own) {
+  public Conversation(List<Supplier<Decoder>> own) {
     this.own = own;
   }
 

@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Loads and creates decoders, and explains their failures. */
@@ -39,19 +40,22 @@ public final class Decoders {
     }
   }
 
-  /** Returns new instances of a user's decoders, and then of the built-in ones. */
-  static List<Decoder> create(List<Class<? extends Decoder>> own) {
-    List<Decoder> all = new ArrayList<>();
-    for (Class<? extends Decoder> type : own) {
-      try {
-        Constructor<? extends Decoder> constructor = type.getDeclaredConstructor();
-        constructor.setAccessible(true);
-        all.add(constructor.newInstance());
-      } catch (ReflectiveOperationException | LinkageError thrown) {
-        throw failure(
-            type, "in its constructor.", Objects.requireNonNullElse(thrown.getCause(), thrown));
-      }
+  /** Returns a new instance of a user's decoder. */
+  public static Decoder create(Class<? extends Decoder> type) {
+    try {
+      Constructor<? extends Decoder> constructor = type.getDeclaredConstructor();
+      constructor.setAccessible(true);
+      return constructor.newInstance();
+    } catch (ReflectiveOperationException | LinkageError thrown) {
+      throw failure(
+          type, "in its constructor.", Objects.requireNonNullElse(thrown.getCause(), thrown));
     }
+  }
+
+  /** Returns new instances of some decoders, and then of the built-in ones. */
+  static List<Decoder> create(List<Supplier<Decoder>> own) {
+    List<Decoder> all = new ArrayList<>();
+    own.forEach(one -> all.add(one.get()));
     all.addAll(List.of(new HttpDecoder(), new PostgresDecoder(), new KafkaDecoder()));
     return all;
   }

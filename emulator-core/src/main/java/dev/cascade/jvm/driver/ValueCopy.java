@@ -3,6 +3,7 @@ package dev.cascade.jvm.driver;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
 import dev.cascade.history.SequentialOperation;
+import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.process.GuestJvm;
@@ -46,6 +47,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * emulation, where it must neither call nor hash the program's objects. So it keeps no aliases, and
  * refuses a cycle.
  */
-final class ValueCopy {
+public final class ValueCopy {
   /** Levels of nesting; fewer than the engine's own copies allow. */
   private static final int DEPTH_MAX = 400;
 
@@ -102,6 +104,10 @@ final class ValueCopy {
       };
 
   private final ClassLoader test;
+
+  /** Whether it copies the other way, and so stays inside the emulation. */
+  private final boolean isInward;
+
   private int depth;
   private int parts;
   private int constants;
@@ -134,18 +140,32 @@ final class ValueCopy {
     }
   }
 
-  private ValueCopy(ClassLoader test) {
+  private ValueCopy(ClassLoader test, boolean isInward) {
     this.test = test;
+    this.isInward = isInward;
+  }
+
+  private <T extends @Nullable Object> T callOriginal(Supplier<T> code) {
+    return isInward ? code.get() : Outside.callProgram(code);
   }
 
   /** Returns the copy, or fails the run. */
+  public static <T> T of(T value, ClassLoader test) {
+    return crossed(value, test, false);
+  }
+
+  /** Copies a value of the test into the classes of the calling program. */
+  public static <T> T intoProgram(T value) {
+    return crossed(value, GuestJvm.current().part(Loaders.class).system(), true);
+  }
+
   @SuppressWarnings("unchecked") // callers see only types that the program and the test share
-  static <T> T of(T value, ClassLoader test) {
+  private static <T> T crossed(T value, ClassLoader target, boolean isInward) {
     GuestThread.current().leaveIfDead();
     String refusal;
-    Outside.beginOutside(true);
+    Outside.beginOutside(!isInward);
     try {
-      return (T) Objects.requireNonNull(new ValueCopy(test).part(value));
+      return (T) Objects.requireNonNull(new ValueCopy(target, isInward).part(value));
     } catch (NoCopyException refused) {
       refusal = String.valueOf(refused.getMessage());
     } catch (ReflectiveOperationException
@@ -156,7 +176,7 @@ final class ValueCopy {
               new NoCopyException(
                       value.getClass(),
                       "copying threw %s. Maybe a record of plain values?"
-                          .formatted(ProgramException.copyOf(failed)))
+                          .formatted(isInward ? failed : ProgramException.copyOf(failed)))
                   .getMessage());
     } finally {
       Outside.endOutside();
@@ -199,7 +219,7 @@ final class ValueCopy {
     } else if (value.getClass().isArray()) {
       return array(value);
     } else if (!JdkClasses.contains(value.getClass().getModule())
-        && Outside.callProgram(() -> isMoreThanItsElements(value))) {
+        && callOriginal(() -> isMoreThanItsElements(value))) {
       throw new NoCopyException(
           value.getClass(),
           "it is a collection that compares more than its elements. Maybe a record that holds a collection?");
@@ -209,7 +229,7 @@ final class ValueCopy {
       return map(map);
     } else if (value instanceof Map.Entry<?, ?> entry) {
       return new AbstractMap.SimpleImmutableEntry<>(
-          part(Outside.callProgram(entry::getKey)), part(Outside.callProgram(entry::getValue)));
+          part(callOriginal(entry::getKey)), part(callOriginal(entry::getValue)));
     } else if (value instanceof Optional<?> optional) {
       return Optional.ofNullable(part(optional.orElse(null)));
     }
@@ -269,13 +289,13 @@ final class ValueCopy {
     if (value instanceof EnumSet) {
       copy = EnumSet.noneOf((Class) enumIn(value, EnumSet.class, "elementType"));
     } else if (value instanceof SortedSet<?> sorted) {
-      copy = new TreeSet((Comparator) part(Outside.callProgram(sorted::comparator)));
+      copy = new TreeSet((Comparator) part(callOriginal(sorted::comparator)));
     } else if (value instanceof Set) {
       copy = new LinkedHashSet();
     } else {
       copy = value instanceof Queue ? new LinkedList() : new ArrayList();
     }
-    Object[] elements = Outside.callProgram(value::toArray);
+    Object[] elements = callOriginal(value::toArray);
     for (Object element : elements) {
       copy.add(part(element));
     }
@@ -289,14 +309,14 @@ final class ValueCopy {
     if (value instanceof EnumMap) {
       copy = new EnumMap(enumIn(value, EnumMap.class, "keyType"));
     } else if (value instanceof SortedMap<?, ?> sorted) {
-      copy = new TreeMap((Comparator) part(Outside.callProgram(sorted::comparator)));
+      copy = new TreeMap((Comparator) part(callOriginal(sorted::comparator)));
     } else {
       copy = new LinkedHashMap();
     }
     List<@Nullable Object> pairs = new ArrayList<>();
     BiConsumer<Object, Object> add = (key, content) -> Collections.addAll(pairs, key, content);
     int size =
-        Outside.callProgram(
+        callOriginal(
             () -> {
               value.forEach(add);
               return pairs.size() / 2;

@@ -25,6 +25,8 @@ public @interface Hook {
     AFTER,
     /** The target runs as on a real thread, unless the hook returns false. */
     OUTSIDE,
+    /** Replaces the receiver in each call; only for {@link LibraryHooks}. */
+    RECEIVER,
     /** Has no target: {@link Entry} names it. */
     ENTRY
   }

@@ -97,7 +97,7 @@ public final class HookTable {
           case INSTEAD -> Rule.Otherwise.FORWARDED;
           case BEFORE -> Rule.Otherwise.LAST_ARGUMENT;
           case AFTER -> Rule.Otherwise.FIRST_ARGUMENT;
-          case OUTSIDE, ENTRY -> Rule.Otherwise.FALSE;
+          case OUTSIDE, RECEIVER, ENTRY -> Rule.Otherwise.FALSE;
         };
     Rule.Callee guard =
         hook.when().isEmpty() ? null : callee(guardOf(method, hook), false, Rule.Otherwise.FALSE);
@@ -122,7 +122,7 @@ public final class HookTable {
     }
   }
 
-  private static Method guardOf(Method method, Hook hook) {
+  static Method guardOf(Method method, Hook hook) {
     return Stream.of(method.getDeclaringClass().getMethods())
         .filter(one -> one.getName().equals(hook.when()))
         .findFirst()

@@ -241,7 +241,7 @@ public final class JdkRewriter {
     return body;
   }
 
-  private static void apply(Rule rule, Body body) {
+  static void apply(Rule rule, Body body) {
     List<Type> operands = body.operands();
     Type result = Type.getReturnType(body.method.desc);
     Rule.Callee hook = rule.hook();

@@ -35,7 +35,11 @@ record Rule(Hook.At at, Callee hook, @Nullable Callee guard) {
     }
 
     MethodInsnNode call() {
-      return new MethodInsnNode(INVOKESTATIC, Bridge.NAME, name, descriptor, false);
+      String owner =
+          otherwise == Otherwise.UNBRIDGED
+              ? Type.getInternalName(method.getDeclaringClass())
+              : Bridge.NAME;
+      return new MethodInsnNode(INVOKESTATIC, owner, name, descriptor, false);
     }
 
     boolean takes(List<Type> operands) {
@@ -70,6 +74,8 @@ record Rule(Hook.At at, Callee hook, @Nullable Callee guard) {
 
   /** The result for a real thread. */
   enum Otherwise {
+    /** A library calls its hook directly. */
+    UNBRIDGED,
     FORWARDED,
     FALSE,
     FIRST_ARGUMENT,

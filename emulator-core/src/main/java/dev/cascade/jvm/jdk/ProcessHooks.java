@@ -67,6 +67,25 @@ public final class ProcessHooks {
     Internals.call(Internals.method("jdk/internal/misc/Signal", "dispatch", int.class), signal);
   }
 
+  @Hook(at = BEFORE, of = "java/util/concurrent/CompletableFuture.encodeThrowable")
+  public static void stageFailed(Throwable thrown) {
+    if (thrown instanceof AssertionError) {
+      GuestThread.current().reportSwallowed(thrown);
+    }
+  }
+
+  /** A failure in the callback of whenComplete is only attached to an earlier one. */
+  @Hook(
+      at = BEFORE,
+      of = {
+        "java/util/concurrent/FutureTask.setException",
+        "java/util/concurrent/ForkJoinTask.trySetThrown",
+        "java/lang/Throwable.addSuppressed"
+      })
+  public static void keeps(Object holder, Throwable thrown) {
+    stageFailed(thrown);
+  }
+
   /** A ForkJoinPool calls the handler of uncaught exceptions itself. */
   @Hook(
       at = BEFORE,

@@ -11,6 +11,7 @@ import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.Metrics;
 import dev.cascade.node.Placement;
 import dev.cascade.node.ReplyTo;
 import java.net.SocketException;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,10 +37,11 @@ public final class HostNetwork extends HostKernel {
   private final Map<Integer, Address> neighbors = new TreeMap<>();
 
   private final ModelBridge bridge;
+  private LongConsumer unconfirmed = count -> {};
 
   private HostNetwork(Env<Object> env, Function<HostNetwork, ModelBridge> bridges) {
     super(env);
-    this.tcp = new Kernel(env, unconfirmed -> {});
+    this.tcp = new Kernel(env, count -> unconfirmed.accept(count));
     this.ip = Ipv4.ofHost(env.host().name());
     this.bridge = bridges.apply(this);
   }
@@ -46,6 +49,11 @@ public final class HostNetwork extends HostKernel {
   /** Gives one to each host of an entry. Their programs must have the entry's name. */
   public static void placeWith(Placement<?> placement, Function<HostNetwork, ModelBridge> bridges) {
     place(placement, env -> new HostNetwork(env, bridges));
+  }
+
+  /** Counts the messages of a host that were not confirmed when their connection broke. */
+  public static void countUnconfirmed(Env<?> process, Metrics.Counter counter) {
+    ((HostNetwork) of(process)).unconfirmed = counter::add;
   }
 
   static HostNetwork current() {

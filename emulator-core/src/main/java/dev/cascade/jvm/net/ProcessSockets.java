@@ -6,10 +6,12 @@ import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.node.Env;
 import dev.cascade.random.RandomStream;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 /** The open sockets of a process, which its end closes. */
 public final class ProcessSockets {
@@ -19,7 +21,7 @@ public final class ProcessSockets {
 
   private boolean hasListened;
   private IntConsumer observer = port -> {};
-  List<Class<? extends Decoder>> decoders = List.of();
+  final List<Supplier<Decoder>> decoders = new ArrayList<>();
 
   public ProcessSockets(GuestJvm jvm) {
     this.env = jvm.env();
@@ -37,9 +39,9 @@ public final class ProcessSockets {
     GuestThread.current().systemRun(() -> observer.accept(port));
   }
 
-  /** Sets the user's decoders, which are asked before the built-in ones. */
-  public void decodeWith(List<Class<? extends Decoder>> types) {
-    decoders = types;
+  /** Adds a decoder, which is asked before the built-in ones. */
+  public void decodeWith(Supplier<Decoder> decoder) {
+    decoders.add(decoder);
   }
 
   /** Whether it has ever opened a port for connections. */

@@ -198,6 +198,13 @@ public final class Costs {
     account.pay();
   }
 
+  /** Lets the calling thread pay a cost that no rule names. */
+  public void spend(GuestThread thread, Cost cost) {
+    Account account = accountOf(thread);
+    account.debt = account.debt.plus(cost);
+    account.pay();
+  }
+
   /** Whether any threads of the calling JVM have a cost. */
   public static boolean chargesTasks() {
     return ofCallingThread() != null;

@@ -46,6 +46,9 @@ public final class GuestJvm {
     /** A thread ends with an exception. */
     void uncaught(GuestThread thread, Throwable thrown);
 
+    /** A future of the JDK keeps an AssertionError, where nobody may look. */
+    void swallowed(Throwable assertion);
+
     /** The JVM has ended by itself. */
     void exited(int status);
   }

@@ -140,6 +140,12 @@ public final class GuestThread {
     Outside.run(() -> jvm.observer().uncaught(this, thrown));
   }
 
+  /** Shows an AssertionError to the process, before a future keeps it. */
+  public void reportSwallowed(Throwable assertion) {
+    leaveIfDead();
+    Outside.run(() -> jvm.observer().swallowed(assertion));
+  }
+
   public void leaveIfDead() {
     if (jvm.isDead()) {
       throw new Death();

@@ -15,6 +15,9 @@ public interface ProgramEnv {
   /** The processes that run JVM programs, on all hosts. */
   List<Address> jvmPrograms();
 
+  /** Whether the run has faults to survive, as in a search and its repeats. */
+  boolean isSearch();
+
   /** Whether the system should come to rest now, as a last check follows. */
   boolean awaitsLastCheck();
 }

@@ -53,7 +53,7 @@ final class HttpBridge implements ModelBridge {
   }
 
   /** Gives each host of an entry a network stack with a bridge. */
-  static void place(Placement<JvmConfig> placement, Surroundings others) {
+  static void place(Placement<?> placement, @Nullable Integer port, Surroundings others) {
     Map<String, Offer> servers = new TreeMap<>();
     Set<String> withoutBodies = new TreeSet<>();
     others
@@ -68,7 +68,7 @@ final class HttpBridge implements ModelBridge {
                 withoutBodies.add(entry);
               }
             });
-    Integer port = placement.config().httpPort();
+
     HostNetwork.placeWith(
         placement,
         network -> {

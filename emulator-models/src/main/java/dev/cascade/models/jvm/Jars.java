@@ -69,7 +69,26 @@ final class Jars {
     return new Jars(locationOf(main), List.of(), null);
   }
 
-  private static List<Path> locationOf(Class<?> type) {
+  /** Returns one that adds the location of a further class, where the jars lack that. */
+  Jars locating(Class<?> type) {
+    return new Jars(
+        standard, Stream.concat(mains.stream(), Stream.of(type)).toList(), strictCommand);
+  }
+
+  /** Returns one whose standard jars are followed by Cascade's own, if they lack a class. */
+  Jars completedFor(String type) {
+    return standard.isEmpty() || hasClass(standard, type)
+        ? this
+        : new Jars(
+            Stream.concat(
+                    standard.stream(),
+                    ofTest(Jars.class.getClassLoader(), List.of()).standard.stream())
+                .toList(),
+            mains,
+            strictCommand);
+  }
+
+  static List<Path> locationOf(Class<?> type) {
     CodeSource source = type.getProtectionDomain().getCodeSource();
     return source == null || source.getLocation() == null
         ? List.of()
@@ -169,7 +188,10 @@ final class Jars {
 
   /** Reports mistakes, each after the value that has it. */
   void check(JvmConfig config, BiConsumer<String, String> problems) {
-    if (config.jars().isEmpty() && standard.isEmpty()) {
+    if (config.main().isEmpty()) {
+      problems.accept("config", "The program has no main class. Maybe main: com.example.Server?");
+      return;
+    } else if (config.jars().isEmpty() && standard.isEmpty()) {
       problems.accept(
           config.main(),
           "The program has no jars. Maybe jars: [app.jar, lib/*], or --models? In a JUnit test, use JvmProgram.");

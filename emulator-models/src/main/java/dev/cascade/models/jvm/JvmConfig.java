@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
 /** The settings of a JVM program. */
 @RecordBuilder
 public record JvmConfig(
-    @JsonPropertyDescription("Class with the method main.") String main,
+    @JsonPropertyDescription(
+            "Class with the method main. Required, but Pekko nodes have it in their application.")
+        @JsonProperty(defaultValue = "''")
+        String main,
     @JsonPropertyDescription(
             "Arguments of main. Here, in setUp and in the three maps, {host} and {number} stand for the host's name and number.")
         List<String> arguments,

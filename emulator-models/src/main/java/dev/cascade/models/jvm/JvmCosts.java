@@ -29,11 +29,11 @@ final class JvmCosts {
   private final List<Costs.Rule> rules;
   private final @Nullable CpuThreads cpu;
 
-  JvmCosts(Env<Object> env, JvmConfig config) {
+  JvmCosts(Env<Object> env, JvmConfig config, boolean hasFurther) {
     rules = config.costs().stream().map(rule -> counted(rule, env)).toList();
     rules.forEach(rule -> ((LowLevel) env).life().costs().expect(rule.need()));
     cpu =
-        rules.isEmpty()
+        rules.isEmpty() && !hasFurther
             ? null
             : new CpuThreads(env, env.metrics().counter(CPU, "node", env.host().name()));
   }

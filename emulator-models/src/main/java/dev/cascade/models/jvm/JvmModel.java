@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An unchanged JVM program on each host of an entry. */
 public final class JvmModel implements ProgramModel<JvmConfig> {
-  static final String TEMPLATE = "host";
+  static final String TEMPLATE = "node";
 
   private final String name;
   private final Supplier<Jars> jars;
@@ -46,13 +46,23 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
   }
 
   JvmModel(String name, Function<ClassLoader, Jars> jars, @Nullable Consumer<String> lines) {
-    ClassLoader loader =
+    this(
+        name,
+        jars,
+        lines,
         Objects.requireNonNullElse(
-            Thread.currentThread().getContextClassLoader(), JvmModel.class.getClassLoader());
+            Thread.currentThread().getContextClassLoader(), JvmModel.class.getClassLoader()));
+  }
+
+  JvmModel(
+      String name,
+      Function<ClassLoader, Jars> jars,
+      @Nullable Consumer<String> lines,
+      ClassLoader test) {
     this.name = name;
-    this.jars = () -> jars.apply(loader);
+    this.jars = () -> jars.apply(test);
     this.lines = lines;
-    this.test = loader;
+    this.test = test;
   }
 
   Jars jars() {
@@ -86,22 +96,27 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
 
   @Override
   public void place(Placement<JvmConfig> placement) {
-    place(placement, List.of());
+    place(placement, placement.config(), null, any -> ProgramAdapter.NONE);
   }
 
   @Override
   public void place(Placement<JvmConfig> placement, Surroundings others) {
-    HttpBridge.place(placement, others);
-    place(placement, StartOrder.awaitedBy(placement.config(), others));
+    place(placement, placement.config(), others, any -> ProgramAdapter.NONE);
   }
 
-  private void place(Placement<JvmConfig> placement, List<Address> awaited) {
-    JvmConfig config = placement.config();
-
+  void place(
+      Placement<?> placement,
+      JvmConfig config,
+      @Nullable Surroundings others,
+      ProgramAdapter.Factory adapter) {
+    if (others != null) {
+      HttpBridge.place(placement, config.httpPort(), others);
+    }
+    List<Address> awaited = others == null ? List.of() : StartOrder.awaitedBy(config, others);
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.cores()).diskSpace(config.diskSpace()),
-        boot -> boot.start(placement.entry(), JvmProcess.spec(config, this, awaited)));
+        boot -> boot.start(placement.entry(), JvmProcess.spec(config, this, awaited, adapter)));
     if (config.httpPort() != null) {
       placement.serves(TEMPLATE, placement.entry());
     }

@@ -37,7 +37,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
 /** The actor around a host's JVMs: it starts one after the other, and passes signals to them. */
-final class JvmProcess implements GuestJvm.Observer {
+final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
   /** JVMs start at a random time within this, so that their timers have different phases. */
   static final long SPREAD_NANOS = 1_000_000_000;
 
@@ -82,26 +82,34 @@ final class JvmProcess implements GuestJvm.Observer {
   private final Timers timers;
   private final StartOrder startOrder;
   private final boolean isFirstBoot;
+  private final ProgramAdapter adapter;
   private Phase phase = Phase.WAITING;
   private @Nullable Launcher launcher;
   private @Nullable RestartOrder order;
 
-  private JvmProcess(Env<Object> env, JvmConfig config, JvmModel model, List<Address> awaited) {
+  private JvmProcess(
+      Env<Object> env,
+      JvmConfig config,
+      JvmModel model,
+      List<Address> awaited,
+      ProgramAdapter.Factory adapters) {
     this.env = env;
     this.config = config;
     this.model = model;
     this.reports = new JvmReports(env, model.lines());
     this.life = ((LowLevel) env).life();
-    this.costs = new JvmCosts(env, config);
+    this.adapter = adapters.create(this);
+    this.costs = new JvmCosts(env, config, adapter.hasCosts());
     this.timers = new Timers(env);
     this.startOrder = new StartOrder(env, timers, awaited);
     this.isFirstBoot = env.monotonicNanos() == 0;
   }
 
-  static ProcessSpec<Object> spec(JvmConfig config, JvmModel model, List<Address> awaited) {
+  static ProcessSpec<Object> spec(
+      JvmConfig config, JvmModel model, List<Address> awaited, ProgramAdapter.Factory adapter) {
     return ProcessSpec.of(
         env -> {
-          JvmProcess process = new JvmProcess(env, config, model, awaited);
+          JvmProcess process = new JvmProcess(env, config, model, awaited, adapter);
           process.boot();
           return Behaviors.receive(
               (context, message) -> {
@@ -194,7 +202,7 @@ final class JvmProcess implements GuestJvm.Observer {
       restart(restart);
     } else if (message instanceof WireRequest request) {
       env.refuse(request, "closed");
-    } else {
+    } else if (!adapter.handle(message)) {
       env.dropped(message, "closed");
     }
   }
@@ -206,13 +214,15 @@ final class JvmProcess implements GuestJvm.Observer {
 
   private void start() {
     List<String> setUp = config.setUp();
-    if (setUp.isEmpty() || has(IS_SET_UP)) {
+    if (adapter.staysDown()) {
+      retire();
+    } else if (setUp.isEmpty() || has(IS_SET_UP)) {
       phase = Phase.STARTING;
       life.started(env.monotonicNanos());
       reports.started(config.main(), has(IS_UPGRADED));
       launch(config.main(), config.arguments(), has(IS_UPGRADED));
       awaitSign();
-      if (config.sign() == null) {
+      if (config.sign() == null && adapter.classes() == null) {
         catchUp(CATCH_UP);
       }
     } else {
@@ -243,19 +253,22 @@ final class JvmProcess implements GuestJvm.Observer {
                 config.classes() == JvmConfig.Classes.SHARED,
                 Driver.class,
                 config.opens(),
-                JvmCosts.methodsOf(config)),
+                JvmCosts.methodsOf(config),
+                phase == Phase.SETTING_UP ? null : adapter.classes()),
             this);
 
     GuestJvm jvm = launcher.jvm();
     jvm.part(ProcessSockets.class)
         .onListen(port -> signGivenIf(sign -> Objects.equals(sign.port(), port)));
-    jvm.part(ProcessSockets.class)
-        .decodeWith(
-            config.decoders().stream()
-                .<Class<? extends Decoder>>map(name -> Decoders.load(name, model.test()))
-                .toList());
+    for (String name : config.decoders()) {
+      Class<? extends Decoder> type = Decoders.load(name, model.test());
+      jvm.part(ProcessSockets.class).decodeWith(() -> Decoders.create(type));
+    }
     costs.applyTo(jvm);
     jvm.add(new DriverCalls(env, model.test(), this::withdraw));
+    if (phase != Phase.SETTING_UP) {
+      adapter.launched(jvm, model.test());
+    }
     try {
       jvm.part(ProcessFiles.class).install(filled(config.files()));
     } catch (IllegalArgumentException wrong) {
@@ -285,9 +298,41 @@ final class JvmProcess implements GuestJvm.Observer {
   private void recovered(Phase next) {
     phase = next;
     env.publish(new Ready());
-    if (order != null) {
+    passOrderOn();
+  }
+
+  @Override
+  public void passOrderOn() {
+    if (order != null && (phase == Phase.DONE || (phase == Phase.READY && adapter.isReady()))) {
       order.passOn(env, RestartAction.Restart::new);
       order = null;
+    }
+  }
+
+  /** The program stays down on purpose, so nothing waits for it. */
+  private void retire() {
+    life.started(env.monotonicNanos());
+    life.ready();
+    adapter.retired();
+    recovered(Phase.DONE);
+  }
+
+  @Override
+  public Env<Object> env() {
+    return env;
+  }
+
+  @Override
+  public void awaitsBoot(String words) {
+    if (config.sign() == null) {
+      life.awaitsSign(reports.withLastLines(words));
+    }
+  }
+
+  @Override
+  public void booted() {
+    if (config.sign() == null && phase == Phase.STARTING) {
+      catchUp(Duration.ZERO);
     }
   }
 
@@ -306,15 +351,22 @@ final class JvmProcess implements GuestJvm.Observer {
     if (!config.upgradeTo().isEmpty()) {
       env.disk(Disk.Lifetime.MACHINE).write(IS_UPGRADED, true);
     }
-    if (phase == Phase.DONE) {
+    if (phase == Phase.DONE && adapter.staysDown()) {
+      passOrderOn();
+    } else if (phase == Phase.DONE) {
       env.withdraw();
       startAfter(config.restartAfter());
-    } else if (phase == Phase.STARTING || phase == Phase.CATCHING_UP || phase == Phase.READY) {
-      terminate(Objects.requireNonNull(launcher));
+    } else {
+      terminate();
     }
   }
 
-  private void terminate(Launcher running) {
+  @Override
+  public void terminate() {
+    if (phase != Phase.STARTING && phase != Phase.CATCHING_UP && phase != Phase.READY) {
+      return;
+    }
+    Launcher running = Objects.requireNonNull(launcher);
     phase = Phase.TERMINATING;
     reports.note("gets SIGTERM");
     timers.cancelAll();
@@ -335,6 +387,11 @@ final class JvmProcess implements GuestJvm.Observer {
   public void printed(String line) {
     reports.printed(line);
     signGivenIf(sign -> sign.line() != null && line.contains(sign.line()));
+  }
+
+  @Override
+  public void swallowed(Throwable assertion) {
+    adapter.swallowed(assertion);
   }
 
   @Override
@@ -377,7 +434,8 @@ final class JvmProcess implements GuestJvm.Observer {
     }
   }
 
-  private RuntimeException refusal(String reason) {
+  @Override
+  public RuntimeException refusal(String reason) {
     return GuestJvm.refusal(reports.withLastLines(reason).get(), List.of());
   }
 
@@ -391,7 +449,8 @@ final class JvmProcess implements GuestJvm.Observer {
       finishSetUp(status);
       return;
     }
-    boolean hasFailed = status != 0 && phase != Phase.TERMINATING;
+    boolean isPlanned = adapter.exited(status) || phase == Phase.TERMINATING;
+    boolean hasFailed = status != 0 && !isPlanned;
     reports.exited(status, hasFailed);
     if (config.lastCheck()) { // its states stay, for the invariants at the end
       if (phase != Phase.DONE) {
@@ -410,7 +469,9 @@ final class JvmProcess implements GuestJvm.Observer {
           "It exited with status %d at %s."
               .formatted(status, DurationText.instant(Duration.ofNanos(env.monotonicNanos()))));
     }
-    if (hasFailed || phase == Phase.TERMINATING) {
+    if (adapter.staysDown() || (order == null && !adapter.restarts())) {
+      retire();
+    } else if (hasFailed || isPlanned) {
       startAfter(config.restartAfter());
     } else {
       if (ended.part(ProcessSockets.class).isServer() && !env.isEnding()) {

@@ -9,7 +9,9 @@ import dev.cascade.node.Surroundings;
 import dev.cascade.node.WireMessage;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Holds a program's first start back until those that it may need are ready. */
@@ -49,16 +51,24 @@ final class StartOrder {
 
   static List<Address> awaitedBy(JvmConfig config, Surroundings others) {
     List<Address> all = new ArrayList<>();
+    Map<String, JvmConfig> programs = new TreeMap<>(others.configs(JvmConfig.class));
     others
-        .configs(JvmConfig.class)
+        .configs(ProgramAdapter.Config.class)
         .forEach(
             (entry, other) -> {
-              if (rankOf(other).compareTo(rankOf(config)) < 0) {
-                for (int number = 1; number <= others.replicas(entry); number++) {
-                  all.add(Address.of(entry + "-" + number, entry));
-                }
+              JvmConfig own = other.jvm();
+              if (own != null) {
+                programs.put(entry, own);
               }
             });
+    programs.forEach(
+        (entry, other) -> {
+          if (rankOf(other).compareTo(rankOf(config)) < 0) {
+            for (int number = 1; number <= others.replicas(entry); number++) {
+              all.add(Address.of(entry + "-" + number, entry));
+            }
+          }
+        });
     return List.copyOf(all);
   }
 

@@ -13,17 +13,11 @@ import org.apache.pekko.actor.typed.Behavior;
  *
  * @param main creates the ActorSystem, at each start of a node
  * @param drivers run after it, in their order
- * @param log takes the lines that are printed
  */
-record Application(
-    PekkoNodes.Main main,
-    List<Consumer<PekkoNode>> drivers,
-    ClassLoader loader,
-    Consumer<String> log) {
+record Application(PekkoNodes.Main main, List<Consumer<PekkoNode>> drivers, ClassLoader loader) {
   /** Returns one without drivers, whose classes and resources come from this loader. */
   static Application of(PekkoNodes.Main main, ClassLoader loader) {
-    return new Application(
-        main, List.of(), NodeClassLoader.over(loader), line -> System.err.println(line));
+    return new Application(main, List.of(), NodeClassLoader.over(loader));
   }
 
   static PekkoNodes.Main typed(Config config, Supplier<? extends Behavior<?>> guardian) {
@@ -32,6 +26,6 @@ record Application(
 
   Application plus(Consumer<PekkoNode> driver) {
     return new Application(
-        main, Stream.concat(drivers.stream(), Stream.of(driver)).toList(), loader, log);
+        main, Stream.concat(drivers.stream(), Stream.of(driver)).toList(), loader);
   }
 }

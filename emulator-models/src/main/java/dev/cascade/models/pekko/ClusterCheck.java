@@ -4,7 +4,10 @@ import dev.cascade.node.Invariant;
 
 /** Ready-made invariants of a cluster. */
 public enum ClusterCheck {
-  /** No singleton or sharded entity ever lives on two nodes. One on a paused node lives. */
+  /**
+   * No singleton, shard coordinator or sharded entity ever lives on two nodes. One on a paused node
+   * lives.
+   */
   ONE_INSTANCE,
   /**
    * After the last fault, all running nodes come to see exactly each other, as Up and reachable.

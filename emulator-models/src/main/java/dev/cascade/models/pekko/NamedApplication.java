@@ -49,21 +49,19 @@ final class NamedApplication {
   private final SortedMap<String, String> warnings = new TreeMap<>();
 
   /** Throws a {@link MistakeException} for the first error. */
-  NamedApplication(ApplicationConfig config, ClassLoader loader) {
-
+  NamedApplication(ApplicationConfig config, ClassLoader loader, boolean isIsolated) {
     String code =
         Objects.requireNonNull(config.guardian() != null ? config.guardian() : config.main());
-    jars = at(code, () -> jarsOf(loader));
+    jars = at(code, () -> jarsOf(loader, isIsolated));
     PekkoNodes.Main main =
         at(
             code,
             () -> config.guardian() != null ? guardian(code) : mainClass(code, config.arguments()));
     List<Consumer<PekkoNode>> drivers =
         config.onStart().stream().map(name -> at(name, () -> driver(name))).toList();
-    Application plain = at(code, () -> Application.of(main, loader));
-    application =
-        new Application(
-            main, drivers, at(code, () -> configured(config, plain.loader())), plain.log());
+    ClassLoader plain =
+        at(code, () -> isIsolated ? new NodeClassLoader(loader) : NodeClassLoader.over(loader));
+    application = new Application(main, drivers, at(code, () -> configured(config, plain)));
   }
 
   Application application() {
@@ -75,7 +73,7 @@ final class NamedApplication {
     return warnings;
   }
 
-  private static <T> T at(String where, Supplier<T> search) {
+  static <T> T at(String where, Supplier<T> search) {
     try {
       return search.get();
     } catch (MistakeException placed) {
@@ -92,14 +90,16 @@ final class NamedApplication {
     }
   }
 
-  private static UserJars jarsOf(ClassLoader loader) {
+  private static UserJars jarsOf(ClassLoader loader, boolean isIsolated) {
     UserJars jars =
         UserJars.of(loader)
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
                         "The application needs its jars. Maybe add --models app.jar,lib? In a JUnit test, use PekkoNodes."));
-    jars.checkPekko();
+    if (!isIsolated) {
+      jars.checkPekko();
+    }
     return jars;
   }
 
@@ -162,6 +162,15 @@ final class NamedApplication {
   }
 
   private Config override(String line) {
+    Config parsed = parse(line);
+    checkValues(parsed.root());
+    return parsed;
+  }
+
+  /**
+   * Reads an override, or throws an {@link IllegalArgumentException} or a {@link ConfigException}.
+   */
+  static Config parse(String line) {
     Config parsed =
         INCLUDE.matcher(line).find()
             ? null
@@ -172,7 +181,6 @@ final class NamedApplication {
           "The override (%s) can have no include, substitution or +=. Maybe put it into a resource?"
               .formatted(line));
     }
-    checkValues(parsed.root());
     return parsed;
   }
 

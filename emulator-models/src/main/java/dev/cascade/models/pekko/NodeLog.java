@@ -19,18 +19,20 @@ final class NodeLog {
   /** Whether to print an error that nobody has asked for. */
   synchronized boolean isFirst(String logger, @Nullable Throwable cause) {
     return kinds.size() < KINDS_MAX
-        && kinds.add(logger + (cause == null ? "" : cause.getClass().getName()));
+        && kinds.add(logger + (cause == null ? "" : cause.toString().split(":", 2)[0]));
   }
 
-  static String line(
-      Env<?> env, Level level, String logger, String text, @Nullable Throwable cause) {
+  static String stamped(Env<?> env, String line) {
+    return String.format(
+        Locale.ROOT, "%8.3fs %s %s", env.monotonicNanos() / 1e9, env.host().name(), line);
+  }
+
+  static String line(Level level, String logger, String text, @Nullable Throwable cause) {
     StringBuilder line =
         new StringBuilder(
             String.format(
                 Locale.ROOT,
-                "%8.3fs %s %-5s %s: %s",
-                env.monotonicNanos() / 1e9,
-                env.host().name(),
+                "%-5s %s: %s",
                 level,
                 logger.substring(logger.lastIndexOf('.') + 1),
                 text));

@@ -2,48 +2,35 @@ package dev.cascade.models.pekko;
 
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.engine.check.Swallowed;
+import dev.cascade.engine.check.Usage;
 import dev.cascade.models.pekko.jvm.ActorRule;
-import dev.cascade.models.pekko.jvm.Jvm;
-import dev.cascade.models.pekko.jvm.Listeners;
+import dev.cascade.models.pekko.link.NodeEvents;
+import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Metrics;
+import dev.cascade.node.PathPattern;
+import dev.cascade.run.Checks;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.ActorInitializationException;
-import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.CoordinatedShutdown;
-import org.apache.pekko.actor.DeadLetter;
-import org.apache.pekko.actor.Dropped;
-import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.cluster.Cluster;
-import org.apache.pekko.cluster.ClusterEvent;
-import org.apache.pekko.cluster.MemberStatus;
-import org.apache.pekko.cluster.UniqueAddress;
-import org.apache.pekko.remote.OversizedPayloadException;
-import org.apache.pekko.remote.artery.QuarantinedEvent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /** Turns what happens in one JVM into events, metrics, published states and log lines. */
-final class NodeObserver implements Jvm.Observer {
+final class NodeObserver implements NodeEvents {
   static final String UNCONFIRMED = "pekko_unconfirmed_total";
+  private static final String UP = "Up";
   private static final String DROPPED = "pekko_dropped_total";
   private static final String DEAD_LETTERS = "pekko_dead_letters_total";
   private static final String ERRORS = "pekko_errors_total";
   private static final String RULE_ACTORS = "pekko_rule_actors_total";
   private static final String MEMBERS_UP = "pekko_members_up";
-
-  /**
-   * The logger of the stage that drops a message which it cannot serialize (Artery's Codecs.scala).
-   */
-  private static final String ENCODER = "org.apache.pekko.remote.artery.Encoder";
 
   static final List<MetricInfo> METRICS =
       List.of(
@@ -89,9 +76,17 @@ final class NodeObserver implements Jvm.Observer {
     /** The node is Up, or has started without a cluster. */
     void ready();
 
+    /** Its ActorSystem has ended. */
     void exitCalled();
 
-    void exited();
+    /** Runs the adapter's code in the JVM. */
+    void execute(Runnable task);
+
+    /** Ends the run without a verdict. */
+    void fail(RuntimeException cause);
+
+    /** Takes each log line, and returns false if it follows from a failure of the run. */
+    boolean record(Supplier<String> line);
   }
 
   private final Env<Object> env;
@@ -101,9 +96,10 @@ final class NodeObserver implements Jvm.Observer {
   private final Metrics.Counter deadLetters;
   private final Metrics.Counter errors;
   private final Metrics.Gauge membersUp;
-  private final SortedMap<UniqueAddress, MemberStatus> members = new TreeMap<>();
-  private final SortedSet<UniqueAddress> unreachable = new TreeSet<>();
+  private final SortedMap<Peer, String> members = new TreeMap<>();
+  private final SortedSet<Peer> unreachable = new TreeSet<>();
   private LiveInstances instances;
+  private @Nullable Joining joining;
   private String exitReason = "Exit";
 
   NodeObserver(Env<Object> env, Deployment deployment, Lifecycle lifecycle) {
@@ -122,67 +118,80 @@ final class NodeObserver implements Jvm.Observer {
   }
 
   @Override
-  public void booted(Jvm jvm) {
-    ExtendedActorSystem system = jvm.system();
+  public void booted() {
     env.event("node-started");
-    Listeners.subscribe(
-        system,
-        List.of(
-            Dropped.class,
-            DeadLetter.class,
-            QuarantinedEvent.class,
-            ClusterEvent.MemberEvent.class,
-            ClusterEvent.ReachabilityEvent.class),
-        this::happened);
-    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-    system.registerOnTermination(
-        (Runnable)
-            () ->
-                shutdown
-                    .getShutdownReason()
-                    .ifPresent(
-                        reason ->
-                            exitReason = reason.getClass().getSimpleName().replace("Reason$", "")));
     lifecycle.booted();
-    if (system.settings().HasCluster()) {
-      instances =
-          LiveInstances.none(deployment.cluster() + "/" + Cluster.get(system).selfDataCenter());
-      publishView();
+  }
+
+  @Override
+  public void hasNoCluster() {
+    env.publish(MembershipView.Outsider.INSTANCE);
+    lifecycle.ready();
+  }
+
+  @Override
+  public void hasCluster(String dataCenter, int seedNodes, Consumer<List<String>> join) {
+    instances = new LiveInstances(deployment.cluster() + "/" + dataCenter, "", instances.all());
+    publishView();
+    if (!deployment.config().ownJoining()) {
+      joining =
+          new Joining(
+              env,
+              deployment.founderAddresses(),
+              seedNodes,
+              () -> !members.isEmpty(),
+              seeds -> lifecycle.execute(() -> join.accept(seeds)));
+    }
+  }
+
+  /** Takes a message of the joining, and returns whether it was one. */
+  boolean handle(Object message) {
+    if (joining != null && message instanceof Joining.Probe probe) {
+      joining.answer(probe);
+    } else if (joining != null && message instanceof Joining.Probed answer) {
+      joining.learn(answer);
     } else {
-      env.publish(MembershipView.Outsider.INSTANCE);
-      lifecycle.ready();
+      return false;
     }
+    return true;
   }
 
-  private void happened(Object event) {
-    if (event instanceof Dropped) {
-      dropped.increment();
-    } else if (event instanceof DeadLetter) {
-      deadLetters.increment();
-    } else if (event instanceof QuarantinedEvent quarantined) {
-      env.event("quarantined", "member", quarantined.uniqueAddress().address().host().get());
-    } else if (event instanceof ClusterEvent.MemberEvent change) {
-      changed(change.member().uniqueAddress(), change.member().status());
-    } else if (event instanceof ClusterEvent.UnreachableMember lost) {
-      unreachable.add(lost.member().uniqueAddress());
-      env.event("unreachable", "member", hostOf(lost.member().uniqueAddress()));
-      publishView();
-    } else if (event instanceof ClusterEvent.ReachableMember back) {
-      unreachable.remove(back.member().uniqueAddress());
-      env.event("reachable", "member", hostOf(back.member().uniqueAddress()));
-      publishView();
-    }
+  @Override
+  public void dropped() {
+    dropped.increment();
   }
 
-  private void changed(UniqueAddress member, MemberStatus status) {
+  @Override
+  public void deadLetter() {
+    deadLetters.increment();
+  }
+
+  @Override
+  public void quarantined(String host) {
+    env.event("quarantined", "member", host);
+  }
+
+  @Override
+  public void reached(Peer member, boolean isReachable) {
+    if (isReachable) {
+      unreachable.remove(member);
+    } else {
+      unreachable.add(member);
+    }
+    env.event(isReachable ? "reachable" : "unreachable", "member", member.host());
+    publishView();
+  }
+
+  @Override
+  public void changed(Peer member, String status) {
     members.put(member, status);
-    if (status.equals(MemberStatus.removed())) {
+    if (status.equals("Removed")) {
       members.remove(member);
       unreachable.remove(member);
     }
-    env.event("member", "member", hostOf(member), "status", status.toString());
+    env.event("member", "member", member.host(), "status", status);
     publishView();
-    if (status.equals(MemberStatus.up()) && hostOf(member).equals(env.host().name())) {
+    if (status.equals(UP) && member.host().equals(env.host().name())) {
       lifecycle.ready();
     }
   }
@@ -191,99 +200,95 @@ final class NodeObserver implements Jvm.Observer {
     SortedMap<String, String> byHost = new TreeMap<>();
     members.forEach(
         (member, status) ->
-            byHost.merge(hostOf(member), status.toString(), (one, other) -> one + " and " + other));
+            byHost.merge(member.host(), status, (one, other) -> one + " and " + other));
     membersUp.set(
         (double)
             members.entrySet().stream()
-                .filter(
-                    one ->
-                        one.getValue().equals(MemberStatus.up())
-                            && !unreachable.contains(one.getKey()))
+                .filter(one -> one.getValue().equals(UP) && !unreachable.contains(one.getKey()))
                 .count());
     env.publish(
         new MembershipView(
             deployment.cluster(),
             env.host().name(),
             byHost,
-            unreachable.stream().map(NodeObserver::hostOf).toList()));
-  }
-
-  private static String hostOf(UniqueAddress member) {
-    return member.address().host().get();
+            unreachable.stream().map(Peer::host).toList()));
   }
 
   @Override
-  public Runnable started(ActorRef actor, Class<?> type, Object parent) {
-    Optional<String> instance = LiveInstances.nameOf(actor.path(), type, parent);
-    instance.ifPresent(name -> show(instances.started(name)));
-    return () -> instance.ifPresent(name -> show(instances.stopped(name)));
-  }
-
-  private void show(LiveInstances next) {
-    instances = next;
-    env.publish(next);
+  public void instance(String name, boolean lives) {
+    instances = lives ? instances.started(name) : instances.stopped(name);
+    env.publish(instances);
   }
 
   @Override
-  public void matched(ActorRule rule) {
-    env.metrics().counter(RULE_ACTORS, "rule", rule.path()).increment();
-  }
-
-  @Override
-  public void failed(ActorRef actor, Throwable thrown) {
-    Throwable cause =
-        thrown instanceof ActorInitializationException && thrown.getCause() != null
-            ? thrown.getCause()
-            : thrown;
-    String path = actor.path().toStringWithoutAddress();
-    env.event("actor-failed", "path", path, "exception", cause.getClass().getName());
-    if (path.equals("/user")) { // restarts would hide that the application never runs
-      Jvm.current()
-          .sentry()
-          .fail(
-              new IllegalStateException(
-                  "The guardian has failed, which ends its ActorSystem: " + cause, cause));
-    }
-  }
-
-  @Override
-  public void logged(Level level, String logger, Supplier<String> text, @Nullable Throwable cause) {
-    if (level == Level.ERROR) {
-      errors.increment();
-      if (cause != null
-          && logger.contains(ENCODER)
-          && !(cause instanceof OversizedPayloadException)) {
-        env.publish(
-            new Swallowed(
-                new IllegalStateException(
-                    "%s %s".formatted(text.get(), cause.getMessage()), cause)));
+  public Limits limitsOf(String path) {
+    Cost cost = Cost.FREE;
+    Integer capacity = null;
+    for (ActorRule rule : deployment.config().actors()) {
+      if (PathPattern.matches(rule.path(), path)) {
+        env.metrics().counter(RULE_ACTORS, "rule", rule.path()).increment();
+        cost = cost.isFree() ? Cost.of(rule.cpu(), rule.blocks()) : cost;
+        capacity = capacity == null ? rule.mailbox() : capacity;
       }
     }
-    Level lowest = deployment.config().log();
-    if (lowest == null
-        ? level == Level.ERROR
-            && !Jvm.current().sentry().hasFailed()
-            && deployment.log().isFirst(logger, cause)
-        : level.toInt() >= lowest.toInt()) {
-      Sentry.outsideTurn(
-          () ->
-              deployment
-                  .application()
-                  .log()
-                  .accept(NodeLog.line(env, level, logger, text.get(), cause)));
+    return new Limits(cost, capacity == null ? Limits.NONE.capacity() : capacity);
+  }
+
+  @Override
+  public void failed(String path, String exception, Throwable cause) {
+    env.event("actor-failed", "path", path, "exception", exception);
+    if (path.equals("/user")) { // restarts would hide that the application never runs
+      lifecycle.fail(
+          new IllegalStateException(
+              "The guardian has failed, which ends its ActorSystem: " + cause, cause));
     }
   }
 
   @Override
-  public void exitCalled() {
+  public void pekkoFailed(String actor, String exception) {
+    env.publish(
+        Usage.doubt(
+            Checks.EXCEPTIONS,
+            "Pekko's own actor %s has crashed with %s. Its node's log has the cause."
+                .formatted(actor, exception)));
+  }
+
+  @Override
+  public void unserializable(String text, Throwable cause) {
+    env.publish(new Swallowed(new IllegalStateException(text, cause)));
+  }
+
+  @Override
+  public void logged(
+      String severity, String logger, Supplier<String> text, @Nullable Throwable cause) {
+    Level level = Level.valueOf(severity);
+    if (level == Level.ERROR) {
+      errors.increment();
+    }
+    Supplier<String> line = () -> NodeLog.line(level, logger, text.get(), cause);
+    boolean isNews = lifecycle.record(line);
+    Level lowest = deployment.config().log();
+    if (lowest == null
+        ? level == Level.ERROR && isNews && deployment.log().isFirst(logger, cause)
+        : level.toInt() >= lowest.toInt()) {
+      Sentry.outsideTurn(() -> deployment.lines().accept(NodeLog.stamped(env, line.get())));
+    }
+  }
+
+  @Override
+  public void ended(String reason) {
+    exitReason = reason;
     lifecycle.exitCalled();
   }
 
-  @Override
-  public void exited() {
+  /** Follows the JVM's last turn. */
+  void exited() {
+    if (joining != null) {
+      joining.stop();
+      joining = null;
+    }
     env.event("node-exited", "reason", exitReason);
     membersUp.set(0);
     env.withdraw();
-    lifecycle.exited();
   }
 }

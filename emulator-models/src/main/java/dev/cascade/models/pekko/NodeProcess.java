@@ -1,15 +1,16 @@
 package dev.cascade.models.pekko;
 
-import com.typesafe.config.Config;
 import dev.cascade.jvm.os.RestartOrder;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.tcp.Kernel;
 import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.models.heartbeat.Heartbeats;
+import dev.cascade.models.pekko.adapter.Node;
 import dev.cascade.models.pekko.jvm.Cores;
 import dev.cascade.models.pekko.jvm.Jvm;
-import dev.cascade.models.pekko.store.StoreSettings;
+import dev.cascade.models.pekko.jvm.JvmLink;
+import dev.cascade.models.pekko.link.Frames;
 import dev.cascade.models.pekko.tcp.TcpManager;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
@@ -22,20 +23,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.stream.SystemMaterializer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
-/** The process of a node's host: it starts JVMs one after the other, and passes signals to them. */
-final class NodeProcess implements NodeObserver.Lifecycle {
+/**
+ * The process of an unisolated node: it starts JVMs one after the other, and passes signals to
+ * them.
+ */
+final class NodeProcess implements NodeObserver.Lifecycle, Jvm.Observer {
   /** JVMs start at a random time within this, so that their timers have different phases. */
   private static final long SPREAD_NANOS = 1_000_000_000;
 
   /** A file that keeps a node down after it has left, also across reboots. */
-  private static final String HAS_LEFT = "pekko-node-has-left";
+  static final String HAS_LEFT = "pekko-node-has-left";
 
   private static final int CAUSES_MAX = 20;
 
@@ -61,23 +67,26 @@ final class NodeProcess implements NodeObserver.Lifecycle {
 
   private final Env<Object> env;
   private final Deployment deployment;
+  private final Application application;
+  private final Questions questions;
   private final PekkoConfig config;
   private final Kernel kernel;
   private final Cores cores;
   private final Timers timers;
   private @Nullable Jvm jvm;
-  private @Nullable Joining joining;
-  private int seedNodes;
-  private boolean shutsDownByHook;
+  private @Nullable NodeObserver observer;
   private boolean isRestartOrdered;
   private boolean isTerminating;
   private Runnable whenReady = () -> {};
   private boolean willStart;
 
-  private NodeProcess(Env<Object> env, Deployment deployment) {
+  private NodeProcess(
+      Env<Object> env, Deployment deployment, Application application, Questions questions) {
     Heartbeats.charge(env, Object.class); // any turn may be a heartbeat's
     this.env = env;
     this.deployment = deployment;
+    this.application = application;
+    this.questions = questions;
     this.config = deployment.config();
     this.kernel =
         new Kernel(
@@ -86,10 +95,11 @@ final class NodeProcess implements NodeObserver.Lifecycle {
     this.timers = new Timers(env);
   }
 
-  static ProcessSpec<Object> spec(Deployment deployment) {
+  static ProcessSpec<Object> spec(
+      Deployment deployment, Application application, Questions questions) {
     return ProcessSpec.of(
         env -> {
-          NodeProcess process = new NodeProcess(env, deployment);
+          NodeProcess process = new NodeProcess(env, deployment, application, questions);
           process.startAfter(Duration.ZERO);
           return Behaviors.receive(
               (context, message) -> {
@@ -109,7 +119,7 @@ final class NodeProcess implements NodeObserver.Lifecycle {
   }
 
   private void handle(Object message) {
-    Joining joiner = joining;
+
     if (message instanceof Step step) {
       step.work().run();
     } else if (message instanceof Packet packet) {
@@ -121,13 +131,10 @@ final class NodeProcess implements NodeObserver.Lifecycle {
       restart(restart);
     } else if (message instanceof Question question) {
       ask(question);
-    } else if (jvm != null && joiner != null && message instanceof Joining.Probe probe) {
-      jvm.turn(() -> joiner.answer(probe));
-    } else if (jvm != null && joiner != null && message instanceof Joining.Probed answer) {
-      jvm.turn(() -> joiner.learn(answer));
+
     } else if (message instanceof WireRequest request) {
       env.refuse(request, "closed");
-    } else {
+    } else if (observer == null || !observer.handle(message)) {
       env.dropped(message, "closed");
     }
   }
@@ -135,7 +142,7 @@ final class NodeProcess implements NodeObserver.Lifecycle {
   /** A question waits for a JVM that is about to start. */
   private void ask(Question question) {
     if (jvm != null && jvm.hasSystem()) {
-      jvm.turn(() -> drive(deployment.questions().get(question.number())));
+      jvm.turn(() -> drive(questions.get(question.number())));
     } else if (willStart || jvm != null) {
       timers.after(SPREAD_NANOS, () -> ask(question));
     }
@@ -155,34 +162,27 @@ final class NodeProcess implements NodeObserver.Lifecycle {
       env.publish(MembershipView.Outsider.INSTANCE);
       return;
     }
-    Application application = deployment.application();
     Jvm started =
         new Jvm(
-            env,
-            new Jvm.Spec(
-                config.cores(),
-                config.actors(),
-                config.allow(),
-                application.loader(),
-                this::configure),
-            cores,
-            new NodeObserver(env, deployment, this));
-    PekkoNode node = new RunningNode(started, deployment.cluster());
+            env, new Jvm.Spec(config.cores(), config.allow(), application.loader()), cores, this);
+    observer = new NodeObserver(env, deployment, this);
+    started.add(Frames.class, new Frames());
+    started.add(
+        Node.class, new Node(new JvmLink(started, deployment.specOf(env.host().name()), observer)));
     started.add(Kernel.class, kernel);
     started.add(TcpManager.Nodes.class, deployment::node);
-    started.add(PekkoConfig.class, config);
-    started.add(PekkoNode.class, node);
+
     jvm = started;
     isTerminating = false;
     isRestartOrdered = false;
-    started.turn(() -> started.startMain(() -> runMain(started, node)));
+    started.turn(() -> started.startMain(() -> runMain(started, PekkoNode.current())));
   }
 
   /** A failure after a wait may follow from a fault, and ends only that thread. */
   private void runMain(Jvm running, PekkoNode node) {
     long begunNanos = env.monotonicNanos();
     try {
-      deployment.application().main().start(node);
+      application.main().start(node);
     } catch (Exception thrown) {
       if (running.hasSystem() && env.monotonicNanos() > begunNanos) {
         running.observer().logged(Level.ERROR, "main", () -> "The main thread has failed.", thrown);
@@ -209,23 +209,30 @@ final class NodeProcess implements NodeObserver.Lifecycle {
     return env.disk(Disk.Lifetime.MACHINE).read(HAS_LEFT, Boolean.class).isPresent();
   }
 
-  private Config configure(Config user) {
-    shutsDownByHook =
-        user.getBoolean("pekko.jvm-shutdown-hooks")
-            && user.getBoolean("pekko.coordinated-shutdown.run-by-jvm-shutdown-hook");
-    seedNodes = user.getStringList("pekko.cluster.seed-nodes").size();
-    return StoreSettings.adapt(
-        NodeSettings.adapt(user, env.host().name()), Jvm.current(), deployment.store());
+  @Override
+  public void booted() {
+    SystemMaterializer.get(Jvm.current().system()).materializer(); // waits, which is safe only now
+    Jvm.current().timers().after(0, () -> application.drivers().forEach(NodeProcess::drive));
   }
 
   @Override
-  public void booted() {
-    Jvm.current()
-        .timers()
-        .after(0, () -> deployment.application().drivers().forEach(NodeProcess::drive));
-    if (Jvm.current().system().settings().HasCluster() && !config.ownJoining()) {
-      joining = new Joining(Jvm.current(), deployment.founderAddresses(), seedNodes);
-    }
+  public void execute(Runnable task) {
+    Objects.requireNonNull(jvm).timers().after(0, task);
+  }
+
+  @Override
+  public void fail(RuntimeException cause) {
+    Jvm.current().sentry().fail(cause);
+  }
+
+  @Override
+  public boolean record(Supplier<String> line) {
+    return !Jvm.current().sentry().hasFailed();
+  }
+
+  @Override
+  public void logged(Level level, String logger, Supplier<String> text, @Nullable Throwable cause) {
+    Objects.requireNonNull(observer).logged(level.name(), logger, text, cause);
   }
 
   private void restart(Restart order) {
@@ -253,7 +260,7 @@ final class NodeProcess implements NodeObserver.Lifecycle {
     running.turn(
         () -> {
           running.timers().after(config.grace().toNanos(), running::exit);
-          if (shutsDownByHook
+          if (running.node().shutsDownByHook()
               && running.hasSystem()
               && !running.system().whenTerminated().isCompleted()) {
             running.shutDown(
@@ -281,7 +288,7 @@ final class NodeProcess implements NodeObserver.Lifecycle {
   @Override
   public void exited() {
     jvm = null;
-    joining = null;
+    Objects.requireNonNull(observer).exited();
     kernel.closeAll();
     if (hasLeft()) {
       env.publish(MembershipView.Outsider.INSTANCE);

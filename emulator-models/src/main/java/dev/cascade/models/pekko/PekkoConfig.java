@@ -2,6 +2,8 @@ package dev.cascade.models.pekko;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.models.jvm.JvmConfig;
+import dev.cascade.models.jvm.ProgramAdapter;
 import dev.cascade.models.pekko.jvm.ActorRule;
 import dev.cascade.node.Guess;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -13,8 +15,7 @@ import org.slf4j.event.Level;
 /** The settings of an entry of Pekko nodes. */
 @RecordBuilder
 public record PekkoConfig(
-    @JsonPropertyDescription(
-            "The application in the jars of --models. An entry that was made in Java has none.")
+    @JsonPropertyDescription("The application, in the jars of --models or of the key jvm.")
         @Nullable ApplicationConfig application,
     @JsonPropertyDescription("Cores of each host, which also size the dispatchers.")
         @JsonProperty(defaultValue = "2")
@@ -51,12 +52,63 @@ public record PekkoConfig(
             "Lowest level of the log lines that are printed. If absent, only the first error of each kind is.")
         @Nullable Level log,
     @JsonPropertyDescription(
-            "Methods, such as com.example.Audit.record, whose real threads, sockets and files are allowed.")
-        List<String> allow) {
+            "Methods, such as com.example.Audit.record, whose real threads, sockets and files are allowed. Nodes with any are not isolated.")
+        List<String> allow,
+    @JsonPropertyDescription(
+            "Further settings of an isolated node's JVM, as for the model jvm. Its main, arguments, cores, restartAfter and grace are those above.")
+        @Nullable JvmConfig jvm,
+    @JsonPropertyDescription(
+            "Whether each node is a JVM program, with its own static fields, sockets and files. If absent, it is one wherever JVM programs run.")
+        @Nullable Boolean isolated)
+    implements ProgramAdapter.Config {
+
+  /** The settings of release 0.5. */
+  public PekkoConfig(
+      @Nullable ApplicationConfig application,
+      int cores,
+      List<ActorRule> actors,
+      @Nullable String joins,
+      boolean ownJoining,
+      @Nullable String store,
+      boolean restarts,
+      Duration restartAfter,
+      Duration grace,
+      List<ClusterCheck> checks,
+      @Nullable Level log,
+      List<String> allow) {
+    this(
+        application,
+        cores,
+        actors,
+        joins,
+        ownJoining,
+        store,
+        restarts,
+        restartAfter,
+        grace,
+        checks,
+        log,
+        allow,
+        null,
+        null);
+  }
+
   public PekkoConfig {
     actors = List.copyOf(actors);
     checks = List.copyOf(checks);
     allow = List.copyOf(allow);
+    if ((jvm != null || Boolean.TRUE.equals(isolated)) && !allow.isEmpty()) {
+      throw new IllegalArgumentException(
+          "An isolated node has emulated threads, sockets and files, so none can be allowed. Maybe leave out allow?");
+    }
+    if (jvm != null && Boolean.FALSE.equals(isolated)) {
+      throw new IllegalArgumentException(
+          "The key jvm is only for isolated nodes. Maybe leave out isolated?");
+    }
+    if (jvm != null && (jvm.lastCheck() || !jvm.equals(IsolatedNodes.withoutOwnKeys(jvm)))) {
+      throw new IllegalArgumentException(
+          "The jvm of a node has no main, arguments, cores, restartAfter, grace or lastCheck. Maybe put the first two into application, and the next three beside it?");
+    }
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (%s) must be at least 1.".formatted(cores));
     }

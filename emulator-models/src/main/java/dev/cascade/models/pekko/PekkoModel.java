@@ -1,6 +1,6 @@
 package dev.cascade.models.pekko;
 
-import dev.cascade.engine.check.UsersWrites;
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.EventInfo;
@@ -9,7 +9,6 @@ import dev.cascade.node.HostInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.Invariant;
 import dev.cascade.node.MetricInfo;
-import dev.cascade.node.Model;
 import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
@@ -22,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,29 +29,37 @@ import org.jspecify.annotations.Nullable;
  * Nodes of a real Pekko application. A file names its code; an entry of {@link PekkoNodes} holds
  * it.
  */
-public final class PekkoModel implements Model<PekkoConfig>, UsersWrites {
+public final class PekkoModel implements ProgramModel<PekkoConfig> {
   static final String TEMPLATE = "node";
 
   private final String name;
   private final @Nullable Application given;
+  private final IsolatedNodes isolated;
+  private final Consumer<String> lines;
   private final NodeLog log = new NodeLog();
   private final Questions questions = new Questions();
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /** Bounded by the variants of a scenario that one command reads. */
-  private final Map<ApplicationConfig, NamedApplication> named = new LinkedHashMap<>();
+  private final Map<List<Object>, NamedApplication> named = new LinkedHashMap<>();
 
   /** The model of scenario files. */
   public PekkoModel() {
-    this("pekko", null);
+    this("pekko", null, IsolatedNodes.ofFile(), line -> System.err.println(line));
   }
 
-  PekkoModel(String name, @Nullable Application given) {
+  PekkoModel(
+      String name, @Nullable Application given, IsolatedNodes isolated, Consumer<String> lines) {
+    this.isolated = isolated;
+    this.lines = lines;
     this.name = name;
     this.given = given;
   }
 
   Questions questions() {
+    if (given == null) {
+      throw PekkoNodes.refuseLambda();
+    }
     return questions;
   }
 
@@ -72,44 +80,87 @@ public final class PekkoModel implements Model<PekkoConfig>, UsersWrites {
 
   @Override
   public void place(Placement<PekkoConfig> placement) {
-    place(placement, placement.replicas(), List.of(placement.entry()));
+    Deployment deployment =
+        deploymentOf(placement, placement.replicas(), List.of(placement.entry()));
+    if (given == null && IsolatedNodes.areWanted(placement.config())) {
+      isolated.place(placement, null, deployment);
+    } else {
+      placeUnisolated(placement, deployment);
+    }
   }
 
   @Override
   public void place(Placement<PekkoConfig> placement, Surroundings others) {
-    place(
-        placement,
-        others.replicas(clusterOf(placement)),
-        List.copyOf(others.configs(PekkoConfig.class).keySet()));
+    Deployment deployment =
+        deploymentOf(
+            placement,
+            others.replicas(clusterOf(placement)),
+            List.copyOf(others.configs(PekkoConfig.class).keySet()));
+    if (runsProgram(placement.config())) {
+      isolated.place(placement, others, deployment);
+    } else {
+      placeUnisolated(placement, deployment);
+    }
   }
 
-  private void place(Placement<PekkoConfig> placement, int founders, List<String> entries) {
+  private Deployment deploymentOf(
+      Placement<PekkoConfig> placement, int founders, List<String> entries) {
+    String store = placement.config().store();
+    return new Deployment(
+        placement.config(),
+        lines,
+        log,
+        clusterOf(placement),
+        founders,
+        entries,
+        store == null ? null : Address.of(store + "-1", store));
+  }
+
+  private void placeUnisolated(Placement<PekkoConfig> placement, Deployment deployment) {
     PekkoConfig config = placement.config();
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.cores()),
-        boot -> {
-          Address store = config.store() == null ? null : boot.addresses(config.store()).get(0);
-          boot.start(
-              placement.entry(),
-              NodeProcess.spec(
-                  new Deployment(
-                      config,
-                      given != null ? given : named(config).application(),
-                      log,
-                      questions,
-                      clusterOf(placement),
-                      founders,
-                      entries,
-                      store)));
-        });
+        boot ->
+            boot.start(
+                placement.entry(),
+                NodeProcess.spec(
+                    deployment,
+                    given != null ? given : named(config, false).application(),
+                    questions)));
     placement.replicas(TEMPLATE);
   }
 
-  private synchronized NamedApplication named(PekkoConfig config) {
+  @Override
+  public boolean runsProgram(PekkoConfig config) {
+    return given == null && isolated.runs(config);
+  }
+
+  @Override
+  public Optional<String> programKey() {
+    return Optional.of("jvm");
+  }
+
+  @Override
+  public void prepare() {
+    isolated.program().prepare();
+  }
+
+  @Override
+  public String fingerprint(PekkoConfig config) {
+    return runsProgram(config) ? isolated.fingerprint(config) : "";
+  }
+
+  @Override
+  public PekkoConfig withSharedClasses(PekkoConfig config) {
+    return runsProgram(config) ? isolated.withSharedClasses(config) : config;
+  }
+
+  private synchronized NamedApplication named(PekkoConfig config, boolean isIsolated) {
+    ApplicationConfig application = Objects.requireNonNull(config.application());
     return named.computeIfAbsent(
-        Objects.requireNonNull(config.application()),
-        application -> new NamedApplication(application, loader));
+        List.of(application, isIsolated),
+        any -> new NamedApplication(application, loader, isIsolated));
   }
 
   private void checkApplication(String entry, PekkoConfig config, Surroundings others) {
@@ -122,7 +173,16 @@ public final class PekkoModel implements Model<PekkoConfig>, UsersWrites {
       return;
     }
     try {
-      named(config).warnings().forEach((where, text) -> others.warning(entry, where, text));
+      boolean isIsolated = IsolatedNodes.areWanted(config);
+      // With that key a node has other jars, properties or variables than this JVM.
+      if (config.jvm() == null) {
+        named(config, isIsolated)
+            .warnings()
+            .forEach((where, text) -> others.warning(entry, where, text));
+      }
+      if (isIsolated) {
+        isolated.check(entry, config, others);
+      }
     } catch (NamedApplication.MistakeException mistake) {
       others.problem(entry, mistake.where, String.valueOf(mistake.getMessage()));
     }
@@ -144,7 +204,24 @@ public final class PekkoModel implements Model<PekkoConfig>, UsersWrites {
   public void check(String entry, PekkoConfig config, Surroundings others) {
     if (given == null) {
       checkApplication(entry, config, others);
+    } else if (config.jvm() != null || Boolean.TRUE.equals(config.isolated())) {
+      others.problem(
+          entry,
+          "config",
+          "Nodes from a lambda cannot be isolated. Maybe PekkoNodes.of(name, count, Main.class)?");
     }
+    others
+        .configs(PekkoConfig.class)
+        .forEach(
+            (other, its) -> {
+              if (other.equals(config.joins())
+                  && IsolatedNodes.areWanted(its) != IsolatedNodes.areWanted(config)) {
+                others.problem(
+                    entry,
+                    "joins",
+                    "Isolated nodes and others cannot form one cluster. Maybe name both applications by their class, without allow, or give both isolated: false?");
+              }
+            });
     if (config.joins() != null && others.model(config.joins()).isPresent()) {
       PekkoConfig joined = others.configs(PekkoConfig.class).get(config.joins());
       if (joined == null || joined.joins() != null) {
@@ -159,12 +236,12 @@ public final class PekkoModel implements Model<PekkoConfig>, UsersWrites {
 
   @Override
   public Offer offer(String entry, PekkoConfig config, Surroundings others) {
-    return Offer.NOTHING;
+    return config.jvm() == null || config.jvm().httpPort() == null ? Offer.NOTHING : Offer.UNKNOWN;
   }
 
   @Override
   public List<Facility> unused(String entry, PekkoConfig config, Surroundings others) {
-    return List.of(Facility.DISK);
+    return given == null && IsolatedNodes.areWanted(config) ? List.of() : List.of(Facility.DISK);
   }
 
   @Override
@@ -189,12 +266,18 @@ public final class PekkoModel implements Model<PekkoConfig>, UsersWrites {
 
   @Override
   public List<MetricInfo> metrics() {
-    return NodeObserver.METRICS;
+    return given != null
+        ? NodeObserver.METRICS
+        : Stream.concat(NodeObserver.METRICS.stream(), isolated.program().metrics().stream())
+            .toList();
   }
 
   @Override
   public List<EventInfo> events() {
-    return NodeObserver.EVENTS;
+    return given != null
+        ? NodeObserver.EVENTS
+        : Stream.concat(NodeObserver.EVENTS.stream(), isolated.program().events().stream())
+            .toList();
   }
 
   @Override

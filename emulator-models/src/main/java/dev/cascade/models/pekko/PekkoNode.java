@@ -2,7 +2,7 @@ package dev.cascade.models.pekko;
 
 import dev.cascade.history.Invocation;
 import dev.cascade.history.SequentialOperation;
-import dev.cascade.models.pekko.jvm.Jvm;
+import dev.cascade.models.pekko.adapter.Node;
 import dev.cascade.node.Address;
 import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
@@ -25,7 +25,7 @@ public interface PekkoNode {
    * @throws IllegalStateException outside a node
    */
   static PekkoNode current() {
-    return Jvm.current().part(PekkoNode.class);
+    return new RunningNode(Node.current());
   }
 
   /** Its host, such as {@code bank-2}; also the host name of its Pekko address. */

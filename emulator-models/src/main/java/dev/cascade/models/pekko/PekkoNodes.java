@@ -3,11 +3,15 @@ package dev.cascade.models.pekko;
 import com.typesafe.config.Config;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.fault.Target;
+import dev.cascade.models.jvm.JvmConfig;
+import dev.cascade.models.jvm.JvmModel;
+import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.pekko.jvm.ActorRule;
 import dev.cascade.node.Cost;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
@@ -19,13 +23,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
  * An unchanged Pekko application on emulated hosts {@code <name>-1} and on. Immutable.
  *
  * <pre>{@code
- * Scenario.named("bank").entry(PekkoNodes.of("bank", 3, ConfigFactory.load(), Bank::guardian).entry())
+ * Scenario.named("bank").entry(PekkoNodes.of("bank", 3, Bank.class).entry())
  * }</pre>
  *
  * <p>Its factories throw an {@link IllegalStateException} if this JVM or Pekko cannot be emulated.
@@ -36,17 +41,62 @@ public final class PekkoNodes {
 
   private final String name;
   private final int nodes;
-  private final Application application;
+
+  /** Null for an application that is named by its class. */
+  private final @Nullable Application application;
+
+  private final IsolatedNodes isolated;
+  private final Consumer<String> lines;
   private final PekkoConfig config;
 
-  private PekkoNodes(String name, int nodes, Application application, PekkoConfig config) {
+  private PekkoNodes(
+      String name,
+      int nodes,
+      @Nullable Application application,
+      IsolatedNodes isolated,
+      Consumer<String> lines,
+      PekkoConfig config) {
     this.name = name;
     this.nodes = nodes;
     this.application = application;
+    this.isolated = isolated;
+    this.lines = lines;
     this.config = config;
   }
 
-  /** Nodes that each start a typed ActorSystem with a new guardian. */
+  /** Isolated nodes: each is a JVM program that starts with this class's main method. */
+  public static PekkoNodes of(String name, int nodes, Class<?> main, String... arguments) {
+    return of(JvmProgram.of(name, nodes).main(main, arguments));
+  }
+
+  /** The same for a program with its own jars, properties or files. */
+  public static PekkoNodes of(JvmProgram program) {
+    TopologyEntry<JvmConfig> entry = program.entry();
+    JvmConfig jvm = entry.config();
+    if (jvm.jars().isEmpty()) {
+      Rewrites.checkStatedVersion();
+    }
+    return new PekkoNodes(
+        entry.name(),
+        entry.replicas(),
+        null,
+        IsolatedNodes.ofTest((JvmModel) entry.model()),
+        line -> System.err.println(line),
+        PekkoConfigCopy.of(Settings.defaults(PekkoConfig.class))
+            .application(
+                new ApplicationConfig(
+                    null, jvm.main(), jvm.arguments(), null, List.of(), List.of()))
+            .cores(jvm.cores())
+            .restartAfter(jvm.restartAfter())
+            .grace(jvm.grace())
+            .jvm(IsolatedNodes.withoutOwnKeys(jvm))
+            .build());
+  }
+
+  /**
+   * Nodes that each start a typed ActorSystem with a new guardian. They share the test's objects
+   * and static fields.
+   */
   public static PekkoNodes of(
       String name, int nodes, Config config, Supplier<? extends Behavior<?>> guardian) {
     return startedBy(name, nodes, Application.typed(config, guardian));
@@ -61,6 +111,8 @@ public final class PekkoNodes {
         name,
         nodes,
         Application.of(main, Thread.currentThread().getContextClassLoader()),
+        IsolatedNodes.ofFile(),
+        line -> System.err.println(line),
         Settings.defaults(PekkoConfig.class));
   }
 
@@ -71,7 +123,57 @@ public final class PekkoNodes {
 
   /** Adds code of the test, such as a client, that runs in each node after each of its starts. */
   public PekkoNodes onStart(Consumer<PekkoNode> driver) {
-    return new PekkoNodes(name, nodes, application.plus(driver), config);
+    if (application == null) {
+      throw refuseLambda();
+    }
+    return new PekkoNodes(name, nodes, application.plus(driver), isolated, lines, config);
+  }
+
+  /**
+   * The same for isolated nodes, which load a class anew.
+   *
+   * @param driver has one public static method that takes a {@link PekkoNode}
+   */
+  public PekkoNodes onStart(Class<?> driver) {
+    List<String> methods =
+        Stream.of(driver.getMethods())
+            .filter(
+                one ->
+                    Modifier.isStatic(one.getModifiers())
+                        && List.of(one.getParameterTypes()).equals(List.of(PekkoNode.class)))
+            .map(one -> driver.getName() + "." + one.getName())
+            .toList();
+    ApplicationConfig named = config.application();
+    if (named == null) {
+      throw new IllegalStateException(
+          "Nodes from a lambda take a lambda. Maybe onStart(%s::start)?"
+              .formatted(driver.getSimpleName()));
+    } else if (methods.size() != 1) {
+      throw new IllegalArgumentException(
+          "The driver (%s) has %d public static methods that take a PekkoNode. Give it exactly one."
+              .formatted(driver.getName(), methods.size()));
+    }
+    return new PekkoNodes(
+        name,
+        nodes,
+        null,
+        isolated.locating(driver),
+        lines,
+        copy()
+            .application(
+                new ApplicationConfig(
+                    null,
+                    named.main(),
+                    named.arguments(),
+                    null,
+                    List.of(),
+                    plus(named.onStart(), methods)))
+            .build());
+  }
+
+  static IllegalStateException refuseLambda() {
+    return new IllegalStateException(
+        "An isolated node has its own classes, so a lambda of the test cannot run in it. Maybe onStart(Customer.class), with a public static method that takes a PekkoNode?");
   }
 
   /** Makes these nodes join the cluster of another entry, as nodes with another role do. */
@@ -140,12 +242,7 @@ public final class PekkoNodes {
 
   /** Gives these lines to a consumer instead. */
   public PekkoNodes logging(Level lowest, Consumer<String> lines) {
-    return new PekkoNodes(
-            name,
-            nodes,
-            new Application(application.main(), application.drivers(), application.loader(), lines),
-            config)
-        .logging(lowest);
+    return new PekkoNodes(name, nodes, application, isolated, lines, config).logging(lowest);
   }
 
   /**
@@ -164,7 +261,7 @@ public final class PekkoNodes {
   public TopologyEntry<PekkoConfig> entry(String... zones) {
     return new TopologyEntry<>(
         name,
-        new PekkoModel("pekko-nodes-" + name, application),
+        new PekkoModel("pekko-nodes-" + name, application, isolated, lines),
         config,
         nodes,
         List.of(zones),
@@ -232,7 +329,7 @@ public final class PekkoNodes {
   }
 
   private PekkoNodes with(PekkoConfigCopy changed) {
-    return new PekkoNodes(name, nodes, application, changed.build());
+    return new PekkoNodes(name, nodes, application, isolated, lines, changed.build());
   }
 
   private PekkoNodes with(ActorRule rule) {

@@ -3,11 +3,13 @@ package dev.cascade.models.pekko;
 import dev.cascade.engine.agent.AskStages;
 import dev.cascade.engine.agent.Instrumenting;
 import dev.cascade.engine.agent.Redirect;
+import dev.cascade.jvm.hook.LibraryHooks;
+import dev.cascade.models.pekko.adapter.StoreHooks;
+import dev.cascade.models.pekko.adapter.SystemHooks;
 import dev.cascade.models.pekko.jvm.JdkRedirects;
 import dev.cascade.models.pekko.jvm.PekkoRedirects;
 import dev.cascade.models.pekko.jvm.ThreadRedirects;
 import dev.cascade.models.pekko.jvm.WaitRedirects;
-import dev.cascade.models.pekko.store.StoreRedirects;
 import dev.cascade.models.pekko.tcp.TcpManager;
 import dev.cascade.text.Wrapping;
 import java.io.IOException;
@@ -36,14 +38,15 @@ final class Rewrites {
       Stream.of(
               PekkoRedirects.ALL,
               TcpManager.REDIRECTS,
-              Joining.REDIRECTS,
-              StoreRedirects.ALL,
               ConfiguredLoader.REDIRECTS,
               JdkRedirects.ALL,
               WaitRedirects.ALL,
               ThreadRedirects.ALL)
           .flatMap(List::stream)
           .toList();
+
+  private static final LibraryHooks HOOKS =
+      new LibraryHooks(List.of(SystemHooks.class, StoreHooks.class));
 
   private Rewrites() {}
 
@@ -60,17 +63,44 @@ final class Rewrites {
           check(redirect, redirect.within(), loader);
         }
       }
+      misfit(HOOKS.unmatched(name -> fileOf(name, loader)))
+          .ifPresent(
+              problem -> {
+                throw new IllegalStateException(problem);
+              });
       checkOneVersion(loader);
       checkOneScala(loader);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+    checkStatedVersion();
+    Instrumenting.installForNodes(ALL, HOOKS::rewrite);
+  }
+
+  static void checkStatedVersion() {
     versionWarning(
             Version.current(),
             System.getProperty("cascade.pekko"),
             System.getProperty("org.gradle.test.worker") != null)
         .ifPresent(warning -> Wrapping.of("warning: " + warning, 2).forEach(System.err::println));
-    Instrumenting.installForNodes(ALL);
+  }
+
+  /** Explains the targets of hooks that a Pekko lacks. */
+  static Optional<String> misfit(List<String> unmatched) {
+    return unmatched.stream()
+        .findFirst()
+        .map(
+            target ->
+                "This Pekko cannot be emulated: it lacks %s. Maybe use Pekko %s?"
+                    .formatted(target.replace('/', '.'), TESTED));
+  }
+
+  private static byte @Nullable [] fileOf(String name, ClassLoader loader) {
+    try (InputStream file = loader.getResourceAsStream(name + ".class")) {
+      return file == null ? null : file.readAllBytes();
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
   }
 
   /** Gradle takes the highest version, and leaves no trace of the one that the project named. */
@@ -89,13 +119,12 @@ final class Rewrites {
         : Optional.empty();
   }
 
-  private static void check(Redirect redirect, String type, ClassLoader loader) throws IOException {
-    try (InputStream file = loader.getResourceAsStream(type.replace('.', '/') + ".class")) {
-      if (file == null || !redirect.appliesTo(file.readAllBytes())) {
-        throw new IllegalStateException(
-            "Pekko %s cannot be emulated: its class %s has no call of %s to rewrite. Maybe use Pekko %s?"
-                .formatted(Version.current(), type, redirect.method(), TESTED));
-      }
+  private static void check(Redirect redirect, String type, ClassLoader loader) {
+    byte[] file = fileOf(type.replace('.', '/'), loader);
+    if (file == null || !redirect.appliesTo(file)) {
+      throw new IllegalStateException(
+          "Pekko %s cannot be emulated: its class %s has no call of %s to rewrite. Maybe use Pekko %s?"
+              .formatted(Version.current(), type, redirect.method(), TESTED));
     }
   }
 

@@ -2,56 +2,50 @@ package dev.cascade.models.pekko;
 
 import dev.cascade.history.Invocation;
 import dev.cascade.history.SequentialOperation;
-import dev.cascade.models.pekko.jvm.Jvm;
+import dev.cascade.models.pekko.adapter.Node;
 import dev.cascade.node.Address;
 import dev.cascade.node.Disk;
-import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireRequest;
 import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.jspecify.annotations.Nullable;
 
-/** A {@link PekkoNode} on its JVM. */
-record RunningNode(Jvm jvm, String cluster) implements PekkoNode {
-  private Env<Object> env() {
-    jvm.checkAlive();
-    jvm.sentry().checkTurn("PekkoNode");
-    return jvm.env();
-  }
-
+/** A {@link PekkoNode} on its adapter. An isolated node loads it anew. */
+record RunningNode(Node node) implements PekkoNode {
   @Override
   public String name() {
-    return jvm.env().host().name();
+    return node.link().spec().host();
   }
 
   @Override
   public int number() {
-    return Deployment.numberOf(name());
+    return node.link().spec().number();
+  }
+
+  @Override
+  public String cluster() {
+    return node.link().spec().cluster();
   }
 
   @Override
   public Duration now() {
-    return Duration.ofNanos(env().monotonicNanos());
+    return Duration.ofNanos(node.link().runNanos());
   }
 
   @Override
   @SuppressWarnings("unchecked") // the test knows its guardian
   public <M> ActorSystem<M> system() {
-    return (ActorSystem<M>) Adapter.toTyped(jvm.system());
+    return (ActorSystem<M>) Adapter.toTyped(node.system());
   }
 
   @Override
   public void after(Duration delay, Runnable task) {
-    jvm.sentry().checkTurn("PekkoNode");
-    jvm.timers().after(Math.max(0, delay.toNanos()), () -> jvm.startDriver(task));
+    node.link().after(Math.max(0, delay.toNanos()), task);
   }
 
   @Override
@@ -69,80 +63,36 @@ record RunningNode(Jvm jvm, String cluster) implements PekkoNode {
 
   @Override
   public boolean isEnding() {
-    return env().isEnding();
+    return node.link().isEnding();
   }
 
   @Override
   public void publish(Object state) {
-    env().publish(state);
+    node.link().publish(state);
   }
 
   @Override
   public <R> Invocation<R> invoke(SequentialOperation<?, R> operation) {
-    return new WhileAlive<>(jvm, env().invoke(operation));
+    return node.link().invoke(operation);
   }
 
   @Override
   public Invocation<Object> invoke(String operation) {
-    return new WhileAlive<>(jvm, env().invoke(operation));
+    return node.link().invoke(operation);
   }
 
   @Override
   public CompletionStage<Outcome> request(
       Address to, Function<ReplyTo, ? extends WireRequest> request, Duration timeout) {
     CompletableFuture<Outcome> outcome = new CompletableFuture<>();
-    jvm.request(to, request, timeout, answer -> jvm.startDriver(() -> outcome.complete(answer)));
+    node.link()
+        .request(
+            to, request, timeout, answer -> node.link().execute(() -> outcome.complete(answer)));
     return outcome;
   }
 
   @Override
   public Disk disk() {
-    return new OwnDisk(this);
-  }
-
-  private record WhileAlive<R>(Jvm jvm, Invocation<R> inner) implements Invocation<R> {
-    @Override
-    public void ok(@Nullable R result) {
-      jvm.checkAlive();
-      inner.ok(result);
-    }
-
-    @Override
-    public void failed() {
-      jvm.checkAlive();
-      inner.failed();
-    }
-
-    @Override
-    public void unknown() {
-      inner.unknown();
-    }
-  }
-
-  /** Asks for the disk at each use, which a thread of an ended JVM cannot. */
-  private record OwnDisk(RunningNode node) implements Disk {
-    private Disk disk() {
-      return node.env().disk(Lifetime.MACHINE);
-    }
-
-    @Override
-    public void write(String file, Object value) {
-      disk().write(file, value);
-    }
-
-    @Override
-    public <T> Optional<T> read(String file, Class<T> type) {
-      return disk().read(file, type);
-    }
-
-    @Override
-    public void delete(String file) {
-      disk().delete(file);
-    }
-
-    @Override
-    public List<String> files() {
-      return disk().files();
-    }
+    return node.link().disk();
   }
 }

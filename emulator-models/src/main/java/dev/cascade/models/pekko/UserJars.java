@@ -59,7 +59,7 @@ final class UserJars {
 
   private static IllegalArgumentException otherPekko(String which) {
     return new IllegalArgumentException(
-        "The jars of --models have Pekko %s, but the command line runs Pekko %s for Scala 2.13. Maybe build them with that, or use PekkoNodes in a JUnit test, which runs your own version?"
+        "The jars of --models have Pekko %s, but nodes that are not isolated run Pekko %s for Scala 2.13. Maybe build them with that, isolate the nodes, or use PekkoNodes in a JUnit test?"
             .formatted(which, Version.current()));
   }
 

@@ -1,6 +1,5 @@
 package dev.cascade.study.audit.system;
 
-import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.node.Address;
 import dev.cascade.node.Demand;
 import dev.cascade.node.Meaning;
@@ -11,6 +10,7 @@ import dev.cascade.node.Reference;
 import dev.cascade.node.Router;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.WorkloadConfig;
+import dev.cascade.run.Design;
 import dev.cascade.scenario.Forms;
 import dev.cascade.scenario.PlacementSketch;
 import dev.cascade.scenario.Scenario;
@@ -259,7 +259,7 @@ public final class Outline {
   /** The JVM programs, whose calls no setting declares. */
   public List<String> programs() {
     return scenario.topology().stream()
-        .filter(entry -> entry.model() instanceof ProgramModel)
+        .filter(Design::runsProgram)
         .map(TopologyEntry::name)
         .toList();
   }

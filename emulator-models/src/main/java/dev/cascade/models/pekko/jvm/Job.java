@@ -1,5 +1,8 @@
 package dev.cascade.models.pekko.jvm;
 
+import dev.cascade.models.pekko.adapter.Actors;
+import dev.cascade.models.pekko.link.Preemptions;
+import dev.cascade.node.internal.ProgramEnv;
 import org.apache.pekko.dispatch.Envelope;
 import org.apache.pekko.dispatch.Mailbox;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +32,7 @@ final class Job {
     this.jvm = jvm;
     this.pool = pool;
     this.task = task;
-    this.actor = task instanceof Mailbox mailbox ? jvm.actors().of(mailbox) : null;
+    this.actor = task instanceof Mailbox mailbox ? jvm.actors().of(mailbox.actor()) : null;
     this.submitted = jvm.threads().stamp();
   }
 
@@ -42,11 +45,11 @@ final class Job {
   }
 
   String name() {
-    return task instanceof Mailbox mailbox ? Actors.pathOf(mailbox) : "A future or thread";
+    return task instanceof Mailbox mailbox ? Actors.pathOf(mailbox.actor()) : "A future or thread";
   }
 
   boolean isUsersActor() {
-    return task instanceof Mailbox mailbox && Actors.pathOf(mailbox).startsWith("/user");
+    return task instanceof Mailbox mailbox && Actors.pathOf(mailbox.actor()).startsWith("/user");
   }
 
   boolean isActorOrNewerThan(long stamp) {
@@ -54,7 +57,7 @@ final class Job {
   }
 
   long touched() {
-    return actor == null ? submitted : Math.max(submitted, actor.touched);
+    return actor == null ? submitted : Math.max(submitted, actor.touched());
   }
 
   void step(boolean mayTakeTime) {
@@ -71,14 +74,12 @@ final class Job {
     Envelope message = served;
     served = null;
     if (message == null && !mailbox.isClosed()) {
-      if (state.onStop == null) {
-        jvm.actors().started(mailbox, state);
-      }
+
       mailbox.processAllSystemMessages();
-      message = mailbox.shouldProcessMessage() ? jvm.actors().take(mailbox, state) : null;
-      if (message != null && mayTakeTime && !state.cost.isFree()) {
+      message = mailbox.shouldProcessMessage() ? mailbox.dequeue() : null;
+      state.recount(mailbox, message == null ? 0 : 1);
+      if (message != null && mayTakeTime && beginsDelay(state)) {
         served = message;
-        jvm.spend(state.cost, () -> jvm.threads().makeReady(this));
         return;
       }
     }
@@ -96,8 +97,22 @@ final class Job {
     pool.release();
     mailbox.setAsIdle();
     mailbox.dispatcher().registerForExecution(mailbox, false, false);
-    if (mailbox.isClosed()) {
-      jvm.actors().stopped(mailbox);
+  }
+
+  private boolean beginsDelay(Actors.State state) {
+    Runnable then = () -> jvm.threads().makeReady(this);
+    if (!state.cost().isFree()) {
+      jvm.spend(state.cost(), then);
+      return true;
     }
+    // Pekko awaits its other actors under real locks, and plain runs keep their exact times.
+    long nanos =
+        state.isOfApplication() && ((ProgramEnv) jvm.env()).isSearch()
+            ? jvm.local(Preemptions.class, () -> new Preemptions(jvm.env())).nextNanos()
+            : 0;
+    if (nanos > 0) {
+      jvm.timers().after(nanos, then);
+    }
+    return nanos > 0;
   }
 }

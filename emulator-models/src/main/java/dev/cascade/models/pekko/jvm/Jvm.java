@@ -1,6 +1,5 @@
 package dev.cascade.models.pekko.jvm;
 
-import com.typesafe.config.Config;
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.Guard;
 import dev.cascade.engine.agent.AskStages;
@@ -8,6 +7,8 @@ import dev.cascade.engine.agent.RealCall;
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
+import dev.cascade.models.pekko.adapter.Actors;
+import dev.cascade.models.pekko.adapter.Node;
 import dev.cascade.node.Address;
 import dev.cascade.node.Alarm;
 import dev.cascade.node.Cost;
@@ -28,14 +29,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /** One life of a node's JVM. */
-public final class Jvm implements Sentry.Emulator {
+public final class Jvm implements Sentry.Emulator, Node.Holder {
   /**
    * Time that a JVM needs to exit after its shutdown hooks; the shortest of five measured with
    * Temurin 17.
@@ -49,28 +48,11 @@ public final class Jvm implements Sentry.Emulator {
    * The settings of a JVM.
    *
    * @param allowed methods whose real calls are made
-   * @param configure adapts the configuration of the ActorSystem
    */
-  public record Spec(
-      int cores,
-      List<ActorRule> rules,
-      List<String> allowed,
-      ClassLoader loader,
-      UnaryOperator<Config> configure) {}
+  public record Spec(int cores, List<String> allowed, ClassLoader loader) {}
 
   /** Learns what happens in a JVM, within its turns. */
   public interface Observer {
-    /** The ActorSystem has started, and none of the user's actors has run. */
-    void booted(Jvm jvm);
-
-    /** Returns what to do when the actor has stopped. */
-    Runnable started(ActorRef actor, Class<?> type, Object parent);
-
-    void matched(ActorRule rule);
-
-    /** An actor has thrown an exception to its parent. */
-    void failed(ActorRef actor, Throwable cause);
-
     void logged(Level level, String logger, Supplier<String> text, @Nullable Throwable cause);
 
     /** A thread has called System.exit, or the ActorSystem has ended. */
@@ -86,7 +68,7 @@ public final class Jvm implements Sentry.Emulator {
   private final Observer observer;
   private final Sentry sentry;
   private final Threads threads;
-  private final Actors actors;
+
   private final Timers timers;
   private final Executor commonPool;
   private final Random random;
@@ -94,7 +76,7 @@ public final class Jvm implements Sentry.Emulator {
   private final long nanoOrigin;
   private final Map<Object, Object> locals = new LinkedHashMap<>();
   private final List<Thread> hooks = new ArrayList<>();
-  private @Nullable ExtendedActorSystem system;
+
   private boolean isCatchingUp;
   private int openRequests;
   private boolean hasExited;
@@ -106,7 +88,7 @@ public final class Jvm implements Sentry.Emulator {
     this.observer = observer;
     this.sentry = new Sentry(env.host().name(), spec.allowed(), true, this);
     this.threads = new Threads(this, env.random("order"));
-    this.actors = new Actors(this, spec.rules());
+
     this.timers = new Timers(env, this::turn, Jvm::untilExit);
     this.commonPool =
         threads.dispatcher(Pool.Shape.fixed(Pool.Kind.FORK_JOIN, Math.max(2, spec.cores() - 1)));
@@ -302,25 +284,18 @@ public final class Jvm implements Sentry.Emulator {
     return type.cast(Objects.requireNonNull(locals.get(type), type.getName()));
   }
 
+  @Override
+  public Node node() {
+    checkAlive();
+    return part(Node.class);
+  }
+
   public ExtendedActorSystem system() {
-    if (system == null) {
-      throw sentry.refuse(
-          "The node has no ActorSystem. Its start must create one, and cannot use one from outside.");
-    }
-    return system;
+    return node().system();
   }
 
   public boolean hasSystem() {
-    return system != null;
-  }
-
-  void adopt(ExtendedActorSystem created) {
-    if (system != null) {
-      throw sentry.refuse(
-          "The node creates a second ActorSystem%s. Start one in each node."
-              .formatted(Sentry.place()));
-    }
-    system = created;
+    return node().hasSystem();
   }
 
   @Override
@@ -395,7 +370,7 @@ public final class Jvm implements Sentry.Emulator {
   }
 
   Actors actors() {
-    return actors;
+    return node().actors();
   }
 
   Executor commonPool() {

@@ -5,6 +5,7 @@ import dev.cascade.jvm.tcp.Label;
 import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.models.pekko.jvm.Jvm;
+import dev.cascade.models.pekko.link.Frames;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -120,7 +121,7 @@ final class TcpConnection extends UntypedAbstractActor {
       write(several.tailCommand());
     } else if (command instanceof Tcp.Write write) {
       if (remotePort == TcpManager.ARTERY_PORT) {
-        jvm.local(Frames.class, Frames::new)
+        jvm.part(Frames.class)
             .split(
                 write.data().toArray(),
                 !socket.hasWritten(),

@@ -21,8 +21,6 @@ import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.SupervisorStrategy;
 import org.apache.pekko.actor.UntypedAbstractActor;
 import org.apache.pekko.io.Tcp;
-import org.apache.pekko.remote.artery.EnvelopeBuffer;
-import org.apache.pekko.remote.artery.OutboundEnvelope;
 import scala.reflect.ClassTag;
 
 /** Stands where Pekko's TcpManager would open a selector; it takes the same commands. */
@@ -56,17 +54,7 @@ public final class TcpManager extends UntypedAbstractActor {
               (call, all) ->
                   isNode(all[0])
                       ? new InetSocketAddress(addressOf(all[0]), (Integer) all[1])
-                      : call.proceed(all)),
-          everywhere(
-              "org.apache.pekko.remote.MessageSerializer.",
-              "serializeForArtery",
-              (call, all) -> {
-                call.proceed(all);
-                Jvm.current()
-                    .local(Frames.class, Frames::new)
-                    .encoded((OutboundEnvelope) all[2], ((EnvelopeBuffer) all[4]).byteBuffer());
-                return null;
-              }));
+                      : call.proceed(all)));
 
   private final Jvm jvm = Jvm.current();
   private final Kernel kernel = jvm.part(Kernel.class);

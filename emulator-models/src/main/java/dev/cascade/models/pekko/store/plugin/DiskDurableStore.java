@@ -1,8 +1,9 @@
 package dev.cascade.models.pekko.store.plugin;
 
 import com.typesafe.config.Config;
-import dev.cascade.models.pekko.jvm.Jvm;
+import dev.cascade.models.pekko.adapter.Node;
 import dev.cascade.models.pekko.store.Bytes;
+import dev.cascade.models.pekko.store.DurableValue;
 import dev.cascade.node.Disk;
 import java.time.Duration;
 import java.util.Map;
@@ -25,17 +26,15 @@ import scala.util.Try;
 public final class DiskDurableStore extends AbstractActorWithTimers {
   private record Flush() implements NoSerializationVerificationNeeded {}
 
-  private record Saved(int serializer, String manifest, Bytes bytes) {}
-
   private static final String WRITE_BEHIND = "lmdb.write-behind-interval";
 
-  private final Disk disk = Jvm.current().env().disk(Disk.Lifetime.MACHINE);
+  private final Disk disk = Node.current().link().disk();
   private final Serialization serialization = SerializationExtension.get(getContext().getSystem());
   private final String directory;
   private final Duration writeBehind;
 
   /** At most one value for each durable key. */
-  private final Map<String, Saved> pending = new TreeMap<>();
+  private final Map<String, DurableValue> pending = new TreeMap<>();
 
   public DiskDurableStore(Config section) {
     String path = section.getString("lmdb.dir");
@@ -74,7 +73,7 @@ public final class DiskDurableStore extends AbstractActorWithTimers {
   }
 
   private DurableDataEnvelope load(String file) {
-    Saved saved = disk.read(file, Saved.class).orElseThrow();
+    DurableValue saved = disk.read(file, DurableValue.class).orElseThrow();
     Try<Object> data =
         serialization.deserialize(saved.bytes().toArray(), saved.serializer(), saved.manifest());
     if (data.isFailure()) {
@@ -90,7 +89,7 @@ public final class DiskDurableStore extends AbstractActorWithTimers {
       Serializer serializer = serialization.findSerializerFor(store.data());
       pending.put(
           store.key(),
-          new Saved(
+          new DurableValue(
               serializer.identifier(),
               Serializers.manifestFor(serializer, store.data()),
               Bytes.of(bytes.get())));

@@ -1,6 +1,6 @@
 package dev.cascade.models.pekko.store.plugin;
 
-import dev.cascade.models.pekko.store.StoreClient;
+import dev.cascade.models.pekko.adapter.StoreClient;
 import dev.cascade.models.pekko.store.Writer;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;

@@ -1,7 +1,7 @@
 package dev.cascade.models.pekko.store.plugin;
 
 import com.typesafe.config.Config;
-import dev.cascade.models.pekko.store.StoreClient;
+import dev.cascade.models.pekko.adapter.StoreClient;
 import dev.cascade.models.pekko.store.StoreReply.Committed;
 import dev.cascade.models.pekko.store.StoreReply.Highest;
 import dev.cascade.models.pekko.store.StoreReply.Row;

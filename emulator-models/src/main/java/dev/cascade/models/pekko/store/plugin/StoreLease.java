@@ -1,10 +1,9 @@
 package dev.cascade.models.pekko.store.plugin;
 
-import dev.cascade.models.pekko.jvm.Jvm;
-import dev.cascade.models.pekko.store.StoreClient;
+import dev.cascade.models.pekko.adapter.Node;
+import dev.cascade.models.pekko.adapter.StoreClient;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;
@@ -30,7 +29,7 @@ public final class StoreLease extends Lease {
     this.holder =
         system.systemActorOf(
             Props.create(LeaseHolder.class, () -> new LeaseHolder(store, settings, isHeld)),
-            "lease-" + Jvm.current().local(StoreLease.class, AtomicInteger::new).incrementAndGet());
+            "lease-" + Node.current().nextNumber());
   }
 
   @Override

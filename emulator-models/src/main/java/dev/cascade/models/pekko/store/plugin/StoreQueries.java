@@ -2,9 +2,8 @@ package dev.cascade.models.pekko.store.plugin;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import dev.cascade.engine.agent.Sentry;
-import dev.cascade.models.pekko.jvm.Jvm;
-import dev.cascade.models.pekko.store.StoreClient;
+import dev.cascade.models.pekko.adapter.Node;
+import dev.cascade.models.pekko.adapter.StoreClient;
 import dev.cascade.models.pekko.store.StoreReply.Ids;
 import dev.cascade.models.pekko.store.StoreReply.Row;
 import dev.cascade.models.pekko.store.StoreReply.Rows;
@@ -91,11 +90,11 @@ public final class StoreQueries implements ReadJournalProvider {
 
   Source<EventEnvelope, NotUsed> byTag(String tag, Offset offset, boolean isLive) {
     if (!(offset instanceof Sequence) && !offset.equals(Offset.noOffset())) {
-      throw Jvm.current()
-          .sentry()
+      throw Node.current()
+          .link()
           .refuse(
               "The store has no offset like %s%s. Use Offset.noOffset(), or the offset of an event."
-                  .formatted(offset, Sentry.place()));
+                  .formatted(offset, Node.current().link().place()));
     }
     return poll(
         offset instanceof Sequence sequence ? sequence.value() : 0,

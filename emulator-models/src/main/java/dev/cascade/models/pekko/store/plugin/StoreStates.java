@@ -1,8 +1,8 @@
 package dev.cascade.models.pekko.store.plugin;
 
 import com.typesafe.config.Config;
+import dev.cascade.models.pekko.adapter.StoreClient;
 import dev.cascade.models.pekko.store.Bytes;
-import dev.cascade.models.pekko.store.StoreClient;
 import dev.cascade.models.pekko.store.StoreReply.Committed;
 import dev.cascade.models.pekko.store.StoreReply.State;
 import dev.cascade.models.pekko.store.StoreRequest;

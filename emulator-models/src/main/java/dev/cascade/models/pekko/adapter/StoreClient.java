@@ -1,8 +1,9 @@
-package dev.cascade.models.pekko.store;
+package dev.cascade.models.pekko.adapter;
 
 import com.typesafe.config.Config;
-import dev.cascade.models.pekko.jvm.Jvm;
+import dev.cascade.models.pekko.store.StoreReply;
 import dev.cascade.models.pekko.store.StoreReply.Rejected;
+import dev.cascade.models.pekko.store.StoreRequest;
 import dev.cascade.node.ReplyTo;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -12,7 +13,7 @@ import java.util.function.Function;
 public interface StoreClient {
   /** The client of the node whose turn this is. Without a store the run fails. */
   static StoreClient forPlugin(Config section) {
-    return Jvm.current().part(StoreSettings.class).client(section);
+    return Node.current().store.client(section);
   }
 
   /** Sends a request. If the stage fails, the request may have taken effect, or may yet do so. */

@@ -1,10 +1,10 @@
-package dev.cascade.models.pekko.store;
+package dev.cascade.models.pekko.adapter;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValueFactory;
-import dev.cascade.models.pekko.jvm.Jvm;
+import dev.cascade.models.pekko.link.NodeLink;
 import dev.cascade.node.Address;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Points a node's plugins to its store. Only the class in a plugin's section changes, so its event
- * adapters, circuit breaker and other settings stay. {@link StoreRedirects} do the same for ids in
+ * adapters, circuit breaker and other settings stay. {@link StoreHooks} do the same for ids in
  * code.
  */
-public final class StoreSettings {
+final class StoreSettings {
   /** The sections for ids in code that have none. */
   static final String SPARE_STATES = "cascade-store.states";
 
@@ -52,34 +52,35 @@ public final class StoreSettings {
   /**
    * The lease's times are those of reference.conf in pekko-lease-kubernetes, which may be absent.
    */
-  private static final Config DEFAULTS =
-      ConfigFactory.parseString(
-          """
+  private static final String DEFAULTS =
+      """
       pekko.coordination.lease.kubernetes {
         heartbeat-interval = "", heartbeat-timeout = 120s, lease-operation-timeout = 5s
       }
       %s {}
       %s {}"""
-              .formatted(SPARE_STATES, SPARE_LEASE));
+          .formatted(SPARE_STATES, SPARE_LEASE);
 
-  private final Jvm jvm;
+  private final NodeLink link;
   private final @Nullable StoreClient client;
 
-  private StoreSettings(Jvm jvm, @Nullable Address store) {
-    this.jvm = jvm;
-    this.client = store == null ? null : new NodeClient(jvm, store);
+  StoreSettings(NodeLink link) {
+    Address store = link.spec().store();
+    this.link = link;
+    this.client = store == null ? null : new NodeClient(link, store);
+  }
+
+  /** An isolated node without a store runs its own plugins. */
+  boolean replacesPlugins() {
+    return client != null || !link.isIsolated();
   }
 
   /** Returns the configuration for a node's ActorSystem. */
-  public static Config adapt(Config config, Jvm jvm, @Nullable Address store) {
-    StoreSettings settings = new StoreSettings(jvm, store);
-    jvm.add(StoreSettings.class, settings);
-    Config adapted = config.withFallback(DEFAULTS);
+  Config adapt(Config config) {
+    Config adapted =
+        replacesPlugins() ? config.withFallback(ConfigFactory.parseString(DEFAULTS)) : config;
     for (Map.Entry<String, PluginKind> key : ID_KEYS) {
-      adapted =
-          settings
-              .overrides(key.getValue(), text(config, key.getKey()), config)
-              .withFallback(adapted);
+      adapted = overrides(key.getValue(), text(config, key.getKey()), config).withFallback(adapted);
     }
     for (String key : DURABLE_DATA_KEYS) {
       if (text(config, key).equals(LMDB)) {
@@ -93,7 +94,7 @@ public final class StoreSettings {
 
   /** The keys that replace the plugin with this id; none if it stays. */
   Config overrides(PluginKind kind, String id, Config config) {
-    if (id.isEmpty()) {
+    if (id.isEmpty() || !replacesPlugins()) {
       return ConfigFactory.empty();
     }
     String key = id + "." + kind.classKey;
@@ -127,10 +128,9 @@ public final class StoreSettings {
 
   StoreClient client(Config section) {
     if (client == null) {
-      throw jvm.sentry()
-          .refuse(
-              "The application's %s needs a database or files, and its nodes have no store. Add PekkoStore.entry(\"db\") and PekkoNodes.store(\"db\"); in a file, an entry of the model pekko-store and the key store."
-                  .formatted(text(section, REPLACES)));
+      throw link.refuse(
+          "The application's %s needs a database or files, and its nodes have no store. Add PekkoStore.entry(\"db\") and PekkoNodes.store(\"db\"); in a file, an entry of the model pekko-store and the key store. Or name the application by its class, which runs the real plugin."
+              .formatted(text(section, REPLACES)));
     }
     return client;
   }

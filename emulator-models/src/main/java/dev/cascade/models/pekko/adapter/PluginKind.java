@@ -1,4 +1,4 @@
-package dev.cascade.models.pekko.store;
+package dev.cascade.models.pekko.adapter;
 
 /** The kinds of plugins that a store replaces. */
 enum PluginKind {

@@ -1,6 +1,8 @@
-package dev.cascade.models.pekko.store;
+package dev.cascade.models.pekko.adapter;
 
-import dev.cascade.models.pekko.jvm.Jvm;
+import dev.cascade.models.pekko.link.NodeLink;
+import dev.cascade.models.pekko.store.StoreReply;
+import dev.cascade.models.pekko.store.StoreRequest;
 import dev.cascade.node.Address;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ReplyTo;
@@ -14,22 +16,19 @@ import java.util.function.Function;
 
 /** Reaches the store over the emulated network. */
 final class NodeClient implements StoreClient {
-  private final Jvm jvm;
+  private final NodeLink link;
   private final Address store;
-  private final long createdMillis;
 
-  /** Call it while the ActorSystem is created. */
-  NodeClient(Jvm jvm, Address store) {
-    this.jvm = jvm;
+  NodeClient(NodeLink link, Address store) {
+    this.link = link;
     this.store = store;
-    this.createdMillis = jvm.env().now().toMillis();
   }
 
   @Override
   public CompletionStage<StoreReply> send(
       Function<ReplyTo, StoreRequest> request, Duration timeout) {
     CompletableFuture<StoreReply> answer = new CompletableFuture<>();
-    jvm.request(
+    link.request(
         store,
         request,
         timeout,
@@ -55,16 +54,16 @@ final class NodeClient implements StoreClient {
 
   @Override
   public String host() {
-    return jvm.env().host().name();
+    return link.spec().host();
   }
 
   @Override
   public long runNanos() {
-    return jvm.env().monotonicNanos();
+    return link.runNanos();
   }
 
   @Override
   public long epochMillis() {
-    return jvm.system().startTime() + jvm.env().now().toMillis() - createdMillis;
+    return link.epochMillis();
   }
 }

@@ -1,10 +1,12 @@
-package dev.cascade.models.pekko.tcp;
+package dev.cascade.models.pekko.adapter;
 
 import dev.cascade.jvm.tcp.Label;
+import dev.cascade.models.pekko.link.Frames;
 import dev.cascade.node.Caption;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.ActorSelectionMessage;
 import org.apache.pekko.actor.WrappedMessage;
+import org.apache.pekko.remote.artery.EnvelopeBuffer;
 import org.apache.pekko.remote.artery.OutboundEnvelope;
 import org.apache.pekko.remote.artery.SystemMessageDelivery;
 
@@ -22,7 +24,12 @@ final class FrameLabel {
 
   private FrameLabel() {}
 
-  static Label of(OutboundEnvelope envelope) {
+  /** Takes Artery's envelope, and the buffer into which that was written. */
+  static void note(Frames frames, Object envelope, Object buffer) {
+    frames.encoded(of((OutboundEnvelope) envelope), ((EnvelopeBuffer) buffer).byteBuffer());
+  }
+
+  private static Label of(OutboundEnvelope envelope) {
     Object message = envelope.message();
     String path =
         envelope.recipient() == null ? "" : envelope.recipient().path().toStringWithoutAddress();

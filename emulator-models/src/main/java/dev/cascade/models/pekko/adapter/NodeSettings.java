@@ -1,11 +1,10 @@
-package dev.cascade.models.pekko;
+package dev.cascade.models.pekko.adapter;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
-import dev.cascade.models.pekko.jvm.NodeScheduler;
-import dev.cascade.models.pekko.tcp.TcpManager;
+import dev.cascade.models.pekko.link.NodeLink;
 
 /** The keys of the user's configuration that Cascade replaces. */
 final class NodeSettings {
@@ -13,10 +12,8 @@ final class NodeSettings {
       ConfigFactory.parseString(
           """
       pekko {
-        scheduler.implementation = "%s"
         loggers = ["org.apache.pekko.event.Logging$StandardOutLogger"]
         logging-filter = org.apache.pekko.event.DefaultLoggingFilter
-        jvm-shutdown-hooks = off
         coordinated-shutdown.exit-jvm = off # a node's JVM ends with its system anyway
         java-flight-recorder.enabled = off
         remote.artery {
@@ -25,15 +22,18 @@ final class NodeSettings {
           bind { hostname = "0.0.0.0", port = "" }
           advanced.tcp.outbound-client-hostname = ""
         }
-        cluster { jmx.enabled = off, seed-nodes = [] }
+        cluster.seed-nodes = []
       }"""
-              .formatted(NodeScheduler.class.getName(), TcpManager.ARTERY_PORT));
+              .formatted(NodeLink.ARTERY_PORT));
+
+  static final String SEEDS = "pekko.cluster.seed-nodes";
+  private static final String ARTERY = "pekko.remote.artery.enabled";
 
   private NodeSettings() {}
 
-  static Config adapt(Config user, String host) {
-    if (!user.getBoolean("pekko.remote.artery.enabled")) {
-      throw new IllegalStateException(
+  static Config adapt(Config user, NodeLink link) {
+    if (user.hasPath(ARTERY) && !user.getBoolean(ARTERY)) {
+      throw link.refuse(
           "Classic remoting is not emulated. Maybe pekko.remote.artery.enabled = on?");
     }
     // Errors are counted, and Pekko's warnings can be printed, also where the application hides
@@ -42,9 +42,12 @@ final class NodeSettings {
         ConfigValueFactory.fromAnyRef(
             user.getString("pekko.loglevel").equalsIgnoreCase("DEBUG") ? "DEBUG" : "INFO");
     return FIXED
-        .withValue("pekko.remote.artery.canonical.hostname", ConfigValueFactory.fromAnyRef(host))
+        .withValue(
+            "pekko.remote.artery.canonical.hostname",
+            ConfigValueFactory.fromAnyRef(link.spec().host()))
         .withValue("pekko.loglevel", level)
         .withValue("pekko.stdout-loglevel", level)
+        .withFallback(ConfigFactory.parseString(link.settings()))
         .withFallback(user);
   }
 }

@@ -1,0 +1,179 @@
+package dev.cascade.models.pekko;
+
+import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.jvm.classes.Adapter;
+import dev.cascade.jvm.driver.ProgramException;
+import dev.cascade.jvm.hook.LibraryHooks;
+import dev.cascade.jvm.net.HostNetwork;
+import dev.cascade.jvm.net.ProcessSockets;
+import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.models.heartbeat.Heartbeats;
+import dev.cascade.models.jvm.AdaptedProgram;
+import dev.cascade.models.jvm.ProgramAdapter;
+import dev.cascade.models.pekko.adapter.IsolatedHooks;
+import dev.cascade.models.pekko.adapter.StoreHooks;
+import dev.cascade.models.pekko.adapter.SystemHooks;
+import dev.cascade.models.pekko.link.ProgramLink;
+import dev.cascade.node.Disk;
+import dev.cascade.node.Env;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the JVM programs of one host isolated nodes. */
+final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
+  static final LibraryHooks HOOKS =
+      new LibraryHooks(List.of(SystemHooks.class, StoreHooks.class, IsolatedHooks.class));
+
+  private static final Adapter CLASSES =
+      new Adapter(
+          AdaptedProgram.codeOfCascade(),
+          Pattern.compile(
+              "dev/cascade/models/pekko/(adapter/|store/plugin/|(PekkoNode|RunningNode|NodeMain)\\b).*"),
+          NodeMain.class,
+          HOOKS);
+
+  private final ProgramAdapter.Host host;
+  private final Env<Object> env;
+  private final Deployment deployment;
+  private final Timers timers;
+  private @Nullable GuestJvm jvm;
+  private @Nullable NodeObserver observer;
+  private boolean isFirstStart;
+  private boolean hasSystem;
+  private boolean hasEnded;
+  private boolean isUp;
+
+  NodeAdapter(ProgramAdapter.Host host, Deployment deployment) {
+    this.host = host;
+    this.env = host.env();
+    this.deployment = deployment;
+    this.timers = new Timers(env);
+    this.isFirstStart = env.monotonicNanos() == 0;
+    Heartbeats.charge(env, Object.class); // any turn may be a heartbeat's
+  }
+
+  @Override
+  public Adapter classes() {
+    return CLASSES;
+  }
+
+  @Override
+  public boolean hasCosts() {
+    return !deployment.config().actors().isEmpty();
+  }
+
+  @Override
+  public void launched(GuestJvm started, ClassLoader test) {
+    ApplicationConfig application = Objects.requireNonNull(deployment.config().application());
+    jvm = started;
+    observer = new NodeObserver(env, deployment, this);
+    hasSystem = false;
+    hasEnded = false;
+    isUp = false;
+    ProgramLink link =
+        new ProgramLink(
+            started,
+            deployment.specOf(env.host().name()),
+            new ProgramLink.Start(
+                application.guardian(),
+                application.onStart(),
+                application.overrides(),
+                isFirstStart),
+            observer,
+            test);
+    isFirstStart = false;
+    started.add(link);
+    started.part(ProcessSockets.class).decodeWith(link.frames()::decoder);
+    HostNetwork.countUnconfirmed(
+        env, env.metrics().counter(NodeObserver.UNCONFIRMED, "node", env.host().name()));
+    host.awaitsBoot("It has created no ActorSystem.");
+  }
+
+  @Override
+  public boolean handle(Object message) {
+    if (message instanceof NodeProcess.Leave) {
+      env.disk(Disk.Lifetime.MACHINE).write(NodeProcess.HAS_LEFT, true);
+      host.terminate();
+      return true;
+    }
+    return observer != null && observer.handle(message);
+  }
+
+  @Override
+  public void swallowed(Throwable assertion) {
+    ProgramException copy = ProgramException.copyOf(assertion);
+    Objects.requireNonNull(jvm).fail(new AssertionError(copy.withPlace(), copy));
+  }
+
+  @Override
+  public boolean isReady() {
+    return isUp;
+  }
+
+  @Override
+  public boolean exited(int status) {
+    if (status == 0 && !hasSystem) {
+      throw host.refusal("The node has no ActorSystem. Its main method must create one.");
+    }
+    timers.cancelAll();
+    Objects.requireNonNull(observer).exited();
+    jvm = null;
+    return hasEnded || status == 0;
+  }
+
+  @Override
+  public boolean restarts() {
+    return deployment.config().restarts();
+  }
+
+  @Override
+  public boolean staysDown() {
+    return env.disk(Disk.Lifetime.MACHINE).read(NodeProcess.HAS_LEFT, Boolean.class).isPresent();
+  }
+
+  @Override
+  public void retired() {
+    if (staysDown()) {
+      env.publish(MembershipView.Outsider.INSTANCE);
+    }
+  }
+
+  @Override
+  public void booted() {
+    hasSystem = true;
+    isUp = false;
+    host.booted();
+  }
+
+  @Override
+  public void ready() {
+    isUp = true;
+    host.passOrderOn();
+  }
+
+  @Override
+  public void exitCalled() {
+    hasEnded = true;
+    timers.after(0, host::terminate);
+  }
+
+  @Override
+  public void execute(Runnable task) {
+    Objects.requireNonNull(jvm).part(ProgramLink.class).execute(task);
+  }
+
+  @Override
+  public void fail(RuntimeException cause) {
+    Objects.requireNonNull(jvm).fail(new CannotEmulateException(cause));
+  }
+
+  @Override
+  public boolean record(Supplier<String> line) {
+    line.get().lines().forEach(host::printed);
+    return true;
+  }
+}

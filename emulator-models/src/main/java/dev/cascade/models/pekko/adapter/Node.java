@@ -1,0 +1,187 @@
+package dev.cascade.models.pekko.adapter;
+
+import com.typesafe.config.Config;
+import dev.cascade.engine.agent.Sentry;
+import dev.cascade.models.pekko.link.NodeLink;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.DeadLetter;
+import org.apache.pekko.actor.Dropped;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.FunctionRef;
+import org.jspecify.annotations.Nullable;
+import scala.runtime.BoxedUnit;
+
+/** One life of a node, with its ActorSystem. */
+public final class Node {
+  /** Set only in an isolated node, which has this field to itself. */
+  private static @Nullable Node isolated;
+
+  /** The runtime of an unisolated node. */
+  public interface Holder {
+    Node node();
+  }
+
+  final StoreSettings store;
+  private final NodeLink link;
+  private final Actors actors;
+
+  /** Bounded by the loggers that SLF4J keeps. */
+  private final Map<String, Object> loggers = new LinkedHashMap<>();
+
+  private @Nullable ExtendedActorSystem system;
+  private Runnable whenBooted = () -> {};
+  private boolean shutsDownByHook;
+  private int seedNodes;
+  private int numbers;
+
+  /** Whether Cascade, and not the application, is asking the cluster to join. */
+  boolean isJoining;
+
+  public Node(NodeLink link) {
+    this.link = link;
+    this.store = new StoreSettings(link);
+    this.actors = new Actors(this, link);
+  }
+
+  /** Makes the calling JVM program a node. */
+  public static void isolate(NodeLink link, Runnable whenBooted) {
+    isolated = new Node(link);
+    isolated.whenBooted = whenBooted;
+  }
+
+  /** Returns null outside a node. */
+  static @Nullable Node find() {
+    Node own = isolated;
+    if (own != null) {
+      return own;
+    }
+    Sentry inTurn = Sentry.current();
+    return inTurn != null && inTurn.emulator() instanceof Holder holder ? holder.node() : null;
+  }
+
+  /**
+   * The node in which the calling code runs.
+   *
+   * @throws IllegalStateException outside a node
+   */
+  public static Node current() {
+    Node node = find();
+    if (node == null) {
+      throw new IllegalStateException(
+          "This code runs outside an emulated Pekko node. Maybe call it in an actor, or in PekkoNodes.onStart?");
+    }
+    return node;
+  }
+
+  public NodeLink link() {
+    return link;
+  }
+
+  public Actors actors() {
+    return actors;
+  }
+
+  public ExtendedActorSystem system() {
+    if (system == null) {
+      throw link.refuse(
+          "The node has no ActorSystem. Its start must create one, and cannot use one from outside.");
+    }
+    return system;
+  }
+
+  public boolean hasSystem() {
+    return system != null;
+  }
+
+  /** Whether SIGTERM should run the coordinated shutdown. */
+  public boolean shutsDownByHook() {
+    return shutsDownByHook;
+  }
+
+  /** Counts from 1, for the names of actors. */
+  public int nextNumber() {
+    return ++numbers;
+  }
+
+  /** Returns the logger of SLF4J that takes the place of one. */
+  public Object loggerFor(Object logger) {
+    return loggers.computeIfAbsent(
+        NodeLogger.nameOf(logger), name -> NodeLogger.create(this, name));
+  }
+
+  Config configure(Config user) {
+    shutsDownByHook =
+        user.getBoolean("pekko.jvm-shutdown-hooks")
+            && user.getBoolean("pekko.coordinated-shutdown.run-by-jvm-shutdown-hook");
+    seedNodes =
+        user.hasPath(NodeSettings.SEEDS) ? user.getStringList(NodeSettings.SEEDS).size() : 0;
+    return store.adapt(NodeSettings.adapt(user, link));
+  }
+
+  /** An isolated node may have further systems without remoting, as clients often make. */
+  void starting(ExtendedActorSystem created) {
+    if (system != null && (!link.isIsolated() || (isRemote(system) && isRemote(created)))) {
+      throw link.refuse(
+          "The node creates a second ActorSystem%s. Start one in each node."
+              .formatted(link.isIsolated() ? " with remoting" : link.place()));
+    }
+    if (system == null || isRemote(created)) {
+      system = created;
+    }
+    subscribe(created, Dropped.class, event -> link.events().dropped());
+    subscribe(created, DeadLetter.class, event -> link.events().deadLetter());
+    if (isRemote(created)) {
+      Membership.watch(created, link.events());
+    }
+  }
+
+  private static boolean isRemote(ExtendedActorSystem one) {
+    return !(one.provider() instanceof org.apache.pekko.actor.LocalActorRefProvider);
+  }
+
+  void started(ExtendedActorSystem created) {
+    if (!created.equals(system)) {
+      return;
+    }
+    CoordinatedShutdown shutdown = CoordinatedShutdown.get(created);
+    created.registerOnTermination(
+        (Runnable)
+            () -> {
+              if (created.equals(system)) {
+                link.events()
+                    .ended(
+                        shutdown
+                            .getShutdownReason()
+                            .map(reason -> reason.getClass().getSimpleName().replace("Reason$", ""))
+                            .orElse("Exit"));
+              }
+            });
+    link.events().booted();
+    if (created.settings().HasCluster()) {
+      Membership.offer(this, seedNodes);
+    } else {
+      link.events().hasNoCluster();
+    }
+    whenBooted.run();
+    whenBooted = () -> {};
+  }
+
+  /** Subscribes without an actor, so that watching takes no step and no thread. */
+  static <T> void subscribe(ExtendedActorSystem system, Class<T> type, Consumer<T> listener) {
+    system
+        .eventStream()
+        .subscribe(
+            new FunctionRef(
+                system.provider().tempPath(),
+                system.provider(),
+                system,
+                (sender, event) -> {
+                  listener.accept(type.cast(event));
+                  return BoxedUnit.UNIT;
+                }),
+            type);
+  }
+}

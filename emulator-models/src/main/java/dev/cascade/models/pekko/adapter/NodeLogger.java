@@ -1,0 +1,71 @@
+package dev.cascade.models.pekko.adapter;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import java.util.Locale;
+import org.apache.pekko.event.Logging;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.helpers.MessageFormatter;
+
+/**
+ * Takes the lines of SLF4J 1.7 or 2. Only {@code pekko.loglevel} decides which levels are enabled,
+ * so what is printed, and the logging library, cannot change a run.
+ */
+record NodeLogger(Node node, String name) implements InvocationHandler {
+  static String nameOf(Object logger) {
+    return ((Logger) logger).getName();
+  }
+
+  static Object create(Node node, String name) {
+    return Proxy.newProxyInstance(
+        Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, new NodeLogger(node, name));
+  }
+
+  @Override
+  public @Nullable Object invoke(Object proxy, Method method, Object[] values) throws Throwable {
+    String called = method.getName();
+    return switch (called) {
+      case "getName" -> name;
+      case "isTraceEnabled" -> false;
+      case "isDebugEnabled" -> isDebugging();
+      case "isInfoEnabled", "isWarnEnabled", "isErrorEnabled" -> true;
+      case "trace" -> null;
+      case "debug", "info", "warn", "error" -> {
+        if (!called.equals("debug") || isDebugging()) {
+          log(method, values);
+        }
+        yield null;
+      }
+      default ->
+          method.isDefault()
+              ? InvocationHandler.invokeDefault(proxy, method, values)
+              : method.invoke(this, values);
+    };
+  }
+
+  private boolean isDebugging() {
+    return node.hasSystem() && node.system().eventStream().logLevel() >= Logging.DebugLevel();
+  }
+
+  private void log(Method method, Object[] values) {
+    int at = method.getParameterTypes()[0] == String.class ? 0 : 1; // behind a marker
+    Object[] arguments =
+        method.isVarArgs() && values[at + 1] instanceof Object[] many
+            ? many
+            : Arrays.copyOfRange(values, at + 1, values.length);
+    node.link()
+        .events()
+        .logged(
+            method.getName().toUpperCase(Locale.ROOT),
+            name,
+            () ->
+                String.valueOf(
+                    MessageFormatter.arrayFormat((String) values[at], arguments).getMessage()),
+            arguments.length > 0 && arguments[arguments.length - 1] instanceof Throwable cause
+                ? cause
+                : null);
+  }
+}

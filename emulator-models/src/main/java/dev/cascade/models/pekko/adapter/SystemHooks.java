@@ -1,0 +1,171 @@
+package dev.cascade.models.pekko.adapter;
+
+import static dev.cascade.jvm.hook.Hook.At.AFTER;
+import static dev.cascade.jvm.hook.Hook.At.BEFORE;
+import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
+
+import com.typesafe.config.Config;
+import dev.cascade.jvm.hook.Hook;
+import dev.cascade.models.pekko.link.NodeEvents;
+import java.util.List;
+import org.apache.pekko.actor.ActorCell;
+import org.apache.pekko.actor.Dropped;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.dispatch.Envelope;
+import org.apache.pekko.event.Logging;
+
+/** The hooks in Pekko that all nodes need. They change nothing for any other ActorSystem. */
+public final class SystemHooks {
+  static final String PEKKO = "org/apache/pekko/";
+  private static final String START = PEKKO + "actor/ActorSystemImpl.start";
+
+  /** The levels that Pekko numbers from 1. */
+  private static final List<String> LEVELS = List.of("ERROR", "WARN", "INFO", "DEBUG");
+
+  /**
+   * The logger of the stage that drops a message which it cannot serialize (Artery's Codecs.scala).
+   */
+  private static final String ENCODER = "org.apache.pekko.remote.artery.Encoder";
+
+  private SystemHooks() {}
+
+  public static boolean isInNode() {
+    return Node.find() != null;
+  }
+
+  @Hook(
+      at = INSTEAD,
+      of = PEKKO + "actor/ActorSystem$Settings$.amendSlf4jConfig",
+      when = "isInNode")
+  public static Config configure(Object settings, Config given) {
+    return Node.current().configure(given);
+  }
+
+  /** System properties give a list as an object, which the node's own list would not fit. */
+  @Hook(
+      at = BEFORE,
+      of = "com/typesafe/config/impl/SimpleConfig.checkValid(Lcom/typesafe/config/Config;")
+  public static Config validate(Object config, Config reference) {
+    return isInNode()
+        ? reference.withoutPath(NodeSettings.SEEDS).withoutPath("pekko.loggers")
+        : reference;
+  }
+
+  @Hook(at = BEFORE, of = START)
+  public static void starting(ExtendedActorSystem system) {
+    if (isInNode()) {
+      Node.current().starting(system);
+    }
+  }
+
+  @Hook(at = AFTER, of = START)
+  public static Object started(ExtendedActorSystem system) {
+    if (isInNode()) {
+      Node.current().started(system);
+    }
+    return system;
+  }
+
+  public static boolean isFull(Object dispatcher, ActorCell cell, Envelope envelope) {
+    Node node = Node.find();
+    return node != null && !node.actors().admits(cell, envelope);
+  }
+
+  @Hook(at = INSTEAD, of = PEKKO + "dispatch/Dispatcher.dispatch", when = "isFull")
+  public static void drop(Object dispatcher, ActorCell cell, Envelope envelope) {
+    cell.system()
+        .eventStream()
+        .publish(
+            new Dropped(envelope.message(), "the mailbox is full", envelope.sender(), cell.self()));
+  }
+
+  @Hook(at = BEFORE, of = PEKKO + "dispatch/Dispatcher.systemDispatch")
+  public static void signal(Object dispatcher, ActorCell cell, Object signal) {
+    if (isInNode()) {
+      Node.current().actors().signalled(cell, signal);
+    }
+  }
+
+  @Hook(at = BEFORE, of = PEKKO + "actor/ActorCell.create")
+  public static void create(ActorCell cell) {
+    if (isInNode()) {
+      Node.current().actors().started(cell);
+    }
+  }
+
+  @Hook(at = AFTER, of = PEKKO + "dispatch/MessageDispatcher.unregister")
+  public static void stopped(Object dispatcher, ActorCell cell) {
+    if (isInNode()) {
+      Node.current().actors().stopped(cell);
+    }
+  }
+
+  /** Supervisors, futures and streams all ask NonFatal before they swallow what was thrown. */
+  @Hook(
+      at = BEFORE,
+      of = {"scala/util/control/NonFatal$.apply", "scala/util/control/NonFatal$.unapply"})
+  public static void caught(Object extractor, Throwable thrown) {
+    if (isInNode()) {
+      Node.current().link().reportAssertion(thrown);
+    }
+  }
+
+  @Hook(at = INSTEAD, of = PEKKO + "event/Logging$StandardOutLogger.print", when = "isInNode")
+  public static void print(Object printer, Object message) {
+    if (!(message instanceof Logging.LogEvent event)) {
+      return;
+    }
+    NodeEvents events = Node.current().link().events();
+    String logger = event.logClass().getName();
+    Throwable cause =
+        event instanceof Logging.LogEventWithCause failed
+                && !Logging.noCause().equals(failed.cause())
+            ? failed.cause()
+            : null;
+    events.logged(
+        LEVELS.get(event.level() - 1), logger, () -> String.valueOf(event.message()), cause);
+    if (cause != null
+        && event instanceof Logging.Error
+        && logger.contains(ENCODER)
+        && !cause.getClass().getSimpleName().equals("OversizedPayloadException")) {
+      events.unserializable(event.message() + " " + cause.getMessage(), cause);
+    }
+  }
+
+  @Hook(at = AFTER, of = PEKKO + "remote/MessageSerializer$.serializeForArtery")
+  public static void serialized(
+      Object serializer, Object serialization, Object envelope, Object header, Object buffer) {
+    if (isInNode()) {
+      FrameLabel.note(Node.current().link().frames(), envelope, buffer);
+    }
+  }
+
+  /** Only an isolated node has the sockets for a real discovery. */
+  public static boolean skipsBootstrap() {
+    Node node = Node.find();
+    return node != null && !(node.link().isIsolated() && node.link().spec().ownJoining());
+  }
+
+  @Hook(
+      at = INSTEAD,
+      of = PEKKO + "management/cluster/bootstrap/ClusterBootstrap.start()V",
+      when = "skipsBootstrap")
+  public static void bootstrap() {}
+
+  @Hook(
+      at = BEFORE,
+      of = {PEKKO + "cluster/Cluster.join", PEKKO + "cluster/Cluster.joinSeedNodes(Lscala/"})
+  public static void join() {
+    Node node = Node.find();
+    if (node != null && !node.isJoining && !node.link().spec().ownJoining()) {
+      node.link()
+          .events()
+          .logged(
+              "ERROR",
+              "Joining",
+              () ->
+                  "Both the application and Cascade join this node, which can hide flaws. Maybe withOwnJoining(), or the key ownJoining?",
+              null);
+    }
+  }
+}

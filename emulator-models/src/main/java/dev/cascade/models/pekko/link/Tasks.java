@@ -1,0 +1,46 @@
+package dev.cascade.models.pekko.link;
+
+import dev.cascade.jvm.process.GuestThread;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * The work that the engine and drivers have for an isolated node, and the threads that wait for it.
+ */
+public final class Tasks {
+  // A task waits only for the start of a thread, and the runtime limits those.
+  private final Deque<Runnable> due = new ArrayDeque<>();
+  private final Deque<GuestThread> idle = new ArrayDeque<>();
+
+  Tasks() {}
+
+  /** The engine may call it too. */
+  void add(Runnable task) {
+    due.add(task);
+    wakeOne();
+  }
+
+  private void wakeOne() {
+    if (!due.isEmpty() && !idle.isEmpty()) {
+      idle.peek().wake();
+    }
+  }
+
+  /** Waits for the next one. */
+  public Runnable take() {
+    GuestThread thread = GuestThread.current();
+    idle.push(thread);
+    while (due.isEmpty()) {
+      thread.await(GuestThread.NEVER, Thread.State.WAITING);
+    }
+    idle.remove(thread);
+    Runnable next = due.remove();
+    wakeOne();
+    return next;
+  }
+
+  /** Whether a further task would find no thread. */
+  public boolean lackThread() {
+    return idle.isEmpty();
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * The border between a node's adapter and the engine. No type of Pekko crosses it, as an isolated
+ * node has its own. No API.
+ */
+@NullMarked
+package dev.cascade.models.pekko.link;
+
+import org.jspecify.annotations.NullMarked;
