@@ -3,8 +3,8 @@
 # Defaults of the settings that a scenario omits. Keys in comments have no default. Mechanisms and
 # sources: docs/models/jvm.md.
 
-# Class with the method main. (a text; required)
-# main:
+# Class with the method main. Required, but Pekko nodes have it in their application. (a text)
+main: ''
 
 # Arguments of main. Here, in setUp and in the three maps, {host} and {number} stand for the host's
 # name and number. (a list, each a text)
