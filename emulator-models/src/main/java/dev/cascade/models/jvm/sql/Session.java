@@ -288,6 +288,7 @@ final class Session implements AutoCloseable {
     h2("insert into compat.migrating values (" + id + ") on conflict do nothing");
     try {
       while (true) {
+        allowIndexAsKey(tables.referencesUniqueKeys());
         database.forgetSchema();
         try {
           Result result = h2(sql.verb(), sql.filled(sql.text(), List.of()));
@@ -299,6 +300,7 @@ final class Session implements AutoCloseable {
         }
       }
     } finally {
+      allowIndexAsKey(false);
       h2("delete from compat.migrating where id = " + id);
       if (definitions == 0) {
         connection.commit();
@@ -310,6 +312,11 @@ final class Session implements AutoCloseable {
         }
       }
     }
+  }
+
+  /** A foreign key needs only a unique index in PostgreSQL, but a constraint in H2. */
+  private void allowIndexAsKey(boolean isAllowed) {
+    H2.write(H2.call(inH2, "getMode"), "createUniqueConstraintForReferencedColumns", isAllowed);
   }
 
   /**

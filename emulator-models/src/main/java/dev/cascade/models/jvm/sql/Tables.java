@@ -29,6 +29,8 @@ final class Tables {
               + LIST);
   private static final Pattern FROZEN =
       Pattern.compile("(?:^create (?:unique )?index .*?\\bon|\\breferences) (" + Sql.NAME + ")");
+  private static final Pattern REFERENCED =
+      Pattern.compile("\\breferences (" + Sql.NAME + ") ?\\((.*?)\\)");
   private static final Pattern NEW_FOREIGN_KEY =
       Pattern.compile(" add (constraint \\S+ )?foreign key");
   private static final Pattern CATALOG =
@@ -198,6 +200,20 @@ final class Tables {
       lock(Kind.WRITTEN.exclusive(name));
       session.locks.add(Kind.ALTERED.shared(name));
     }
+  }
+
+  /** Whether the columns that each new foreign key names have a unique index. */
+  boolean referencesUniqueKeys() throws SQLException {
+    for (Matcher key = REFERENCED.matcher(sql.text()); key.find(); ) {
+      Set<String> columns =
+          Stream.of(key.group(2).split(",", -1))
+              .map(sql::plain)
+              .collect(Collectors.toCollection(TreeSet::new));
+      if (!session.database.uniqueKeys(resolve(key.group(1))).contains(columns)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Returns the parent of each foreign key, if the change may drop one. */
