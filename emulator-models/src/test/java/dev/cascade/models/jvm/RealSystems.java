@@ -28,7 +28,7 @@ import javax.tools.ToolProvider;
 final class RealSystems {
   static final List<String> NAMES = List.of("zookeeper", "kafka", "grpc", "spring", "pekko");
 
-  private static final Path SOURCES = Path.of("src/test/resources/jvm-programs");
+  static final Path SOURCES = Path.of("src/test/resources/jvm-programs");
 
   static final String ZOOKEEPER =
       """
@@ -164,7 +164,7 @@ final class RealSystems {
     }
   }
 
-  private static Path folderOf(String name) {
+  static Path folderOf(String name) {
     return Path.of("target/jvm-programs", name).toAbsolutePath();
   }
 
