@@ -34,11 +34,25 @@ public final class LibraryHooks {
   private record Target(String owner, String prefix, Rule rule) {
     boolean fits(MethodNode method) {
       return method.instructions.size() > 0
-          && (method.access & ACC_BRIDGE) == 0
+          && !isBridgeToOwn(method)
           && (method.name + method.desc).startsWith(prefix)
           && rule.fits(
               Code.operands(owner, Code.isStatic(method.access), method.desc),
               Type.getReturnType(method.desc));
+    }
+
+    /** Scala 3 also marks the only method that leads to the code of a trait as a bridge. */
+    private boolean isBridgeToOwn(MethodNode method) {
+      if ((method.access & ACC_BRIDGE) != 0) {
+        for (AbstractInsnNode node : method.instructions) {
+          if (node instanceof MethodInsnNode call
+              && call.owner.equals(owner)
+              && call.name.equals(method.name)) {
+            return true;
+          }
+        }
+      }
+      return false;
     }
   }
 
