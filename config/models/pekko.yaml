@@ -10,7 +10,7 @@
 #   com.example.Bank.guardian. (a text)
 #   guardian:
 
-#   Instead of a guardian: a class whose main method creates the ActorSystem and returns. (a text)
+#   Instead of a guardian: a class whose main method creates the ActorSystem. (a text)
 #   main:
 
 #   Arguments of that main method. (a list, each a text)

@@ -14,7 +14,7 @@ spec:
       replicas: 3
       config:
         application:
-          guardian: com.example.StubReceipts.bank
+          main: com.example.Bank
           onStart: [com.example.Customer.start]
           overrides: [bank.deduplicate = off] # remove this line for the cure
         store: db

@@ -1,6 +1,8 @@
 import dev.cascade.fault.Direction;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
+import dev.cascade.models.jvm.JvmConfig;
+import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.pekko.NodeActions;
 import dev.cascade.models.pekko.PekkoNodes;
 import dev.cascade.run.Emulation;
@@ -11,12 +13,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Emulates the runs of real.py, and writes the same rows: FILE SEEDS SECONDS FAULT=SECONDS... */
 public final class EmulatedBanks {
   private static final Duration SETTLED = Duration.ofSeconds(45);
+
+  private static final long START = Instant.parse("2026-01-01T00:00:00Z").toEpochMilli();
 
   private record Event(String host, long timeNanos, String text) {}
 
@@ -44,12 +49,13 @@ public final class EmulatedBanks {
   private static List<Event> run(String fault, Duration length, Duration watched, int seed) {
     List<Event> events = new ArrayList<>();
     PekkoNodes nodes =
-        PekkoNodes.startedBy(
-                "bank",
-                3,
-                node ->
-                    WatchedBank.start(
-                        text -> events.add(new Event(node.name(), node.now().toNanos(), text))))
+        PekkoNodes.of(
+                JvmProgram.of("bank", 3)
+                    .main(WatchedBank.class)
+                    .property("pekko.cluster.seed-nodes.0", "pekko://bank@bank-1:17355")
+                    .property("pekko.cluster.seed-nodes.1", "pekko://bank@bank-2:17355")
+                    .classes(JvmConfig.Classes.SHARED)
+                    .logging(line -> addEvent(line, events)))
             .withoutRestarts();
     ScenarioBuilder scenario =
         Scenario.named(fault).seed(seed).duration(SETTLED.plus(watched)).entry(nodes.entry());
@@ -84,6 +90,14 @@ public final class EmulatedBanks {
                           exit.fields().get("process").split("/")[0], exit.timeNanos(), "Exit -")));
     }
     return events;
+  }
+
+  /** Reads a line of {@link WatchedBank}, behind its time and host. */
+  private static void addEvent(String line, List<Event> events) {
+    String[] words = line.strip().split(" +", 5);
+    if (words.length == 5 && words[2].equals("EVENT")) {
+      events.add(new Event(words[1], (Long.parseLong(words[3]) - START) * 1_000_000, words[4]));
+    }
   }
 
   private static Duration seconds(String text) {

@@ -16,7 +16,7 @@ from collections import Counter, defaultdict
 from pathlib import Path
 from statistics import median
 
-from real import FAULTS, JAVA, NODES, SEED_NODES, WATCH_SECONDS, run_round
+from real import FAULTS, JAVA, NODES, WATCH_SECONDS, run_round
 
 TOLERANCE = 0.2
 
@@ -80,7 +80,7 @@ def main(folder, rounds, seeds):
             file.write_text("".join(run_round(folder / str(number))))
         real += file.read_text().splitlines()
     file = folder / "emulated.txt"
-    subprocess.run([*JAVA, *SEED_NODES, "-XX:+EnableDynamicAgentLoading", "EmulatedBanks", file, str(seeds), str(WATCH_SECONDS),
+    subprocess.run([*JAVA, "-XX:ReservedCodeCacheSize=240m", "-XX:+EnableDynamicAgentLoading", "EmulatedBanks", file, str(seeds), str(WATCH_SECONDS),
                     *(f"{fault}={length or WATCH_SECONDS}" for fault, length in FAULTS.items())], check=True)
     emulated = file.read_text().splitlines()
 

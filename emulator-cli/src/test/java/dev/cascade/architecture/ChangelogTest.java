@@ -35,6 +35,10 @@ class ChangelogTest {
           "progress is demanded of each client",
           "invariants and `ever` see a state",
           "a message that a Pekko node cannot serialize",
+          "`ONE_INSTANCE` covers",
+          // real programs, which have no defaults to restore
+          "each Pekko node of a scenario file",
+          "in a search, timers and packets",
           // fewer faults
           "for `atOnce`, a Pekko node",
           "Netty's native transports",

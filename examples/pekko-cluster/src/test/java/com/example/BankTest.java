@@ -7,9 +7,7 @@ import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.example.Receipts.Receipt;
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
+import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.pekko.ClusterCheck;
 import dev.cascade.models.pekko.PekkoNodes;
 import dev.cascade.models.pekko.store.PekkoStore;
@@ -26,12 +24,12 @@ class BankTest {
   /** Runs of the cured bank, and for shrinking the violation. Few, for a short build. */
   private static final int RUNS = Integer.getInteger("runs", 3);
 
-  static FaultSearchAssert search(String settings) {
-    Config config = ConfigFactory.parseString(settings).withFallback(ConfigFactory.load());
+  static FaultSearchAssert search(String deduplicate) {
     PekkoNodes bank =
-        PekkoNodes.of("bank", 3, config, StubReceipts::bank)
+        PekkoNodes.of(
+                JvmProgram.of("bank", 3).main(Bank.class).property("bank.deduplicate", deduplicate))
             .store("db")
-            .onStart(Customer::start)
+            .onStart(Customer.class)
             .checking(ClusterCheck.CONVERGES);
     // After a long pause an account lives on two nodes. The journal refuses the second write.
     PekkoStoreConfig journal = PekkoStoreConfig.defaults().toleratingTwoWriters();
@@ -46,13 +44,12 @@ class BankTest {
         .under(crashes("bank"), pauses(), partitions())
         .perRun(4)
         .progressWithin(ofSeconds(90)) // twice the time in which the cluster replaces a node
-        .sometimes("a receipt is stored", world -> !world.neverHad(Receipt.class))
         .shrinkingIn(RUNS);
   }
 
   @Test
   void aRetriedDepositIsCreditedTwice() {
-    Counterexample found = search("bank.deduplicate = off").failsIn(50);
+    Counterexample found = search("off").failsIn(50);
 
     System.out.println(found);
     assertThat(found.violated()).isEqualTo(Checks.LINEARIZABLE);
@@ -60,6 +57,6 @@ class BankTest {
 
   @Test
   void anAccountThatRemembersDepositsCreditsEachOnce() {
-    search("bank.deduplicate = on").holdsIn(RUNS);
+    search("on").holdsIn(RUNS);
   }
 }

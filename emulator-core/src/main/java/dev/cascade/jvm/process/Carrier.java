@@ -32,6 +32,9 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
   /** The same, but null while it is outside the emulation. */
   @Nullable GuestThread inside;
 
+  /** The static fields of that thread, which shared classes use all the time. */
+  @Nullable Statics statics;
+
   volatile boolean hasBaton;
 
   /** The thread that has last given it a turn; null if that has given it up. */
@@ -51,6 +54,7 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
             ? new VirtualCarrier()
             : PlatformCarrier.take();
     carrier.guest = guest;
+    carrier.statics = guest.jvm().statics();
     if (Hangs.IS_DEBUGGED) {
       carrier.thread().setName(guest.jvm().env().host().name() + " " + guest.thread().getName());
     }
@@ -128,6 +132,7 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
       inside = null;
       outsideDepth = 1;
       guest = null;
+      statics = null;
     }
   }
 

@@ -127,12 +127,20 @@ public final class Statics {
   }
 
   private static Fields fieldsOf(int slot) {
-    return GuestJvm.current().statics().of(slot >>> StaticLayout.FIELD_BITS);
+    return ofCaller(slot >>> StaticLayout.FIELD_BITS);
+  }
+
+  /** One method, as the quick compiler would not inline a chain of them. */
+  private static Fields ofCaller(int id) {
+    Carrier carrier = Carrier.current();
+    Statics own = carrier == null ? null : carrier.statics;
+    Fields fields = own != null && id < own.byId.length ? own.byId[id] : null;
+    return fields != null && fields.isReady ? fields : GuestJvm.current().statics().of(id);
   }
 
   @Hook(at = ENTRY, onEveryThread = true)
   public static void initialize(int id) {
-    var unused = GuestJvm.current().statics().of(id);
+    var unused = ofCaller(id);
   }
 
   @Hook(at = ENTRY, onEveryThread = true)

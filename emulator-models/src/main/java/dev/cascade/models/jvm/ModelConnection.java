@@ -171,6 +171,12 @@ final class ModelConnection {
   }
 
   private void advance() {
+    if (open != null && !isClosed && socket.unreadBytes() > 0 && isForgotten()) {
+      throw GuestJvm.refusal(
+          "The program pipelines a request to (%s), which has given that connection up. The reset for it is not emulated. Maybe a shorter partition?"
+              .formatted(target),
+          List.of());
+    }
     if (open == null && !socket.isFull()) {
       HttpCodec.Message request = read();
       if (request != null) {

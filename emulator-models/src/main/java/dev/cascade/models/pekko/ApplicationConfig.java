@@ -10,7 +10,7 @@ public record ApplicationConfig(
             "Public static method without parameters that returns the guardian's Behavior, such as com.example.Bank.guardian.")
         @Nullable String guardian,
     @JsonPropertyDescription(
-            "Instead of a guardian: a class whose main method creates the ActorSystem and returns.")
+            "Instead of a guardian: a class whose main method creates the ActorSystem.")
         @Nullable String main,
     @JsonPropertyDescription("Arguments of that main method.") List<String> arguments,
     @JsonPropertyDescription(

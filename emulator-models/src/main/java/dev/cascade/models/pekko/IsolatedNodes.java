@@ -72,7 +72,25 @@ final class IsolatedNodes {
 
   /** Nodes that do not demand isolation also run where JVM programs cannot. */
   boolean runs(PekkoConfig config) {
-    return areWanted(config) && (config.jvm() != null || config.isolated() != null || isFit());
+    return areWanted(config) && (areDemanded(config) || isFit());
+  }
+
+  /** The classes do not count, as a search sets them. */
+  static boolean areDemanded(PekkoConfig config) {
+    JvmConfig jvm = Objects.requireNonNullElse(config.jvm(), DEFAULTS);
+    return Boolean.TRUE.equals(config.isolated())
+        || !JvmConfigCopy.of(jvm).classes(null).build().equals(DEFAULTS);
+  }
+
+  /**
+   * The two kinds of node cannot talk to each other, so all that may follow one that is not
+   * isolated.
+   */
+  static boolean areWanted(PekkoConfig config, Surroundings others) {
+    return areWanted(config)
+        && (areDemanded(config)
+            || others.configs(PekkoConfig.class).values().stream()
+                .allMatch(IsolatedNodes::areWanted));
   }
 
   private synchronized boolean isFit() {

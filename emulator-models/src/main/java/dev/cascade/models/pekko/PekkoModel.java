@@ -96,7 +96,7 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
             placement,
             others.replicas(clusterOf(placement)),
             List.copyOf(others.configs(PekkoConfig.class).keySet()));
-    if (runsProgram(placement.config())) {
+    if (IsolatedNodes.areWanted(placement.config(), others) && runsProgram(placement.config())) {
       isolated.place(placement, others, deployment);
     } else {
       placeUnisolated(placement, deployment);
@@ -173,7 +173,7 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
       return;
     }
     try {
-      boolean isIsolated = IsolatedNodes.areWanted(config);
+      boolean isIsolated = IsolatedNodes.areWanted(config, others);
       // With that key a node has other jars, properties or variables than this JVM.
       if (config.jvm() == null) {
         named(config, isIsolated)
@@ -215,7 +215,8 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
         .forEach(
             (other, its) -> {
               if (other.equals(config.joins())
-                  && IsolatedNodes.areWanted(its) != IsolatedNodes.areWanted(config)) {
+                  && IsolatedNodes.areWanted(its, others)
+                      != IsolatedNodes.areWanted(config, others)) {
                 others.problem(
                     entry,
                     "joins",
@@ -241,7 +242,9 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
 
   @Override
   public List<Facility> unused(String entry, PekkoConfig config, Surroundings others) {
-    return given == null && IsolatedNodes.areWanted(config) ? List.of() : List.of(Facility.DISK);
+    return given == null && IsolatedNodes.areWanted(config, others)
+        ? List.of()
+        : List.of(Facility.DISK);
   }
 
   @Override

@@ -90,6 +90,7 @@ public final class PekkoNodes {
             .restartAfter(jvm.restartAfter())
             .grace(jvm.grace())
             .jvm(IsolatedNodes.withoutOwnKeys(jvm))
+            .isolated(true)
             .build());
   }
 
