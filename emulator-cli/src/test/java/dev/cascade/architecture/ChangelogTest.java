@@ -39,6 +39,7 @@ class ChangelogTest {
           // real programs, which have no defaults to restore
           "each Pekko node of a scenario file",
           "in a search, timers and packets",
+          "a Pekko node's pools and waits",
           // fewer faults
           "for `atOnce`, a Pekko node",
           "Netty's native transports",

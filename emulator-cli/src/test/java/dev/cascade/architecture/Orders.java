@@ -90,6 +90,9 @@ final class Orders {
     EXCEPTIONS.put("dev.cascade.engine.agent.ObjectGraph", "remembers what was visited");
     EXCEPTIONS.put(
         "dev.cascade.engine.agent.RealThreads", "answers whether a thread reaches an object");
+    EXCEPTIONS.put("dev.cascade.engine.agent.ChangeWatch", "remembers what was visited");
+    EXCEPTIONS.put(
+        "dev.cascade.engine.agent.UnisolatedNodes", "answers for the last reading of a call");
     EXCEPTIONS.put("dev.cascade.engine.agent.CallTable", "remembers what was looked up");
     EXCEPTIONS.put(
         "dev.cascade.engine.agent.Sentry", "answers whether a generator is a copy's own");

@@ -108,6 +108,12 @@ final class Rules {
               "dev.cascade.engine.agent.ClockAndChance",
               "recognizes the real clock, to replace it"),
           Map.entry("dev.cascade.engine.agent.EarlyReferences", "the same for method references"),
+          Map.entry(
+              "dev.cascade.engine.agent.ChangeWatch",
+              "recognizes a replaced object, to warn of it"),
+          Map.entry(
+              "dev.cascade.models.pekko.jvm.Differences",
+              "recognizes a seeded SecureRandom, to warn of it"),
           Map.entry("dev.cascade.engine.agent.RealClock", "recognizes real times, to warn of them"),
           Map.entry(
               "dev.cascade.run.WallClock",

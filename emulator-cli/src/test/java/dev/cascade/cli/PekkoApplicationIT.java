@@ -92,6 +92,19 @@ class PekkoApplicationIT {
     assertThat(said.out()).doesNotContain("correctedDefaults");
   }
 
+  @Tag("long")
+  @Test
+  void aSearchOfUnisolatedNodesNamesAStaticFieldInAJar() throws IOException {
+    String scenario =
+        PekkoShop.scenario().replaceFirst("( +)application:", "$1isolated: false\n$0");
+
+    Cli.Said said =
+        new Cli(folder).keeping("explore", file(scenario), "--runs", "1", "--models", models);
+
+    assertThat(said.out() + said.err())
+        .containsIgnoringWhitespaces("may be false: com.example.Shop.openings.", "isolated: false");
+  }
+
   @Test
   void anErrorIsShownAtTheLineOfItsValue() throws IOException {
     assertThat(validate(PekkoShop.scenario().replace(".guardian", ".x"), models).out())

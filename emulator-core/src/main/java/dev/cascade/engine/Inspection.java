@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.Activity;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.Invariants;
@@ -41,6 +42,7 @@ public final class Inspection {
   private final Scrutiny scrutiny;
   private final Activity activity = new Activity();
   private final VoidStates voidStates = new VoidStates();
+  private final UnisolatedNodes unisolatedNodes = new UnisolatedNodes();
   private final SortedMap<Address, ProgramLife> programs = new TreeMap<>();
   private final boolean isOnlyShard;
   private final boolean isStrict;
@@ -85,6 +87,10 @@ public final class Inspection {
   /** Signs of times and threads that plain processes have from outside the run. */
   public List<Usage> realCalls() {
     return shard.guard().realCalls();
+  }
+
+  public UnisolatedNodes unisolatedNodes() {
+    return unisolatedNodes;
   }
 
   Scrutiny scrutiny() {

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.host.HostFiles;
 import java.util.function.Supplier;
@@ -14,6 +15,9 @@ public interface LowLevel {
 
   /** Returns the record of this address's program, which this process runs from now on. */
   ProgramLife life();
+
+  /** Returns the run's record of the nodes that share their classes. */
+  UnisolatedNodes unisolatedNodes();
 
   /** The time at which last checks begin. */
   long quietNanos();

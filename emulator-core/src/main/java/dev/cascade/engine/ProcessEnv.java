@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.OperationLog;
@@ -730,6 +731,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
     if (isAlive()) {
       shard.events().add(PrintedLines.event(shard.nowNanos(), host.name(), line));
     }
+  }
+
+  @Override
+  public UnisolatedNodes unisolatedNodes() {
+    return shard.inspection().unisolatedNodes();
   }
 
   @Override

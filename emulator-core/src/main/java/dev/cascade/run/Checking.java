@@ -4,6 +4,7 @@ import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.BlindSpots;
 import dev.cascade.engine.check.CostUse;
 import dev.cascade.engine.check.ExplainedCondition;
@@ -81,11 +82,15 @@ final class Checking {
         Design.runsPrograms(scenario) ? engine.outages(liveness.quietFromNanos()) : List.of();
   }
 
+  private boolean isSearch() {
+    return scenario.faults() != null || scenario.timing().schedule() != null;
+  }
+
   /** Returns the failure of a run in which a program never started. That is no find. */
   @Nullable RunFailure failedStart() {
-    boolean isSearch = scenario.faults() != null || scenario.timing().schedule() != null;
+
     return outages.stream()
-        .filter(outage -> !outage.hasRun() && (isSearch || outage.hasFailed()))
+        .filter(outage -> !outage.hasRun() && (isSearch() || outage.hasFailed()))
         .min(Comparator.comparing(outage -> !outage.hasFailed())) // the others may wait for it
         .map(
             outage ->
@@ -161,9 +166,24 @@ final class Checking {
             count(history, Status.UNKNOWN)),
         isWhole && failure == null ? unused(series) : List.of(),
         new Checks.Contents(operations.resultsHash(), bytesHash, invariants.statesHash()),
-        scenario.faults() == null
-            ? costs
-            : Stream.concat(usages.all().stream(), costs.stream()).toList());
+        Stream.of(scenario.faults() == null ? List.<Usage>of() : usages.all(), costs, unisolated())
+            .flatMap(List::stream)
+            .toList());
+  }
+
+  /** A run that is cut short has these too, since they may explain a false alarm. */
+  private List<Usage> unisolated() {
+    List<Usage> all = new ArrayList<>();
+    if (isSearch()) {
+      UnisolatedNodes nodes = inspection.unisolatedNodes();
+      nodes
+          .sharedFields()
+          .forEach(name -> all.add(Usage.of(Usage.Topic.SHARED_FIELD, "", name, true)));
+      nodes
+          .differences()
+          .forEach(text -> all.add(Usage.of(Usage.Topic.DIFFERENCE, "", text, true)));
+    }
+    return all;
   }
 
   private List<String> unused(SeriesStore store) {
@@ -186,6 +206,9 @@ final class Checking {
     uses.values().removeIf(count -> count > 0);
     return Stream.of(
             unwatchedCalls.stream(),
+            isSearch()
+                ? Stream.<String>empty()
+                : inspection.unisolatedNodes().differences().stream(),
             uncheckedOutages(),
             Stream.concat(costProblems(), CostUse.warningsOf(costUses)).distinct(),
             uses.keySet().stream())

@@ -208,6 +208,7 @@ public final class FaultSearchAssert {
     Search search = new Search(scenario, schedule, List.of(), null);
     try (OutsideCheck outside = new OutsideCheck(search)) {
       RunResult run = runOnce(search.variant(seed));
+      new Warnings().printAll(OutsideCheck.isolationWarnings(run));
       requireHolds(scenario, run, faults);
       return outside.warningsOf(run);
     }
@@ -267,6 +268,7 @@ public final class FaultSearchAssert {
               return made;
             },
             () -> false);
+    new Warnings().printAll(outcome.coverage().isolationWarnings());
     Look failed = outcome.tally().failed();
     if (failed != null) {
       throw new FailedRun(Objects.requireNonNull(failed.failed()).withDrawnSteps())

@@ -105,7 +105,8 @@ final class CallTable {
     for (int index : candidates.redirects()) {
       Redirect one = redirects.get(index);
       if ((one.within() == null || type.equals(one.within()))
-          && one.method().matcher(method).lookingAt()) {
+          && one.method().matcher(method).lookingAt()
+          && (!one.sparesRuntime() || Origins.needsPolls(type))) {
         redirect = index;
       }
     }

@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.Opcodes;
 
-/** Reads the files of users' classes, for any version of Java. */
-final class ClassFiles {
+/** Reads and rewrites the files of users' classes, for any version of Java; no API. */
+public final class ClassFiles {
   /** The offset of the major version (JVMS 4.1). */
   private static final int VERSION = 6;
 
@@ -29,7 +33,7 @@ final class ClassFiles {
    * Hides a later version from ASM's check, as users cannot replace our copy of ASM. It still
    * rejects an unknown constant or instruction.
    */
-  static ClassReader reader(byte[] file) {
+  public static ClassReader reader(byte[] file) {
     if (versionOf(file) <= Opcodes.V25) {
       return new ClassReader(file);
     }
@@ -38,5 +42,17 @@ final class ClassFiles {
     ClassReader reader = new ClassReader(copy);
     ByteBuffer.wrap(copy).putShort(VERSION, versionOf(file));
     return reader;
+  }
+
+  /** Rewrites a class, unless a method would grow too large: it must keep its other hooks. */
+  static byte[] withOptionalHooks(byte[] file, UnaryOperator<ClassVisitor> rewriter) {
+    ClassReader reader = reader(file);
+    ClassWriter writer = new ClassWriter(reader, 0);
+    reader.accept(rewriter.apply(writer), 0);
+    try {
+      return writer.toByteArray();
+    } catch (MethodTooLargeException generated) {
+      return file;
+    }
   }
 }

@@ -24,8 +24,12 @@ final class ClockAndChance {
   /** The first that matches a call answers it. */
   static final List<Redirect> ALL =
       Stream.of(
-              everywhere("java.lang.System", "nanoTime", (call, all) -> emulator().nanoTime()),
-              everywhere("java.lang.System", "currentTimeMillis", (call, all) -> millis()),
+              everywhere(
+                  "java.lang.System",
+                  "nanoTime",
+                  (call, all) -> noted(call, emulator().nanoTime())),
+              everywhere(
+                  "java.lang.System", "currentTimeMillis", (call, all) -> noted(call, millis())),
               everywhere("java.time.[\\w.]+", "now\\(Ljava/time/Clock", ClockAndChance::withClock),
               everywhere("java.time.[\\w.]+", "now\\(", ClockAndChance::now),
               everywhere(
@@ -62,6 +66,14 @@ final class ClockAndChance {
 
   private static Sentry sentry() {
     return Objects.requireNonNull(Sentry.current());
+  }
+
+  private static long noted(RedirectedCall call, long reading) {
+    UnisolatedNodes.Node node = emulator().unisolated();
+    if (node != null) {
+      node.readClock(call, reading);
+    }
+    return reading;
   }
 
   private static long millis() {

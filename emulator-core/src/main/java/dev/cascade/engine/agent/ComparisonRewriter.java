@@ -4,8 +4,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -42,14 +40,7 @@ final class ComparisonRewriter extends ClassVisitor {
   }
 
   static byte[] rewrite(String type, byte[] bytes) {
-    ClassReader reader = ClassFiles.reader(bytes);
-    ClassWriter writer = new ClassWriter(reader, 0);
-    reader.accept(new ComparisonRewriter(writer, type), 0);
-    try {
-      return writer.toByteArray();
-    } catch (MethodTooLargeException generated) { // the class must keep its other hooks
-      return bytes;
-    }
+    return ClassFiles.withOptionalHooks(bytes, next -> new ComparisonRewriter(next, type));
   }
 
   @Override

@@ -47,6 +47,28 @@ public final class Instrumenting implements ClassFileTransformer {
     }
   }
 
+  /**
+   * Names an entry point of unisolated nodes, so that its static fields are watched in a jar too.
+   */
+  public static synchronized void addApplication(Class<?> entryPoint) {
+    if (ApplicationCode.add(entryPoint) && CallTable.current().coversRuntime()) {
+      Agent.use(
+          jvm -> {
+            List<Class<?>> added = new ArrayList<>();
+            for (Class<?> type : jvm.getAllLoadedClasses()) {
+              if (jvm.isModifiableClass(type)
+                  && ApplicationCode.contains(type)
+                  && !Origins.isInFolder(type.getProtectionDomain())
+                  && canBeLinked(type)) {
+                added.add(type);
+              }
+            }
+            retransform(jvm, added);
+          },
+          Instrumenting::unableInJvm);
+    }
+  }
+
   /** The same with the redirects of clocks and chance; a failure goes to the {@link #warnings}. */
   public static synchronized void installForPlainProcesses() {
     if (failure == null && (!isInstalled || !CallTable.current().hasRedirects())) {
@@ -72,7 +94,9 @@ public final class Instrumenting implements ClassFileTransformer {
         jvm -> {
           isInstalled = false; // until the loaded classes are rewritten
           // Loads what transform() needs: no transformer sees the classes that one of them loads.
+          var unused = ApplicationCode.contains("", Instrumenting.class.getProtectionDomain());
           ClassFiles.of(Instrumenting.class)
+              .map(StaticsRewriter::rewrite)
               .ifPresent(
                   file ->
                       LoopRewriter.rewrite(
@@ -89,6 +113,7 @@ public final class Instrumenting implements ClassFileTransformer {
                     warning -> Wrapping.of("warning: " + warning, 2).forEach(System.err::println));
             table =
                 table
+                    .with(List.of(RedirectedCall.INHERITED))
                     .with(early.redirects())
                     .with(ClockAndChance.ALL)
                     .with(List.of(QueueWorkers.FEEDING));
@@ -101,7 +126,7 @@ public final class Instrumenting implements ClassFileTransformer {
           rewriteLoaded(jvm, files);
           isInstalled = true;
         },
-        failed -> unable("this JVM (" + failed + ")", failed));
+        Instrumenting::unableInJvm);
   }
 
   /** To read a class's file is much cheaper than to have the JVM transform the class. */
@@ -123,6 +148,7 @@ public final class Instrumenting implements ClassFileTransformer {
           if ((CallTable.current().concerns(type.getName(), file)
                   || getsPolls(type.getName(), type.getProtectionDomain(), file)
                   || nodeHooks.apply(file) != file
+                  || StaticsRewriter.concerns(type.getName(), type.getProtectionDomain(), file)
                   || ComparisonRewriter.concerns(type.getName(), file))
               && canBeLinked(type)) {
             concerned.add(type);
@@ -178,6 +204,10 @@ public final class Instrumenting implements ClassFileTransformer {
     }
   }
 
+  private static IllegalStateException unableInJvm(Throwable cause) {
+    return unable("this JVM (" + cause + ")", cause);
+  }
+
   private static IllegalStateException unable(String where, @Nullable Throwable cause) {
     return new IllegalStateException(
         undetected(where) + " JavaCode.withoutDetection() runs without it.", cause);
@@ -202,16 +232,18 @@ public final class Instrumenting implements ClassFileTransformer {
       if (type == null || !Origins.isChecked(loader, type, domain)) {
         return null;
       }
-      byte[] hooked =
-          CallTable.current().concerns(type, bytes) ? CallRewriter.rewrite(bytes) : null;
+      byte[] file = CallTable.current().concerns(type, bytes) ? CallRewriter.rewrite(bytes) : bytes;
       if (ComparisonRewriter.concerns(type, bytes)) {
-        hooked = ComparisonRewriter.rewrite(type, hooked == null ? bytes : hooked);
+        file = ComparisonRewriter.rewrite(type, file);
       }
-      byte[] adapted = nodeHooks.apply(hooked == null ? bytes : hooked);
-      hooked = adapted == bytes ? null : adapted;
-      return getsPolls(type, domain, bytes)
-          ? LoopRewriter.rewrite(hooked == null ? bytes : hooked, Origins.isInFolder(domain))
-          : hooked;
+      if (StaticsRewriter.concerns(type, domain, bytes)) {
+        file = StaticsRewriter.rewrite(file);
+      }
+      file = nodeHooks.apply(file);
+      if (getsPolls(type, domain, bytes)) {
+        file = LoopRewriter.rewrite(file, Origins.isInFolder(domain));
+      }
+      return file == bytes ? null : file;
     } catch (RuntimeException | LinkageError failed) { // the JVM would ignore it
       gap = "%s (%s)".formatted(name, failed);
       return null;

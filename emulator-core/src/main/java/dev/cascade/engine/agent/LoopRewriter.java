@@ -6,9 +6,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -35,14 +33,7 @@ final class LoopRewriter extends ClassVisitor {
   }
 
   static byte[] rewrite(byte[] bytes, boolean isOwn) {
-    ClassReader reader = ClassFiles.reader(bytes);
-    ClassWriter writer = new ClassWriter(reader, 0);
-    reader.accept(new LoopRewriter(writer, isOwn), 0);
-    try {
-      return writer.toByteArray();
-    } catch (MethodTooLargeException generated) { // the class must keep its other hooks
-      return bytes;
-    }
+    return ClassFiles.withOptionalHooks(bytes, next -> new LoopRewriter(next, isOwn));
   }
 
   @Override

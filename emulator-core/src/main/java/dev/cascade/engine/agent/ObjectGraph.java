@@ -49,7 +49,6 @@ final class ObjectGraph {
           String.class);
 
   private static final String INTERNALS = "jdk.internal.misc";
-  private static final Predicate<AccessibleObject> OPENER = new OpenerLoader().create();
 
   /** A copy of this class has access to the JDK, so that the user's class path gets none. */
   public static final class Opener implements Predicate<AccessibleObject> {
@@ -60,6 +59,8 @@ final class ObjectGraph {
   }
 
   private static final class OpenerLoader extends ClassLoader implements Origins.Isolated {
+    static final Predicate<AccessibleObject> OPENER = new OpenerLoader().create();
+
     @SuppressWarnings("unchecked")
     Predicate<AccessibleObject> create() {
       Map<String, Set<Module>> opens = new TreeMap<>();
@@ -143,21 +144,21 @@ final class ObjectGraph {
       Class<?> unsafe = Class.forName(INTERNALS + ".Unsafe");
       Method instance = unsafe.getMethod("getUnsafe");
       Method isPending = unsafe.getMethod("shouldBeInitialized", Class.class);
-      return OPENER.test(instance)
-          && OPENER.test(isPending)
+      return OpenerLoader.OPENER.test(instance)
+          && OpenerLoader.OPENER.test(isPending)
           && !(boolean) isPending.invoke(instance.invoke(null), type);
     } catch (ReflectiveOperationException otherJdk) {
       return false;
     }
   }
 
-  private static Stream<Field> fieldsOf(Class<?> type, boolean areStatic) {
+  static Stream<Field> fieldsOf(Class<?> type, boolean areStatic) {
     return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
         .flatMap(ObjectGraph::declaredIn)
         .filter(field -> Modifier.isStatic(field.getModifiers()) == areStatic);
   }
 
-  private static Stream<Field> declaredIn(Class<?> type) {
+  static Stream<Field> declaredIn(Class<?> type) {
     try {
       return Stream.of(type.getDeclaredFields());
     } catch (LinkageError optionalDependency) {
@@ -167,7 +168,7 @@ final class ObjectGraph {
 
   private static Stream<Object> valuesOf(Stream<Field> fields, @Nullable Object owner) {
     return fields
-        .filter(field -> !field.getType().isPrimitive() && OPENER.test(field))
+        .filter(field -> !field.getType().isPrimitive() && OpenerLoader.OPENER.test(field))
         .flatMap(
             field -> {
               try {

@@ -156,7 +156,10 @@ public record RealCall(
           ifFirst(BLOCKING, "java.lang.Thread", "sleep", time -> !isZero(time)),
           ifLast(BLOCKING, "java.util.concurrent.TimeUnit", "sleep", time -> !isZero(time)),
           always(BLOCKING, "java.lang.Object", "wait\\("),
-          always(BLOCKING, "java.util.concurrent.locks.(LockSupport|Condition)", "park|await"),
+          always(
+              BLOCKING,
+              "java.util.concurrent.locks.(LockSupport|.*Condition(Object)?)",
+              "park|await"),
           ifFirst(
               BLOCKING,
               "java.util.concurrent.\\w*Future\\w*",
@@ -193,6 +196,7 @@ public record RealCall(
                   "java.util.concurrent.((Synchronous|Delay|\\w*Transfer)Queue|Exchanger)",
                   "take|transfer|exchange|.*TimeUnit")
               .strict(),
+          always(BLOCKING, "java.util.concurrent.TimeUnit", "timed(Join|Wait)").strict(),
           always(BLOCKING, "scala.io.StdIn.?", "read").strict(),
           ifFirst(THREAD, ".*", "start\\(\\)V", Thread.class::isInstance).strict(),
           always(THREAD, "java.util.concurrent.Executors", "unconfigurable").strict(),

@@ -11,9 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param owner matches the type that a call names
  * @param method matches the start of its name and descriptor
  * @param needsWholeJvm whether only an emulated JVM answers it, and no plain process
+ * @param sparesRuntime whether Pekko, Scala and the libraries of Cascade are left alone
  */
 public record Redirect(
-    @Nullable String within, Pattern owner, Pattern method, Answer answer, boolean needsWholeJvm) {
+    @Nullable String within,
+    Pattern owner,
+    Pattern method,
+    Answer answer,
+    boolean needsWholeJvm,
+    boolean sparesRuntime) {
   /** Stands in for a call. */
   public interface Answer {
     /** Returns the call's result; the values are its receiver, if it has one, and its arguments. */
@@ -21,15 +27,20 @@ public record Redirect(
   }
 
   public static Redirect everywhere(String owner, String method, Answer answer) {
-    return new Redirect(null, Pattern.compile(owner), Pattern.compile(method), answer, true);
+    return new Redirect(null, Pattern.compile(owner), Pattern.compile(method), answer, true, false);
   }
 
   public static Redirect within(String type, String owner, String method, Answer answer) {
-    return new Redirect(type, Pattern.compile(owner), Pattern.compile(method), answer, true);
+    return new Redirect(type, Pattern.compile(owner), Pattern.compile(method), answer, true, false);
   }
 
   Redirect alsoInPlainProcesses() {
-    return new Redirect(within, owner, method, answer, false);
+    return new Redirect(within, owner, method, answer, false, sparesRuntime);
+  }
+
+  /** Returns a copy for a call that is too frequent in Pekko, and harmless there. */
+  public Redirect sparingRuntime() {
+    return new Redirect(within, owner, method, answer, needsWholeJvm, true);
   }
 
   /** Whether a class file has a call that this rule concerns. */

@@ -44,6 +44,11 @@ public final class Sentry {
     /** Whether it also has threads and a Pekko of its own, unlike a plain process. */
     boolean isWholeJvm();
 
+    /** Returns the record of this start, if it is an unisolated node's. */
+    default UnisolatedNodes.@Nullable Node unisolated() {
+      return null;
+    }
+
     /** Whether a host's code is running, and not the engine's. */
     default boolean isInTurn() {
       return true;

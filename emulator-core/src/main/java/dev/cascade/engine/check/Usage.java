@@ -43,7 +43,11 @@ public record Usage(Topic topic, String owner, String subject, long asked, long 
     /** A name that a process gave to {@code env.allow}. */
     ALLOWED,
     /** A {@link CostUse.Need}, which its owner names. The subject is the error, if it is unmet. */
-    COST
+    COST,
+    /** A mutable static field that two unisolated nodes have used. */
+    SHARED_FIELD,
+    /** A warning about a call whose result in an unisolated node may not be the real one. */
+    DIFFERENCE
   }
 
   /** Something that was wanted once. */

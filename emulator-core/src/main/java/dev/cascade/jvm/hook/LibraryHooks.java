@@ -5,6 +5,7 @@ import static org.objectweb.asm.Opcodes.CHECKCAST;
 import static org.objectweb.asm.Opcodes.ILOAD;
 import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
 
+import dev.cascade.engine.agent.ClassFiles;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -113,7 +114,7 @@ public final class LibraryHooks {
 
   /** Returns the same array for a class that needs no hook. */
   public byte[] rewrite(byte[] file) {
-    ClassReader reader = new ClassReader(file);
+    ClassReader reader = ClassFiles.reader(file);
     List<Target> targets = bodies.getOrDefault(reader.getClassName(), List.of());
     if (targets.isEmpty() && !mayCall(file)) {
       return file;

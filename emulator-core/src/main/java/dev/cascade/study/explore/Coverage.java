@@ -171,6 +171,11 @@ public final class Coverage {
     return all;
   }
 
+  /** Returns the warnings about unisolated nodes, which concern a violation as much as a pass. */
+  public List<String> isolationWarnings() {
+    return OutsideCheck.ofUnisolated(this::subjects);
+  }
+
   void warn(String warning) {
     further.add(warning);
   }

@@ -2,6 +2,7 @@ package dev.cascade.models.pekko;
 
 import com.typesafe.config.Config;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.agent.Instrumenting;
 import dev.cascade.fault.Target;
 import dev.cascade.models.jvm.JvmConfig;
 import dev.cascade.models.jvm.JvmModel;
@@ -100,6 +101,7 @@ public final class PekkoNodes {
    */
   public static PekkoNodes of(
       String name, int nodes, Config config, Supplier<? extends Behavior<?>> guardian) {
+    Instrumenting.addApplication(guardian.getClass());
     return startedBy(name, nodes, Application.typed(config, guardian));
   }
 
@@ -108,6 +110,7 @@ public final class PekkoNodes {
    * Bank.main(args)}. That code is the main thread of each start, and may wait.
    */
   public static PekkoNodes startedBy(String name, int nodes, Main main) {
+    Instrumenting.addApplication(main.getClass());
     return new PekkoNodes(
         name,
         nodes,
@@ -249,7 +252,8 @@ public final class PekkoNodes {
   /**
    * Allows the real threads, sockets and files of one method and its lambdas.
    *
-   * @param method as a failure names it: {@code com.example.AuditLog.record}
+   * @param method as a failure names it: {@code com.example.AuditLog.record}; or a static field or
+   *     call as a warning names it, to end that warning
    */
   public PekkoNodes allowing(String method) {
     return with(copy().allow(plus(config.allow(), List.of(method))));

@@ -6,6 +6,7 @@ import dev.cascade.engine.agent.Redirect;
 import dev.cascade.jvm.hook.LibraryHooks;
 import dev.cascade.models.pekko.adapter.StoreHooks;
 import dev.cascade.models.pekko.adapter.SystemHooks;
+import dev.cascade.models.pekko.jvm.Differences;
 import dev.cascade.models.pekko.jvm.JdkRedirects;
 import dev.cascade.models.pekko.jvm.PekkoRedirects;
 import dev.cascade.models.pekko.jvm.ThreadRedirects;
@@ -41,7 +42,8 @@ final class Rewrites {
               ConfiguredLoader.REDIRECTS,
               JdkRedirects.ALL,
               WaitRedirects.ALL,
-              ThreadRedirects.ALL)
+              ThreadRedirects.ALL,
+              Differences.ALL)
           .flatMap(List::stream)
           .toList();
 

@@ -2,6 +2,7 @@ package dev.cascade.models.pekko;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.cascade.engine.agent.Instrumenting;
 import dev.cascade.jvm.os.JarContents;
 import dev.cascade.node.Suggestion;
 import java.io.IOException;
@@ -97,6 +98,7 @@ final class UserJars {
                       ? " Maybe write one in a class of your tests, and add that to --models?"
                       : Suggestion.maybe(name, fitting.keySet())));
     }
+    Instrumenting.addApplication(found.getDeclaringClass());
     found.setAccessible(true); // its class need not be public
     return found;
   }

@@ -2,6 +2,9 @@ package dev.cascade.models.pekko.jvm;
 
 import dev.cascade.engine.Guard;
 import dev.cascade.engine.agent.Sentry;
+import dev.cascade.engine.agent.UnisolatedNodes;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,12 @@ final class Carrier extends Thread implements Guard.Deputy {
   /** The permit of LockSupport. */
   boolean isUnparked;
 
+  /** Whether its last wait has a time limit. */
+  boolean isTimed;
+
+  /** For each ThreadLocal of the application that has a value here, the job that set it. */
+  final Map<Object, Job> localSetters = new LinkedHashMap<>();
+
   /** Creates a carrier for the tasks of pools, or for one thread of the user's. */
   Carrier(Jvm jvm, @Nullable Thread standsFor) {
     super("pekko-node-" + jvm.env().host().name());
@@ -49,6 +58,11 @@ final class Carrier extends Thread implements Guard.Deputy {
 
   boolean isForPools() {
     return standsFor == null;
+  }
+
+  /** The job of a pool that it is running. */
+  @Nullable Job poolJob() {
+    return isForPools() && !isDismissed ? jvm.threads().running() : null;
   }
 
   boolean hasWork() {
@@ -205,8 +219,8 @@ final class Carrier extends Thread implements Guard.Deputy {
     StackTraceElement[] stack = getStackTrace();
     jvm.sentry()
         .refuse(
-            "A thread waits%s while it holds a lock (%s) that another thread needs. That is not emulated. Maybe wait outside the lock, or use a Semaphore?"
-                .formatted(Sentry.place(stack), lock))
+            "A thread waits%s while it holds a lock (%s) that another thread needs. These nodes cannot emulate that. %s."
+                .formatted(Sentry.place(stack), lock, UnisolatedNodes.ADVICE))
         .setStackTrace(stack);
     dismiss();
   }

@@ -2,9 +2,11 @@ package dev.cascade.models.pekko.jvm;
 
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.Guard;
+import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.agent.AskStages;
 import dev.cascade.engine.agent.RealCall;
 import dev.cascade.engine.agent.Sentry;
+import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.models.pekko.adapter.Actors;
@@ -67,6 +69,7 @@ public final class Jvm implements Sentry.Emulator, Node.Holder {
   private final Cores cores;
   private final Observer observer;
   private final Sentry sentry;
+  private final UnisolatedNodes.Node unisolated;
   private final Threads threads;
 
   private final Timers timers;
@@ -87,6 +90,7 @@ public final class Jvm implements Sentry.Emulator, Node.Holder {
     this.cores = cores;
     this.observer = observer;
     this.sentry = new Sentry(env.host().name(), spec.allowed(), true, this);
+    this.unisolated = ((LowLevel) env).unisolatedNodes().start(spec.allowed());
     this.threads = new Threads(this, env.random("order"));
 
     this.timers = new Timers(env, this::turn, Jvm::untilExit);
@@ -304,18 +308,28 @@ public final class Jvm implements Sentry.Emulator, Node.Holder {
   }
 
   @Override
+  public UnisolatedNodes.Node unisolated() {
+    return unisolated;
+  }
+
+  @Override
+  public void feeding(Object queue, String caller) {
+    Differences.useQueue(queue, caller);
+  }
+
+  @Override
   public String advice(RealCall.Kind kind, String caller) {
     String cure =
         switch (kind) {
           case CLOCK -> "Use Instant.now() or System.nanoTime(), which follow the emulation";
           case RANDOM -> "Draw from a Random itself, which follows the seed";
-          case THREAD -> "Use a dispatcher, a plain Thread, a pool from Executors, or a stub";
+          case THREAD -> "Use a dispatcher, a plain Thread, or execute and submit of a plain pool";
           case NETWORK, FILE ->
-              "Replace this I/O by a stub (docs/reference/test-kit/pekko-nodes.md); for a journal, snapshots or a lease, give the nodes a store";
+              "These nodes have no sockets or files, and need a stub; for a journal, snapshots or a lease, give the nodes a store";
           case BLOCKING -> WAITING_ADVICE;
         };
-    return "%s. If the call cannot affect the result, allow it with PekkoNodes.allowing(\"%s\"), or the key allow."
-        .formatted(cure, caller);
+    return "%s. %s. If the call cannot affect the result, allow it with PekkoNodes.allowing(\"%s\"), or the key allow."
+        .formatted(cure, UnisolatedNodes.ADVICE, caller);
   }
 
   public Env<Object> env() {

@@ -3,10 +3,14 @@ package dev.cascade.models.pekko.jvm;
 import dev.cascade.jvm.os.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Delayed;
@@ -44,16 +48,21 @@ final class Pool extends AbstractExecutorService implements ScheduledExecutorSer
     }
   }
 
+  private record Queued(Job job, long dueNanos, long number) {}
+
   private final Jvm jvm;
 
   private final BiConsumer<Pool, Runnable> reject;
-  private final Deque<Job> waiting = new ArrayDeque<>();
+  private final NavigableSet<Queued> waiting =
+      new TreeSet<>(Comparator.comparingLong(Queued::dueNanos).thenComparingLong(Queued::number));
   private final Set<Task<?>> scheduled = new LinkedHashSet<>();
   private final Deque<Long> idleUntilNanos = new ArrayDeque<>(); // of threads beyond the core
   private Shape shape;
   private int busy;
   private int standIns;
+  private long queued;
   private boolean isShutdown;
+  private boolean cancelsDelayed; // at a shutdown
 
   Pool(Jvm jvm, Shape shape) {
     this(
@@ -78,6 +87,10 @@ final class Pool extends AbstractExecutorService implements ScheduledExecutorSer
     return shape.kind();
   }
 
+  boolean hasOneThread() {
+    return (shape.queue() == Integer.MAX_VALUE ? shape.core() : shape.max()) == 1;
+  }
+
   @Override
   public void execute(Runnable task) {
     jvm.sentry().checkTurn("dispatcher");
@@ -96,7 +109,8 @@ final class Pool extends AbstractExecutorService implements ScheduledExecutorSer
     } else if (waiting.size() >= shape.queue()) {
       reject.accept(this, task);
     } else if (waiting.size() < WAITING_MAX) {
-      waiting.add(new Job(jvm, this, task));
+      long dueNanos = task instanceof Task<?> own ? own.dueNanos : jvm.nanoTime();
+      waiting.add(new Queued(new Job(jvm, this, task), dueNanos, queued++));
     } else {
       throw jvm.sentry()
           .refuse(
@@ -115,12 +129,20 @@ final class Pool extends AbstractExecutorService implements ScheduledExecutorSer
   }
 
   /** Follows the setters of a real executor. */
-  Pool reshaped(Shape next) {
+  Pool reshaped(Shape next, boolean cancelsDelayed) {
     shape = next;
+    this.cancelsDelayed = cancelsDelayed;
+    if (isShutdown) {
+      shutdown();
+    }
     while (busy < shape.core() && !waiting.isEmpty()) {
-      admit(waiting.remove());
+      admitFirst();
     }
     return this;
+  }
+
+  private void admitFirst() {
+    admit(Objects.requireNonNull(waiting.pollFirst()).job());
   }
 
   void admit(Job job) {
@@ -145,17 +167,17 @@ final class Pool extends AbstractExecutorService implements ScheduledExecutorSer
 
   private void admitNext() {
     if (busy - standIns < shape.max() && !waiting.isEmpty()) {
-      admit(waiting.remove());
+      admitFirst();
     }
   }
 
   Stream<Job> waiting() {
-    return waiting.stream();
+    return waiting.stream().map(Queued::job);
   }
 
   /** Gives a waiting job a thread out of turn. */
   void prefer(Job job) {
-    waiting.remove(job);
+    waiting.removeIf(one -> one.job().equals(job));
     busy++;
   }
 
@@ -205,7 +227,7 @@ final class Pool extends AbstractExecutorService implements ScheduledExecutorSer
   public void shutdown() {
     isShutdown = true;
     List.copyOf(scheduled).stream()
-        .filter(task -> task.nextDue != null)
+        .filter(task -> task.nextDue != null || cancelsDelayed)
         .forEach(task -> task.cancel(false));
   }
 
@@ -237,7 +259,7 @@ final class Pool extends AbstractExecutorService implements ScheduledExecutorSer
   private final class Task<V> extends FutureTask<V> implements ScheduledFuture<V> {
     private final @Nullable LongUnaryOperator nextDue;
     private Timers.@Nullable Timer timer;
-    private long dueNanos;
+    private long dueNanos = jvm.nanoTime();
 
     Task(Callable<V> work, @Nullable LongUnaryOperator nextDue) {
       super(work);
@@ -255,11 +277,15 @@ final class Pool extends AbstractExecutorService implements ScheduledExecutorSer
 
     private void runAt(long nanos) {
       dueNanos = nanos;
+      if (nanos <= jvm.nanoTime()) {
+        offer(this);
+        return;
+      }
       scheduled.add(this);
       timer =
           jvm.timers()
               .after(
-                  Math.max(0, nanos - jvm.nanoTime()),
+                  nanos - jvm.nanoTime(),
                   () -> {
                     if (scheduled.remove(this)) {
                       offer(this);

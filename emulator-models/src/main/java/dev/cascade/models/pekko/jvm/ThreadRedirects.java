@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,14 @@ public final class ThreadRedirects {
               EXECUTORS,
               "execute\\(Ljava/lang/Runnable|(submit|schedule).*Future;$|invokeAll\\(Ljava/util/Collection;\\)|shutdown|isShutdown|isTerminated|awaitTermination|close",
               ThreadRedirects::ofExecutor),
+          everywhere(
+              "java.util.concurrent.\\w*ThreadPoolExecutor",
+              "set\\w+(PoolSize|ShutdownPolicy)",
+              (call, all) -> {
+                call.proceed(all);
+                return emulated(call, all[0]);
+              }),
+          everywhere("java.util.concurrent.TimeUnit", "timedJoin", ThreadRedirects::timedJoin),
           everywhere(
               "java.lang.Thread",
               "getDefaultUncaughtExceptionHandler",
@@ -82,7 +91,9 @@ public final class ThreadRedirects {
       case "getState" ->
           !carrier.hasWork()
               ? Thread.State.TERMINATED
-              : carrier.suspendedAfter() > 0 ? Thread.State.WAITING : Thread.State.RUNNABLE;
+              : carrier.suspendedAfter() == 0
+                  ? Thread.State.RUNNABLE
+                  : carrier.isTimed ? Thread.State.TIMED_WAITING : Thread.State.WAITING;
       case "isAlive" -> carrier.hasWork();
       case "isInterrupted" -> carrier.isInterrupted();
       case "join" -> {
@@ -96,6 +107,15 @@ public final class ThreadRedirects {
         yield null;
       }
     };
+  }
+
+  private static Object timedJoin(RedirectedCall call, Object[] all) throws Throwable {
+    Threads threads = Jvm.current().threads();
+    Carrier carrier = threads.carrierOf(all[1]);
+    return carrier == null
+        ? call.proceed(all)
+        : threads.await(
+            Wait.until(() -> !carrier.hasWork(), ((TimeUnit) all[0]).toNanos((Long) all[2])));
   }
 
   /** A call of super cannot be redirected. */
@@ -152,11 +172,18 @@ public final class ThreadRedirects {
               jvm.threads().dispatcher(Pool.Shape.fixed(Pool.Kind.FORK_JOIN, jvm.spec().cores())));
     }
     Pool.Shape shape = shapeOf(executor);
-    return shape == null || staysReal(call)
-        ? executor
-        : jvm.local(
-                executor, () -> new Pool(jvm, shape, (pool, task) -> reject(executor, pool, task)))
-            .reshaped(shape);
+    if (shape == null || staysReal(call)) {
+      return executor;
+    }
+    if (executor instanceof ThreadPoolExecutor real) {
+      Differences.usePool(real, call.caller());
+    }
+    return jvm.local(
+            executor, () -> new Pool(jvm, shape, (pool, task) -> reject(executor, pool, task)))
+        .reshaped(
+            shape,
+            executor instanceof ScheduledThreadPoolExecutor real
+                && !real.getExecuteExistingDelayedTasksAfterShutdownPolicy());
   }
 
   /** Returns null if its behavior is not known, as for a subclass or a queue with priorities. */

@@ -1,6 +1,7 @@
 package dev.cascade.models.pekko.jvm;
 
 import dev.cascade.engine.agent.Sentry;
+import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayDeque;
@@ -219,6 +220,10 @@ final class Threads {
     running = null;
   }
 
+  @Nullable Job running() {
+    return running;
+  }
+
   /** Others would wait for a class that is being initialized, where nobody sees it. */
   boolean canWait() {
     return running != null && !Sentry.isInitializingClass();
@@ -233,7 +238,9 @@ final class Threads {
     Carrier self = Carrier.current();
     if (job == null || self == null) {
       throw jvm.sentry()
-          .refuse("The code waits%s. %s.".formatted(Sentry.place(), Jvm.WAITING_ADVICE));
+          .refuse(
+              "The code waits%s. %s. %s."
+                  .formatted(Sentry.place(), Jvm.WAITING_ADVICE, UnisolatedNodes.ADVICE));
     }
     long endNanos = jvm.nanoTime() + Math.min(wait.nanos(), Wait.FOREVER);
     Timers.Timer timer =
@@ -243,6 +250,7 @@ final class Threads {
             wait.isOver().getAsBoolean()
                 || jvm.nanoTime() >= endNanos
                 || (wait.isInterruptible() && self.isInterrupted());
+    self.isTimed = timer != null;
     job.pool().standIn(job.isManaged ? 1 : 0);
     while (!wakes.getAsBoolean()) { // another thread may have been faster
       job.carrier = self;

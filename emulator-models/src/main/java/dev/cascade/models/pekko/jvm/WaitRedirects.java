@@ -5,14 +5,18 @@ import static dev.cascade.engine.agent.Redirect.everywhere;
 import dev.cascade.engine.agent.Redirect;
 import dev.cascade.engine.agent.RedirectedCall;
 import dev.cascade.engine.agent.Sentry;
+import dev.cascade.engine.agent.UnisolatedNodes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -22,6 +26,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.StampedLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.duration.FiniteDuration;
@@ -65,16 +71,35 @@ public final class WaitRedirects {
               "await",
               once(all -> ((CountDownLatch) all[0]).getCount() == 0, FALSE)),
           everywhere(CONCURRENT + "Semaphore", "acquire|tryAcquire\\(I?J", WaitRedirects::acquire),
+          everywhere(CONCURRENT + "Semaphore", "getQueueLength", (call, all) -> waitingAt(all[0])),
           everywhere(
-              QUEUES,
-              "take|poll\\w*\\(J",
-              once(ofQueue(queue -> !queue.isEmpty()), (call, all) -> null)),
+              CONCURRENT + "Semaphore", "hasQueuedThreads", (call, all) -> waitingAt(all[0]) > 0),
+          everywhere(
+              QUEUES, "take|poll\\w*\\(J", ofQueue(queue -> !queue.isEmpty(), (call, all) -> null)),
           everywhere(
               QUEUES,
               "put|offer\\w*\\(.*TimeUnit",
-              once(ofQueue(queue -> queue.remainingCapacity() > 0), FALSE)),
+              ofQueue(queue -> queue.remainingCapacity() > 0, FALSE)),
+          everywhere(
+              CONCURRENT + "TimeUnit",
+              "timedWait",
+              (call, all) ->
+                  (Long) all[2] <= 0
+                      ? null
+                      : waitOn(call, all, all[1], ((TimeUnit) all[0]).toNanos((Long) all[2]))),
+          everywhere(
+              CONCURRENT + "locks.StampedLock",
+              "(read|write)Lock",
+              (call, all) -> {
+                StampedLock lock = (StampedLock) all[0];
+                refuseIf(
+                    lock.isWriteLocked()
+                        || (lock.isReadLocked() && call.name().startsWith("write")),
+                    call);
+                return call.proceed(all);
+              }),
           everywhere(".*", "wait\\((JI?)?\\)V|notify(All)?\\(\\)V", WaitRedirects::onMonitor),
-          everywhere(CONCURRENT + "locks.[\\w$]+", "tryLock\\(J", WaitRedirects::tryLock),
+          everywhere(CONCURRENT + "locks.[\\w$]+", "try\\w*Lock\\(J", WaitRedirects::tryLock),
           everywhere(LOCK_SUPPORT, "park(Nanos)?\\(", WaitRedirects::park),
           everywhere(LOCK_SUPPORT, "unpark", WaitRedirects::unpark),
           everywhere(
@@ -122,16 +147,38 @@ public final class WaitRedirects {
   private static @Nullable Object acquire(RedirectedCall call, Object[] all) throws Throwable {
     Semaphore semaphore = (Semaphore) all[0];
     int wanted = all.length > 1 && all[1] instanceof Integer permits ? permits : 1;
-    Deque<Thread> line =
-        semaphore.isFair() ? Jvm.current().local(semaphore, ArrayDeque::new) : new ArrayDeque<>();
-    Thread self = Thread.currentThread();
-    line.add(self);
-    try {
-      return once(same -> self.equals(line.peek()) && semaphore.availablePermits() >= wanted, FALSE)
-          .to(call, all);
-    } finally {
-      line.remove(self);
-    }
+    return inLine(
+            semaphore, semaphore.isFair(), () -> semaphore.availablePermits() >= wanted, FALSE)
+        .to(call, all);
+  }
+
+  /** The waiting threads, by the thing that they wait for. */
+  private static Map<Object, Deque<Thread>> lines() {
+    return Jvm.current().local(WaitRedirects.class, LinkedHashMap::new);
+  }
+
+  private static int waitingAt(Object semaphore) {
+    return lines().getOrDefault(semaphore, new ArrayDeque<>()).size();
+  }
+
+  private static Redirect.Answer inLine(
+      Object awaited, boolean isFair, BooleanSupplier isOpen, Redirect.Answer onTimeout) {
+    return (call, all) -> {
+      Map<Object, Deque<Thread>> lines = lines();
+      Deque<Thread> line = lines.computeIfAbsent(awaited, any -> new ArrayDeque<>());
+      Thread self = Thread.currentThread();
+      line.add(self);
+      try {
+        return once(
+                same -> (!isFair || self.equals(line.peek())) && isOpen.getAsBoolean(), onTimeout)
+            .to(call, all);
+      } finally {
+        line.remove(self);
+        if (line.isEmpty()) {
+          lines.remove(awaited);
+        }
+      }
+    };
   }
 
   private static long limit(Object[] all) {
@@ -147,11 +194,20 @@ public final class WaitRedirects {
   /**
    * Two kinds of queue do not show whether they would block, so the detection judges their calls.
    */
-  private static Predicate<Object[]> ofQueue(Predicate<BlockingQueue<?>> isOpen) {
-    return all ->
-        all[0] instanceof SynchronousQueue
-            || all[0] instanceof DelayQueue
-            || isOpen.test((BlockingQueue<?>) all[0]);
+  private static Redirect.Answer ofQueue(
+      Predicate<BlockingQueue<?>> isOpen, Redirect.Answer onTimeout) {
+    return (call, all) -> {
+      BlockingQueue<?> queue = (BlockingQueue<?>) all[0];
+      Differences.useQueue(queue, call.caller());
+      if (queue instanceof SynchronousQueue || queue instanceof DelayQueue) {
+        return call.proceed(all);
+      }
+      // It does not tell whether it is fair, and an unfair one may have the same order.
+      return (queue instanceof ArrayBlockingQueue && limit(all) > 0
+              ? inLine(List.of(queue, isOpen), true, () -> isOpen.test(queue), onTimeout)
+              : once(same -> isOpen.test(queue), onTimeout))
+          .to(call, all);
+    };
   }
 
   private static Redirect.Answer managed(Redirect.Answer answer) {
@@ -195,14 +251,18 @@ public final class WaitRedirects {
   /** The holder cannot run meanwhile, so a timeout would be a false one. */
   private static Object tryLock(RedirectedCall call, Object[] all) throws Throwable {
     Object isTaken = call.proceed(all);
-    if (isTaken.equals(false) && limit(all) > 0 && isEmulated(call)) {
+    refuseIf((isTaken.equals(false) || isTaken.equals(0L)) && limit(all) > 0, call);
+    return isTaken;
+  }
+
+  private static void refuseIf(boolean isLocked, RedirectedCall call) {
+    if (isLocked && isEmulated(call)) {
       throw Jvm.current()
           .sentry()
           .refuse(
-              "A thread needs a lock%s under which another one waits. That is not emulated. Maybe wait outside the lock, or use a Semaphore?"
-                  .formatted(Sentry.place()));
+              "A thread needs a lock%s under which another one waits. These nodes cannot emulate that. %s."
+                  .formatted(Sentry.place(), UnisolatedNodes.ADVICE));
     }
-    return isTaken;
   }
 
   /** A thread in Object.wait. */
@@ -215,29 +275,40 @@ public final class WaitRedirects {
   }
 
   private static @Nullable Object onMonitor(RedirectedCall call, Object[] all) throws Throwable {
-    Set<Sleeper> sleepers = Jvm.current().local(Sleeper.class, LinkedHashSet::new);
-    if (!call.name().equals("wait")) {
-      sleepers.stream()
-          .filter(one -> one.monitor == all[0])
-          .limit(call.name().equals("notify") ? 1 : Long.MAX_VALUE)
-          .toList()
-          .forEach(sleepers::remove);
-      return call.proceed(all);
+    if (call.name().equals("wait")) {
+      return waitOn(call, all, all[0], nanos(all, 1));
     }
+    sleepers().stream()
+        .filter(one -> one.monitor == all[0])
+        .limit(call.name().equals("notify") ? 1 : Long.MAX_VALUE)
+        .toList()
+        .forEach(sleepers()::remove);
+    return call.proceed(all);
+  }
+
+  private static Set<Sleeper> sleepers() {
+    return Jvm.current().local(Sleeper.class, LinkedHashSet::new);
+  }
+
+  private static @Nullable Object waitOn(
+      RedirectedCall call, Object[] all, Object monitor, long nanos) throws Throwable {
     if (!isEmulated(call)) {
       return call.proceed(all);
     }
-    if (!Thread.holdsLock(all[0])) {
+    if (!Thread.holdsLock(monitor)) {
       throw new IllegalMonitorStateException("current thread is not owner");
     }
-    Sleeper self = new Sleeper(all[0]);
-    long nanos = nanos(all, 1);
+    Sleeper self = new Sleeper(monitor);
+    Set<Sleeper> sleepers = sleepers();
     sleepers.add(self);
     try {
       threads()
           .await(
               new Wait(
-                  () -> !sleepers.contains(self), nanos == 0 ? Wait.FOREVER : nanos, true, all[0]));
+                  () -> !sleepers.contains(self),
+                  nanos == 0 ? Wait.FOREVER : nanos,
+                  true,
+                  monitor));
     } finally {
       sleepers.remove(self);
     }
