@@ -43,8 +43,7 @@ final class FrameLabel {
     while (message instanceof WrappedMessage wrapped) {
       message = wrapped.message();
     }
-    String type =
-        message instanceof Enum<?> constant ? constant.name() : nameOf(message.getClass());
+    String type = nameOf(message);
     return new Label(
         type,
         type + (entity.isEmpty() ? "" : " for " + entity) + (path.isEmpty() ? "" : " to " + path),
@@ -62,7 +61,13 @@ final class FrameLabel {
         : "";
   }
 
-  private static String nameOf(Class<?> type) {
+  static String nameOf(Object message) {
+    Class<?> type = message.getClass();
+    if (message instanceof Enum<?> constant) {
+      return constant.name();
+    } else if (type.isAnonymousClass() && message instanceof scala.Product enumCase) {
+      return enumCase.productPrefix(); // in Scala 3, all simple cases share one class
+    }
     return type.isHidden()
         ? "lambda"
         : type.isAnonymousClass() ? type.getName() : type.getSimpleName().replace("$", "");
