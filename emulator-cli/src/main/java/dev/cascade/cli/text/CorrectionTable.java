@@ -655,6 +655,11 @@ public final class CorrectionTable {
               "JDK calls in a search",
               "In a search, a plain process's JDK clocks and random numbers follow the emulation.",
               run -> survives(run).onlyIf(run.hasOwnModel()).noSetting()),
+          new Row(
+              FIFTH,
+              "TCP of Pekko nodes",
+              "Pekko's own actors run a node's TCP.",
+              run -> run.entries("pekko").noSetting()),
 
           // ---- after 0.5: Kafka's clients
           new Row(

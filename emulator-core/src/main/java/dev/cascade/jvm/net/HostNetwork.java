@@ -102,7 +102,7 @@ public final class HostNetwork extends HostKernel {
     IpPort from =
         new IpPort(
             Ipv4.ofHost(client.host()),
-            Kernel.EPHEMERAL_PORT + (int) (connection.connection() % Ports.EPHEMERAL_PORTS));
+            Kernel.EPHEMERAL_PORT + (int) (connection.connection() % Kernel.EPHEMERAL_PORTS));
     IpPort to = new IpPort(ip, port);
     return Ports.choose(tcpPorts.at(to, TcpSocket::isListening), from)
         .map(listener -> listener.backlog().admit(client, from, to))

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** IPv4 addresses as numbers. All hosts share the network 10.0.0.0/8. */
-final class Ipv4 {
-  static final int LOOPBACK = 0x7f000001;
+public final class Ipv4 {
+  public static final int LOOPBACK = 0x7f000001;
   static final int BROADCAST = 0x0affffff;
   static final int PREFIX_BITS = 8;
 
@@ -26,7 +26,7 @@ final class Ipv4 {
   private Ipv4() {}
 
   /** Derives an address from the name alone; that of zk-3 ends in 3. */
-  static int ofHost(String name) {
+  public static int ofHost(String name) {
     Matcher parts = NUMBERED.matcher(name);
     boolean isNumbered = parts.matches();
     int index = isNumbered ? Integer.parseInt(parts.group(2)) - 1 : 0;
@@ -41,11 +41,11 @@ final class Ipv4 {
     return ByteBuffer.wrap(address.getAddress()).getInt();
   }
 
-  static InetAddress toInet(@Nullable String name, int ip) throws UnknownHostException {
+  public static InetAddress toInet(@Nullable String name, int ip) throws UnknownHostException {
     return InetAddress.getByAddress(name, ByteBuffer.allocate(Integer.BYTES).putInt(ip).array());
   }
 
-  static boolean isLoopback(int ip) {
+  public static boolean isLoopback(int ip) {
     return ip >>> 24 == LOOPBACK >>> 24;
   }
 

@@ -1,6 +1,7 @@
 package dev.cascade.jvm.net;
 
 import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.tcp.Socket;
 import java.net.SocketException;
 import java.net.SocketOption;
 
@@ -24,9 +25,6 @@ enum Option {
   TCP_KEEPINTERVAL(75),
   TCP_NODELAY(0),
   TCP_QUICKACK(1);
-
-  /** The default of rmem_max, wmem_max and rmem_default. */
-  static final int BUFFER_BYTES_MAX = 212_992;
 
   /** Half of SOCK_MIN_RCVBUF; the least send buffer is twice as large. */
   private static final int BUFFER_BYTES_MIN = 1152;
@@ -70,7 +68,7 @@ enum Option {
     return Math.max(
         least,
         Math.min(
-            BUFFER_BYTES_MAX,
+            Socket.OPTION_BYTES_MAX,
             within(value, Integer.MAX_VALUE, "Invalid send/receive buffer size")));
   }
 

@@ -16,9 +16,6 @@ import java.util.function.Predicate;
 
 /** The bound sockets of one protocol on a host. */
 final class Ports<S extends IpSocket> {
-  /** The size of Linux's ip_local_port_range. */
-  static final int EPHEMERAL_PORTS = 61_000 - Kernel.EPHEMERAL_PORT;
-
   private final Map<Integer, List<S>> byPort = new TreeMap<>();
 
   /** The closed sockets that still hold their ports, as in TIME_WAIT. */
@@ -88,8 +85,9 @@ final class Ports<S extends IpSocket> {
 
   private int freePort(S socket) throws BindException {
     RandomStream random = socket.process.random;
-    for (int tried = 0; tried < EPHEMERAL_PORTS; tried++) {
-      next = next < 0 ? random.nextInt(EPHEMERAL_PORTS) : (next + 1) % EPHEMERAL_PORTS;
+    for (int tried = 0; tried < Kernel.EPHEMERAL_PORTS; tried++) {
+      next =
+          next < 0 ? random.nextInt(Kernel.EPHEMERAL_PORTS) : (next + 1) % Kernel.EPHEMERAL_PORTS;
       if (isFreeFor(socket, Kernel.EPHEMERAL_PORT + next)) {
         return Kernel.EPHEMERAL_PORT + next;
       }

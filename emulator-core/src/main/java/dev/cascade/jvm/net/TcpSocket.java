@@ -16,7 +16,6 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.net.BindException;
-import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
@@ -26,18 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A program's TCP socket, with the results and errors of Linux. */
 final class TcpSocket extends IpSocket {
-  /** The time after which Linux 6.12 gives up a SYN (tcp_syn_retries in ip-sysctl.rst). */
-  private static final long CONNECT_NANOS = 131_000_000_000L;
-
-  /** The largest segment that Linux hands to a network card (GSO_LEGACY_MAX_SIZE). */
-  private static final int SEGMENT_BYTES_MAX = 65_536;
-
-  /**
-   * The share of small writes that are cut in two. More find careless readers sooner, at two
-   * packets each.
-   */
-  private static final double CUT_RATIO = 0.125;
-
   private static final MethodHandle RESET =
       Internals.method("sun/net/ConnectionResetException", "<init>", String.class);
 
@@ -113,7 +100,7 @@ final class TcpSocket extends IpSocket {
               attach(socket);
               timer =
                   network.tcp.afterJiffies(
-                      CONNECT_NANOS, () -> socket.fail(Socket.Failure.TIMED_OUT));
+                      Socket.CONNECT_NANOS, () -> socket.fail(Socket.Failure.TIMED_OUT));
             });
     return UNAVAILABLE;
   }
@@ -134,13 +121,7 @@ final class TcpSocket extends IpSocket {
 
   /** Whether its connect has succeeded; throws if it has failed. */
   boolean finishConnect() throws SocketException {
-    Socket socket = connection();
-    Socket.Failure failure = socket.error();
-    if (failure != null && !socket.isConnected()) {
-      throw new ConnectException(
-          (failure == Socket.Failure.RESET ? Socket.Failure.REFUSED : failure).message());
-    }
-    return socket.isConnected();
+    return connection().finishConnect();
   }
 
   boolean hasTimedOut() throws SocketException {
@@ -276,22 +257,12 @@ final class TcpSocket extends IpSocket {
     int length = bytes.length();
     Label name = conversation.next(bytes.getBytes(StandardCharsets.ISO_8859_1), !isServer);
     Label whole = label(name, length, true);
-    if (!HostKernel.handOver(
-            process.env, socket.peer(), socket.segment(Packet.Part.DATA, bytes, whole))
-        || socket.append(bytes, whole)) {
-      return;
-    }
-    boolean isCut = length > Socket.MSS_BYTES || (length > 1 && process.random.chance(CUT_RATIO));
-    int from = isCut ? process.random.nextInt(1, Math.min(length, SEGMENT_BYTES_MAX)) : 0;
-    if (isCut) {
-      socket.write(Packet.Part.PIECE, bytes.substring(0, from), label(name, from, false));
-    }
-    for (; from < length; from += SEGMENT_BYTES_MAX) {
-      String piece = bytes.substring(from, Math.min(length, from + SEGMENT_BYTES_MAX));
-      socket.write(
-          Packet.Part.DATA,
-          piece,
-          isCut ? label(name, piece.length(), from + piece.length() == length) : whole);
+    if (HostKernel.handOver(
+        process.env, socket.peer(), socket.segment(Packet.Part.DATA, bytes, whole))) {
+      socket.send(
+          bytes,
+          process.random,
+          (count, isLast) -> count == length ? whole : label(name, count, isLast));
     }
   }
 
@@ -345,14 +316,8 @@ final class TcpSocket extends IpSocket {
     cancelTimer();
     if (backlog != null) {
       backlog.close();
-    } else if (connection != null && connection.error() == null) {
-      if (connection.unreadBytes() > 0 || get(Option.SO_LINGER) == 0) {
-        connection.abort();
-      } else {
-        connection.close();
-        connection.limitFinWait();
-        connection.onPortFree(network.tcpPorts.hold(this));
-      }
+    } else if (connection != null && connection.release(get(Option.SO_LINGER) == 0)) {
+      connection.onPortFree(network.tcpPorts.hold(this));
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.cascade.jvm.net;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.tcp.IpPort;
 import dev.cascade.jvm.tcp.Packet;
+import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.node.Address;
 import java.io.IOException;
 import java.net.BindException;
@@ -41,8 +42,8 @@ final class UdpSocket extends IpSocket {
 
   UdpSocket(HostNetwork network, ProcessSockets process) {
     super(network, process);
-    options.put(Option.SO_RCVBUF, Option.BUFFER_BYTES_MAX / 2);
-    options.put(Option.SO_SNDBUF, Option.BUFFER_BYTES_MAX / 2);
+    options.put(Option.SO_RCVBUF, Socket.OPTION_BYTES_MAX / 2);
+    options.put(Option.SO_SNDBUF, Socket.OPTION_BYTES_MAX / 2);
   }
 
   @Override

@@ -23,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -34,6 +33,9 @@ public final class Kernel {
   /** The start of Linux's ip_local_port_range. */
   public static final int EPHEMERAL_PORT = 32768;
 
+  /** The size of Linux's ip_local_port_range. */
+  public static final int EPHEMERAL_PORTS = 61_000 - EPHEMERAL_PORT;
+
   private static final Duration UNTIL_CLOSED = Duration.ofDays(365);
 
   private final Env<Object> env;
@@ -41,7 +43,7 @@ public final class Kernel {
   private final LongConsumer unconfirmed;
   private final Timers timers;
   private final Map<End, Socket> sockets = new LinkedHashMap<>();
-  private final Map<Integer, Consumer<Socket>> listeners = new TreeMap<>();
+  private final Map<Integer, Consumer<Syn>> listeners = new TreeMap<>();
 
   /** The packets between the ends of pairs, which their windows bound. */
   private final Deque<Packet> paired = new ArrayDeque<>();
@@ -89,12 +91,12 @@ public final class Kernel {
   }
 
   private void offer(Syn syn) {
-    Consumer<Socket> listener = listeners.get(syn.to().port());
+    Consumer<Syn> listener = listeners.get(syn.to().port());
     if (listener == null) {
       env.refuse(syn, "closed");
       return;
     }
-    listener.accept(accept(syn));
+    listener.accept(syn);
   }
 
   /** Answers a SYN. */
@@ -114,10 +116,6 @@ public final class Kernel {
     Socket socket = new Socket(this, end, peer);
     sockets.put(end, socket);
     return socket;
-  }
-
-  public boolean isListening(int port) {
-    return listeners.containsKey(port);
   }
 
   public Socket connect(Address to, IpPort local, IpPort remote) {
@@ -146,15 +144,9 @@ public final class Kernel {
     return open(opened.get(0), to);
   }
 
-  /** Returns the port, which is chosen for 0; empty if it is in use. */
-  public OptionalInt listen(int port, Consumer<Socket> listener) {
-    int chosen = port == 0 ? EPHEMERAL_PORT : port;
-    while (port == 0 && listeners.containsKey(chosen)) {
-      chosen++;
-    }
-    return listeners.putIfAbsent(chosen, listener) == null
-        ? OptionalInt.of(chosen)
-        : OptionalInt.empty();
+  /** Hands the SYNs for a free port to a listener, which may {@link #accept} them. */
+  public void listen(int port, Consumer<Syn> listener) {
+    listeners.put(port, listener);
   }
 
   public void unlisten(int port) {

@@ -8,6 +8,8 @@ import dev.cascade.jvm.tcp.Packet.Part;
 import dev.cascade.jvm.tcp.Packet.Rst;
 import dev.cascade.jvm.tcp.Packet.Segment;
 import dev.cascade.node.Address;
+import dev.cascade.random.RandomStream;
+import java.net.ConnectException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -40,6 +42,21 @@ public final class Socket {
   /** The time for which the end that closed first keeps its port (TCP_TIMEWAIT_LEN). */
   private static final long TIME_WAIT_NANOS = 60_000_000_000L;
 
+  /** The time after which Linux 6.12 gives up a SYN (tcp_syn_retries in ip-sysctl.rst). */
+  public static final long CONNECT_NANOS = 131_000_000_000L;
+
+  /** The largest segment that Linux hands to a network card (GSO_LEGACY_MAX_SIZE). */
+  private static final int SEGMENT_BYTES_MAX = 65_536;
+
+  /**
+   * The share of small writes that are cut in two. More find careless readers sooner, at two
+   * packets each.
+   */
+  private static final double CUT_RATIO = 0.125;
+
+  /** The default of rmem_max, wmem_max and rmem_default. */
+  public static final int OPTION_BYTES_MAX = 212_992;
+
   /** The first bytes of a TLS client (RFC 8446, 5.1). */
   private static final String TLS_HELLO = "\026\003";
 
@@ -62,6 +79,11 @@ public final class Socket {
     public String message() {
       return message;
     }
+  }
+
+  /** Labels the segments of one write. */
+  public interface Labels {
+    Label of(int length, boolean isLast);
   }
 
   private final Kernel kernel;
@@ -139,8 +161,33 @@ public final class Socket {
     receiveBufferBytes = receiveBytes;
   }
 
+  /** Whether its connect has succeeded; throws if it has failed. */
+  public boolean finishConnect() throws ConnectException {
+    if (error != null && !isConnected) {
+      throw new ConnectException((error == Failure.RESET ? Failure.REFUSED : error).message());
+    }
+    return isConnected;
+  }
+
+  /** Sends an application's write, which the seed may cut, or join to the one before. */
+  public void send(String bytes, RandomStream random, Labels labels) {
+    int length = bytes.length();
+    if (append(bytes, labels.of(length, true))) {
+      return;
+    }
+    boolean isCut = length > MSS_BYTES || (length > 1 && random.chance(CUT_RATIO));
+    int from = isCut ? random.nextInt(1, Math.min(length, SEGMENT_BYTES_MAX)) : 0;
+    if (isCut) {
+      write(Part.PIECE, bytes.substring(0, from), labels.of(from, false));
+    }
+    for (; from < length; from += SEGMENT_BYTES_MAX) {
+      String piece = bytes.substring(from, Math.min(length, from + SEGMENT_BYTES_MAX));
+      write(Part.DATA, piece, labels.of(piece.length(), from + piece.length() == length));
+    }
+  }
+
   /** Adds bytes to a small segment that has yet to leave; false if there is none. */
-  public boolean append(String bytes, Label label) {
+  private boolean append(String bytes, Label label) {
     Segment last = unsent.peekLast();
     if (last == null
         || last.part() != Part.DATA
@@ -381,6 +428,19 @@ public final class Socket {
     } else {
       fail(Failure.CLOSED);
     }
+  }
+
+  /** Closes as Linux does, with a reset if bytes are unread; returns whether it was orderly. */
+  public boolean release(boolean resets) {
+    if (error != null) {
+      return false;
+    } else if (resets || unread.size() > 0) {
+      abort();
+      return false;
+    }
+    close();
+    limitFinWait();
+    return true;
   }
 
   /** Gives a closed socket up if its peer has all data, but never closes. */

@@ -3,7 +3,6 @@ package dev.cascade.models.pekko;
 import dev.cascade.models.pekko.link.NodeSpec;
 import dev.cascade.node.Address;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -38,13 +37,5 @@ record Deployment(
     return IntStream.rangeClosed(1, founders)
         .mapToObj(number -> Address.of(cluster + "-" + number, cluster))
         .toList();
-  }
-
-  /** The process of a node, whether or not its host exists now. */
-  Optional<Address> node(String host) {
-    return entries.stream()
-        .filter(entry -> host.matches(entry + "-\\d+"))
-        .findFirst()
-        .map(entry -> Address.of(host, entry));
   }
 }

@@ -11,7 +11,7 @@ import dev.cascade.models.pekko.jvm.Cores;
 import dev.cascade.models.pekko.jvm.Jvm;
 import dev.cascade.models.pekko.jvm.JvmLink;
 import dev.cascade.models.pekko.link.Frames;
-import dev.cascade.models.pekko.tcp.TcpManager;
+import dev.cascade.models.pekko.tcp.NodeNetwork;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
 import dev.cascade.node.Disk;
@@ -169,8 +169,8 @@ final class NodeProcess implements NodeObserver.Lifecycle, Jvm.Observer {
     started.add(Frames.class, new Frames());
     started.add(
         Node.class, new Node(new JvmLink(started, deployment.specOf(env.host().name()), observer)));
-    started.add(Kernel.class, kernel);
-    started.add(TcpManager.Nodes.class, deployment::node);
+    started.add(
+        NodeNetwork.class, new NodeNetwork(kernel, env.random("tcp"), deployment.entries()));
 
     jvm = started;
     isTerminating = false;

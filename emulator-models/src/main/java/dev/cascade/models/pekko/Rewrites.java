@@ -11,7 +11,7 @@ import dev.cascade.models.pekko.jvm.JdkRedirects;
 import dev.cascade.models.pekko.jvm.PekkoRedirects;
 import dev.cascade.models.pekko.jvm.ThreadRedirects;
 import dev.cascade.models.pekko.jvm.WaitRedirects;
-import dev.cascade.models.pekko.tcp.TcpManager;
+import dev.cascade.models.pekko.tcp.NodeNetwork;
 import dev.cascade.text.Wrapping;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,7 +38,7 @@ final class Rewrites {
   private static final List<Redirect> ALL =
       Stream.of(
               PekkoRedirects.ALL,
-              TcpManager.REDIRECTS,
+              NodeNetwork.REDIRECTS,
               ConfiguredLoader.REDIRECTS,
               JdkRedirects.ALL,
               WaitRedirects.ALL,

@@ -411,11 +411,11 @@ class EscapesScenarioTest {
         new ClassLoader(getClass().getClassLoader()) {
           @Override
           public URL getResource(String name) {
-            return super.getResource(name.replace("io/TcpExt.class", "io/Tcp.class"));
+            return super.getResource(name.replace("io/TcpListener.class", "io/Tcp.class"));
           }
         };
 
     assertThatThrownBy(() -> Rewrites.install(changed))
-        .hasMessageContainingAll("cannot be emulated", "TcpExt", "Maybe use Pekko");
+        .hasMessageContainingAll("cannot be emulated", "TcpListener", "Maybe use Pekko");
   }
 }

@@ -1,4 +1,4 @@
-/** Pekko's {@code IO(Tcp)} on the emulated TCP; the real Artery runs on it, without TLS. No API. */
+/** The channels on which an unisolated node runs Pekko's {@code IO(Tcp)}, and so Artery. No API. */
 @NullMarked
 package dev.cascade.models.pekko.tcp;
 
