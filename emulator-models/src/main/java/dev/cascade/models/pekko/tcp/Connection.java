@@ -2,6 +2,7 @@ package dev.cascade.models.pekko.tcp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.jvm.net.Ipv4;
 import dev.cascade.jvm.tcp.IpPort;
 import dev.cascade.jvm.tcp.Label;
@@ -151,8 +152,14 @@ final class Connection extends SocketChannel implements Registration.Selectable 
       throw jvm.sentry()
           .refuse(
               ("%s connects to %s:%s, which is no emulated node. Replace that client by a stub"
-                      + " (docs/reference/test-kit/pekko-nodes.md), or give it a node's address, such as %s:%s.")
-                  .formatted(path, host, target.getPort(), self.host(), NodeLink.ARTERY_PORT));
+                      + " (docs/reference/test-kit/pekko-lambdas.md), or give it a node's address, such as %s:%s. %s.")
+                  .formatted(
+                      path,
+                      host,
+                      target.getPort(),
+                      self.host(),
+                      NodeLink.ARTERY_PORT,
+                      UnisolatedNodes.ADVICE));
     }
     takenPort = takenPort == 0 ? network.takePort(0) : takenPort;
     IpPort from = new IpPort(isLoopback ? Ipv4.LOOPBACK : Ipv4.ofHost(self.host()), takenPort);
