@@ -134,6 +134,7 @@ final class Rules {
           Map.entry(NODES + ".jvm.Jvm", "a seeded Random and a main Thread for users' code"),
           Map.entry(
               NODES + ".jvm.Carrier", "keeps the stack of a waiting task; one runs at a time"),
+          Map.entry(NODES + ".NodeMain", "starts the emulated threads of drivers"),
           Map.entry(NODES + ".jvm.Threads", "lets carriers take turns"),
           Map.entry(NODES + ".jvm.Pool", "adapts tasks with Executors.callable"),
           Map.entry(NODES + ".jvm.HeldLocks", "sees that a carrier's lock stops the run"),
@@ -403,7 +404,7 @@ final class Rules {
         noClasses()
             .that(
                 resideInAPackage("dev.cascade..")
-                    .and(resideOutsideOfPackages(ENGINE, NODES + ".jvm", NODES + ".tcp")))
+                    .and(resideOutsideOfPackages(ENGINE, NODES + ".jvm", NODES + ".adapter")))
             .should()
             .dependOnClassesThat(
                 resideInAnyPackage(
