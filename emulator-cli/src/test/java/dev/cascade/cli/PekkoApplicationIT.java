@@ -129,11 +129,12 @@ class PekkoApplicationIT {
   }
 
   @Test
-  void anotherPekkoIsRefusedAlsoWithoutItsManifests() throws IOException {
+  void unisolatedNodesRefuseAnotherPekkoAlsoWithoutItsManifests() throws IOException {
     Path fat = Files.createDirectory(folder.resolve("fat"));
     Files.writeString(fat.resolve("version.conf"), "pekko.version = \"1.1.5\"");
 
-    assertThat(validate(PekkoShop.scenario(), models + "," + fat).out())
+    assertThat(validate(PekkoShop.scenario(), models + "," + fat).code()).isZero();
+assertThat(validate(unisolated(), models + "," + fat).out())
         .containsIgnoringWhitespaces("have Pekko 1.1.5", "JUnit");
   }
 
@@ -143,7 +144,14 @@ class PekkoApplicationIT {
         .containsIgnoringWhitespaces("Maybe add --models");
   }
 
-  private static String with(String application) throws IOException {
+  @Test void allowedCallsKeepAllEntriesOfAClusterUnisolated() throws IOException {
+String late = "    - {name: late, model: pekko, config: {joins: shop, allow: [a.B.c], application: {main: com.example.Shop}}}\n  method:";
+
+assertThat(run(PekkoShop.scenario().replace("  method:", late))).matches(said -> said.code() == 0); }
+
+private static String unisolated() throws IOException { return PekkoShop.scenario().replace("application:", "isolated: false\n        application:"); }
+
+private static String with(String application) throws IOException {
     return PekkoShop.scenario()
         .replaceFirst(
             "(?s)application:.*?start]",

@@ -93,7 +93,8 @@ public final class StaticAddressHooks {
     if (slot == null) {
       return real;
     }
-    VarHandle direct = (VarHandle) Outside.get(() -> Internals.call(AS_DIRECT, real));
+    Statics.initialize(slot >>> StaticLayout.FIELD_BITS); // as Java 17 does; 25 waits for a use
+VarHandle direct = (VarHandle) Outside.get(() -> Internals.call(AS_DIRECT, real));
     Class<?> type = direct.getClass();
     while (type.getSuperclass() != VarHandle.class) {
       type = type.getSuperclass();
