@@ -404,7 +404,9 @@ final class Rules {
         noClasses()
             .that(
                 resideInAPackage("dev.cascade..")
-                    .and(resideOutsideOfPackages(ENGINE, NODES + ".jvm", NODES + ".adapter")))
+                    .and(
+                        resideOutsideOfPackages(
+                            ENGINE, NODES + ".jvm", NODES + ".adapter", NODES + ".tcp")))
             .should()
             .dependOnClassesThat(
                 resideInAnyPackage(

@@ -134,7 +134,7 @@ class PekkoApplicationIT {
     Files.writeString(fat.resolve("version.conf"), "pekko.version = \"1.1.5\"");
 
     assertThat(validate(PekkoShop.scenario(), models + "," + fat).code()).isZero();
-assertThat(validate(unisolated(), models + "," + fat).out())
+    assertThat(validate(unisolated(), models + "," + fat).out())
         .containsIgnoringWhitespaces("have Pekko 1.1.5", "JUnit");
   }
 
@@ -144,14 +144,43 @@ assertThat(validate(unisolated(), models + "," + fat).out())
         .containsIgnoringWhitespaces("Maybe add --models");
   }
 
-  @Test void allowedCallsKeepAllEntriesOfAClusterUnisolated() throws IOException {
-String late = "    - {name: late, model: pekko, config: {joins: shop, allow: [a.B.c], application: {main: com.example.Shop}}}\n  method:";
+  @Test
+  void allowedCallsKeepAllEntriesOfAClusterUnisolated() throws IOException {
+    String late =
+        "    - {name: late, model: pekko, config: {joins: shop, allow: [a.B.c], application: {main: com.example.Shop}}}\n  method:";
 
-assertThat(run(PekkoShop.scenario().replace("  method:", late))).matches(said -> said.code() == 0); }
+    assertThat(run(PekkoShop.scenario().replace("  method:", late)))
+        .matches(said -> said.code() == 0);
+  }
 
-private static String unisolated() throws IOException { return PekkoShop.scenario().replace("application:", "isolated: false\n        application:"); }
+  @ParameterizedTest
+  @CsvSource({"cores: 2, true", "isolated: true, false"})
+  void onlyANodeThatDemandsIsolationSeesNoRealFile(String key, boolean isSeen) throws IOException {
+    Cli.Said said =
+        run(
+            with("main: com.example.Shop, onStart: [com.example.Customers.read]")
+                .replace("application:", key + "\n        application:"));
 
-private static String with(String application) throws IOException {
+    assertThat(said.out() + said.err()).containsIgnoringWhitespaces("real file: " + isSeen);
+  }
+
+  @Test
+  void ownJarsAreCheckedToo() throws IOException {
+    String jvm = "jvm: {jars: [%s]}\n        application:".formatted(models);
+
+    assertThat(
+            validate(
+                    PekkoShop.scenario().replace("application:", jvm).replace(".start", ".strat"),
+                    models)
+                .out())
+        .containsIgnoringWhitespaces("Maybe \"start\"?");
+  }
+
+  private static String unisolated() throws IOException {
+    return PekkoShop.scenario().replace("application:", "isolated: false\n        application:");
+  }
+
+  private static String with(String application) throws IOException {
     return PekkoShop.scenario()
         .replaceFirst(
             "(?s)application:.*?start]",

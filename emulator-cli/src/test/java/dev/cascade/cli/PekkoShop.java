@@ -34,6 +34,10 @@ final class PekkoShop {
       package com.example;
       public class Customers {
         public static void start(dev.cascade.models.pekko.PekkoNode node) { node.system().tell("hello"); }
+        public static void read(dev.cascade.models.pekko.PekkoNode node) {
+          throw new IllegalStateException("real file: " + new java.io.File("pom.xml").isFile());
+        }
+
         public static void complain(dev.cascade.models.pekko.PekkoNode node) {
           throw new IllegalStateException(node.system().settings().config().getString("shop.sign"));
         }

@@ -93,9 +93,11 @@ final class ChangeWatch {
     }
   }
 
-  /** The emulation gives each node its own pools and random numbers. */
+  /** The emulation gives each node its own pools and secure random numbers. */
   private static boolean isPerNode(Object one) {
-    return (one instanceof Executor || one instanceof ThreadFactory || one instanceof Random)
+    return (one instanceof Executor
+            || one instanceof ThreadFactory
+            || (one instanceof Random && one.getClass() != Random.class))
         && !Origins.isUsers(one.getClass());
   }
 
@@ -106,7 +108,8 @@ final class ChangeWatch {
     } else if (one instanceof scala.concurrent.Future<?> future) {
       return !future.isCompleted();
     }
-    return one instanceof org.apache.pekko.actor.ActorRef
+    return type == Random.class // with a seed, real nodes would all draw the same
+        || one instanceof org.apache.pekko.actor.ActorRef
         || one instanceof org.apache.pekko.actor.typed.RecipientRef<?>
         || one instanceof org.apache.pekko.actor.ClassicActorSystemProvider
         || (MUTABLE.matcher(type.getName()).lookingAt()

@@ -150,6 +150,7 @@ public final class RedirectedCall {
 
   @Nullable Object inTurn(Object[] values) throws Throwable {
     if (!isAnswered()) {
+      QueueWorkers.noteUnanswered(this, values);
       return proceed(values);
     }
     return redirect.answer().to(this, values);

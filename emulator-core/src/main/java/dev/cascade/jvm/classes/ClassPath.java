@@ -102,10 +102,7 @@ public final class ClassPath {
   private ClassPath(List<Path> paths) {
     paths.forEach(this::add);
     stamps = stampsOfJars();
-    finder =
-        new URLClassLoader(
-            sources.values().stream().map(Source::url).toArray(URL[]::new),
-            ClassLoader.getPlatformClassLoader());
+    finder = new URLClassLoader(urls(), ClassLoader.getPlatformClassLoader());
   }
 
   /**
@@ -212,6 +209,10 @@ public final class ClassPath {
       }
     }
     return all;
+  }
+
+  public URL[] urls() {
+    return sources.values().stream().map(Source::url).toArray(URL[]::new);
   }
 
   List<Source> sources() {

@@ -94,7 +94,7 @@ public final class StaticAddressHooks {
       return real;
     }
     Statics.initialize(slot >>> StaticLayout.FIELD_BITS); // as Java 17 does; 25 waits for a use
-VarHandle direct = (VarHandle) Outside.get(() -> Internals.call(AS_DIRECT, real));
+    VarHandle direct = (VarHandle) Outside.get(() -> Internals.call(AS_DIRECT, real));
     Class<?> type = direct.getClass();
     while (type.getSuperclass() != VarHandle.class) {
       type = type.getSuperclass();

@@ -18,7 +18,9 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +40,16 @@ final class MountedFiles implements FileTree.Mounts {
           "/dev/stdout",
           "/dev/stderr");
 
+  /** The paths that describe the real machine, or that each host has itself. */
+  private static final Pattern OF_SYSTEM =
+      Pattern.compile(
+          "/(tmp|root)?|/(proc|sys|dev|usr|lib\\w*|run|var/(run|lib))(/.*)?|/etc(/[^/]*)?");
+
   private final Set<String> roots = new LinkedHashSet<>(DEVICES);
   private final GuestJvm jvm;
+
+  /** Whether other real files show too, as for a program of release 0.5. */
+  boolean showsRealFiles;
 
   MountedFiles(GuestJvm jvm, Collection<Path> classPath) {
     this.jvm = jvm;
@@ -49,6 +59,22 @@ final class MountedFiles implements FileTree.Mounts {
 
   @Override
   public boolean covers(String path) {
+    return isBelowRoot(path) || shownFile(path) != null;
+  }
+
+  /** A program works in the root folder, which stands for the real working directory. */
+  private @Nullable File shownFile(String path) {
+    if (!showsRealFiles || isBelowRoot(path) || OF_SYSTEM.matcher(path).matches()) {
+      return null;
+    }
+    File relative = new File("." + path);
+    return new File("." + path.replaceFirst("(?<=.)/.*", "")).exists()
+            && !path.matches("/(tmp|root)/.*")
+        ? relative
+        : new File(path).isFile() ? new File(path) : null;
+  }
+
+  private boolean isBelowRoot(String path) {
     for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {
       if (roots.contains(path.substring(0, end))) {
         return true;
@@ -62,7 +88,7 @@ final class MountedFiles implements FileTree.Mounts {
     if (DEVICES.contains(path)) {
       return new Device(path);
     }
-    File real = new File(path);
+    File real = Objects.requireNonNullElse(shownFile(path), new File(path));
     return real.isFile() || real.isDirectory() ? new RealFile(real) : null;
   }
 

@@ -62,6 +62,7 @@ public final class ProcessFiles implements FileTree.Host {
   private final LowLevel.Storage storage;
   private final DiskAccount account;
   private final Volume volume;
+  private final MountedFiles mounts;
   private final FileTree installer;
   private final Set<OpenFile> open = new LinkedHashSet<>();
   private final Alarm round;
@@ -82,7 +83,7 @@ public final class ProcessFiles implements FileTree.Host {
                   return new Volume(
                       START_NANOS + jvm.env().nowNanos(), jvm.env().random("folders").nextLong());
                 });
-    MountedFiles mounts = new MountedFiles(jvm, classPath);
+    this.mounts = new MountedFiles(jvm, classPath);
     this.tree = new FileTree(volume, this, mounts);
     this.installer = new FileTree(volume, INSTALLER, mounts);
     this.mappings = new Mappings(volume);
@@ -121,6 +122,11 @@ public final class ProcessFiles implements FileTree.Host {
               .formatted(path, failure.errno.text),
           failure);
     }
+  }
+
+  /** Lets the process read real files beside its own. */
+  public void showRealFiles() {
+    mounts.showsRealFiles = true;
   }
 
   /** Makes all files of the host safe at once, as the command {@code sync} after a set-up. */
@@ -163,6 +169,12 @@ public final class ProcessFiles implements FileTree.Host {
     try {
       advance();
       return call.apply(this);
+    } catch (Errno.Failure failure) {
+      if (failure.errno == Errno.EROFS && mounts.showsRealFiles) {
+        volume.refuse(
+            "The program writes to a path that exists on the real disk, which it may only read. Maybe isolated: true, which gives it an empty disk?");
+      }
+      throw failure;
     } catch (UncheckedIOException real) {
       volume.refuse(
           "A real file cannot be read (%s). Maybe a build has replaced it?"

@@ -187,6 +187,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
       }
     }
     life.ready();
+    adapter.serves();
     recovered(Phase.READY);
   }
 
@@ -311,8 +312,10 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
 
   /** The program stays down on purpose, so nothing waits for it. */
   private void retire() {
-    life.started(env.monotonicNanos());
-    life.ready();
+    if (life.wasReady() || adapter.staysDown()) {
+      life.started(env.monotonicNanos());
+      life.ready();
+    }
     adapter.retired();
     recovered(Phase.DONE);
   }
@@ -338,6 +341,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
 
   private void withdraw() {
     env.withdraw();
+    adapter.withdrawn();
     if (phase == Phase.READY) {
       env.publish(new Ready());
     }
@@ -377,6 +381,13 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
           exited(KILLED);
         });
     running.terminate();
+  }
+
+  @Override
+  public void gaveUp(String reason) {
+    if (phase != Phase.TERMINATING) {
+      down(reason);
+    }
   }
 
   private void down(String reason) {

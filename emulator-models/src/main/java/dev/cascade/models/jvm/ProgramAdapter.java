@@ -37,6 +37,9 @@ public interface ProgramAdapter {
 
     void printed(String line);
 
+    /** Notes that the program has stopped to serve, unless SIGTERM has asked for that. */
+    void gaveUp(String reason);
+
     /** Returns a failure that is no find, with the program's last lines. */
     RuntimeException refusal(String reason);
   }
@@ -59,6 +62,12 @@ public interface ProgramAdapter {
 
   /** See {@link GuestJvm.Observer#swallowed}. */
   default void swallowed(Throwable assertion) {}
+
+  /** The program has given its sign of readiness. */
+  default void serves() {}
+
+  /** A driver has taken back all states of the process. */
+  default void withdrawn() {}
 
   default boolean isReady() {
     return true;

@@ -1,7 +1,6 @@
 package dev.cascade.models.pekko;
 
 import dev.cascade.jvm.classes.ClassPath;
-import dev.cascade.jvm.os.JarContents;
 import dev.cascade.models.jvm.AdaptedProgram;
 import dev.cascade.models.jvm.JvmConfig;
 import dev.cascade.models.jvm.JvmConfigCopy;
@@ -9,7 +8,10 @@ import dev.cascade.models.jvm.JvmModel;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Surroundings;
 import dev.cascade.scenario.Settings;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.net.URLClassLoader;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -112,8 +114,7 @@ final class IsolatedNodes {
     ApplicationConfig application = Objects.requireNonNull(config.application());
     JvmConfig jvm = Objects.requireNonNullElse(config.jvm(), DEFAULTS);
     Map<String, String> properties =
-        new TreeMap<>(
-            isOfFile && jvm.properties().isEmpty() ? optionsOfCommand() : jvm.properties());
+        new TreeMap<>(areDemanded(config) ? jvm.properties() : optionsOfCommand());
     if (application.resource() != null) {
       properties.put("config.resource", application.resource());
     }
@@ -124,8 +125,7 @@ final class IsolatedNodes {
                 : classOf(Objects.requireNonNull(application.guardian())))
         .arguments(application.arguments())
         .properties(properties)
-        .environment(
-            isOfFile && jvm.environment().isEmpty() ? variablesOfCommand() : jvm.environment())
+        .environment(areDemanded(config) ? jvm.environment() : variablesOfCommand())
         .cores(config.cores())
         .restartAfter(config.restartAfter())
         .grace(config.grace())
@@ -144,7 +144,7 @@ final class IsolatedNodes {
 
   private static Map<String, String> variablesOfCommand() {
     Map<String, String> all = new TreeMap<>(System.getenv());
-    all.remove("TZ");
+    all.keySet().removeIf(name -> name.matches("TZ|CASCADE_.*|_|OLDPWD|SHLVL"));
     return all;
   }
 
@@ -163,7 +163,8 @@ final class IsolatedNodes {
   }
 
   String fingerprint(PekkoConfig config) {
-    return program().fingerprint(programOf(config));
+    JvmConfig jvm = programOf(config);
+    return program().fingerprint(jvm) + (jvm.properties() + " " + jvm.environment()).hashCode();
   }
 
   PekkoConfig withSharedClasses(PekkoConfig config) {
@@ -173,12 +174,9 @@ final class IsolatedNodes {
   }
 
   void check(String entry, PekkoConfig config, Surroundings others) {
-    ApplicationConfig application = Objects.requireNonNull(config.application());
     JvmConfig jvm = programOf(config);
     program().check(entry, jvm, others);
-    for (String line : application.overrides()) {
-      var unused = NamedApplication.at(line, () -> NamedApplication.parse(line));
-    }
+
     for (ClassPath path : program.pathsOf(jvm)) {
       if (!path.hasClass(PEKKO) && path.hasClass(jvm.main())) {
         others.problem(
@@ -188,15 +186,26 @@ final class IsolatedNodes {
       }
       Rewrites.misfit(NodeAdapter.HOOKS.unmatched(path::fileOf))
           .ifPresent(problem -> others.problem(entry, jvm.main(), problem));
-      for (String driver : application.onStart()) {
-        if (!driver.contains(".") || !path.hasClass(classOf(driver))) {
-          others.problem(
-              entry,
-              driver,
-              "The class of the driver (%s) is not in the jars. %s"
-                  .formatted(driver, JarContents.adviceFor(classOf(driver), path.paths())));
+    }
+  }
+
+  /** Finds the code and the configuration that a file names, in the jars of its nodes. */
+  Map<String, String> warningsOf(PekkoConfig config, ClassLoader models) {
+    ApplicationConfig application = Objects.requireNonNull(config.application());
+    JvmConfig jvm = programOf(config);
+    Map<String, String> warnings = new TreeMap<>();
+    if (isOfFile && jvm.jars().isEmpty()) {
+      warnings.putAll(new NamedApplication(application, models, jvm).warnings());
+    } else if (isOfFile) {
+      for (ClassPath path : program.pathsOf(jvm)) {
+        try (URLClassLoader jars =
+            new URLClassLoader(path.urls(), PekkoModel.class.getClassLoader())) {
+          warnings.putAll(new NamedApplication(application, jars, jvm).warnings());
+        } catch (IOException unclosed) {
+          throw new UncheckedIOException(unclosed);
         }
       }
     }
+    return warnings;
   }
 }

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValue;
+import dev.cascade.models.jvm.JvmConfig;
 import dev.cascade.node.Suggestion;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -48,8 +49,9 @@ final class NamedApplication {
   private final Application application;
   private final SortedMap<String, String> warnings = new TreeMap<>();
 
-  /** Throws a {@link MistakeException} for the first error. */
-  NamedApplication(ApplicationConfig config, ClassLoader loader, boolean isIsolated) {
+  /** Throws a {@link MistakeException} for the first error. Only isolated nodes have a JVM. */
+  NamedApplication(ApplicationConfig config, ClassLoader loader, @Nullable JvmConfig jvm) {
+    boolean isIsolated = jvm != null;
     String code =
         Objects.requireNonNull(config.guardian() != null ? config.guardian() : config.main());
     jars = at(code, () -> jarsOf(loader, isIsolated));
@@ -61,7 +63,7 @@ final class NamedApplication {
         config.onStart().stream().map(name -> at(name, () -> driver(name))).toList();
     ClassLoader plain =
         at(code, () -> isIsolated ? new NodeClassLoader(loader) : NodeClassLoader.over(loader));
-    application = new Application(main, drivers, at(code, () -> configured(config, plain)));
+    application = new Application(main, drivers, at(code, () -> configured(config, plain, jvm)));
   }
 
   Application application() {
@@ -73,7 +75,7 @@ final class NamedApplication {
     return warnings;
   }
 
-  static <T> T at(String where, Supplier<T> search) {
+  private static <T> T at(String where, Supplier<T> search) {
     try {
       return search.get();
     } catch (MistakeException placed) {
@@ -138,7 +140,8 @@ final class NamedApplication {
     }
   }
 
-  private ClassLoader configured(ApplicationConfig config, ClassLoader loader) {
+  private ClassLoader configured(
+      ApplicationConfig config, ClassLoader loader, @Nullable JvmConfig jvm) {
     String resource = config.resource();
     Config own =
         resource == null
@@ -154,7 +157,8 @@ final class NamedApplication {
     for (String line : config.overrides()) {
       overrides = at(line, () -> override(line)).withFallback(overrides);
     }
-    if (config.guardian() != null) { // a main class may add what is missing
+    // A main class may add what is missing, and so may the settings of a JVM.
+    if (config.guardian() != null && (jvm == null || jvm.relativeTo() == null)) {
       overrides.withFallback(ConfigFactory.systemProperties()).withFallback(all).resolve();
     }
     config.overrides().forEach(line -> warnOfTypos(line, all));
@@ -162,15 +166,7 @@ final class NamedApplication {
   }
 
   private Config override(String line) {
-    Config parsed = parse(line);
-    checkValues(parsed.root());
-    return parsed;
-  }
 
-  /**
-   * Reads an override, or throws an {@link IllegalArgumentException} or a {@link ConfigException}.
-   */
-  static Config parse(String line) {
     Config parsed =
         INCLUDE.matcher(line).find()
             ? null
@@ -181,6 +177,7 @@ final class NamedApplication {
           "The override (%s) can have no include, substitution or +=. Maybe put it into a resource?"
               .formatted(line));
     }
+    checkValues(parsed.root());
     return parsed;
   }
 

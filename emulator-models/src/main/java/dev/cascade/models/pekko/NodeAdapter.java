@@ -2,6 +2,7 @@ package dev.cascade.models.pekko;
 
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.jvm.classes.Adapter;
+import dev.cascade.jvm.disk.ProcessFiles;
 import dev.cascade.jvm.driver.ProgramException;
 import dev.cascade.jvm.hook.LibraryHooks;
 import dev.cascade.jvm.net.HostNetwork;
@@ -36,6 +37,9 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
           NodeMain.class,
           HOOKS);
 
+  /** Pekko's reasons for an end that is no failure of the node. */
+  private static final List<String> REMOVALS = List.of("ClusterDowning", "ClusterLeaving");
+
   private final ProgramAdapter.Host host;
   private final Env<Object> env;
   private final Deployment deployment;
@@ -44,7 +48,7 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
   private @Nullable NodeObserver observer;
   private boolean isFirstStart;
   private boolean hasSystem;
-  private boolean hasEnded;
+  private boolean isRemoved;
   private boolean isUp;
 
   NodeAdapter(ProgramAdapter.Host host, Deployment deployment) {
@@ -72,7 +76,7 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
     jvm = started;
     observer = new NodeObserver(env, deployment, this);
     hasSystem = false;
-    hasEnded = false;
+    isRemoved = false;
     isUp = false;
     ProgramLink link =
         new ProgramLink(
@@ -87,6 +91,9 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
             test);
     isFirstStart = false;
     started.add(link);
+    if (!IsolatedNodes.areDemanded(deployment.config())) {
+      started.part(ProcessFiles.class).showRealFiles();
+    }
     started.part(ProcessSockets.class).decodeWith(link.frames()::decoder);
     HostNetwork.countUnconfirmed(
         env, env.metrics().counter(NodeObserver.UNCONFIRMED, "node", env.host().name()));
@@ -110,6 +117,16 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
   }
 
   @Override
+  public void serves() {
+    Objects.requireNonNull(jvm).part(ProgramLink.class).tasks().release();
+  }
+
+  @Override
+  public void withdrawn() {
+    Objects.requireNonNull(observer).publishAgain();
+  }
+
+  @Override
   public boolean isReady() {
     return isUp;
   }
@@ -122,7 +139,7 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
     timers.cancelAll();
     Objects.requireNonNull(observer).exited();
     jvm = null;
-    return hasEnded || status == 0;
+    return isRemoved || status == 0;
   }
 
   @Override
@@ -145,7 +162,6 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
   @Override
   public void booted() {
     hasSystem = true;
-    isUp = false;
     host.booted();
   }
 
@@ -157,8 +173,14 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
 
   @Override
   public void exitCalled() {
-    hasEnded = true;
-    timers.after(0, host::terminate);
+    String reason = Objects.requireNonNull(observer).exitReason();
+    isRemoved = REMOVALS.contains(reason);
+    if (!isRemoved) {
+      host.gaveUp("Its ActorSystem has ended (%s).".formatted(reason));
+    }
+    if (!reason.equals("JvmExit")) {
+      timers.after(0, host::terminate);
+    }
   }
 
   @Override

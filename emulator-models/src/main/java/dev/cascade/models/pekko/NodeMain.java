@@ -36,22 +36,26 @@ final class NodeMain {
         ActorSystem.create((Behavior<?>) find(guardian).invoke(), link.spec().cluster());
       }
     } catch (Exception | LinkageError thrown) {
-      // A later failure may follow from a fault, and ends only this thread.
-      throw link.start().isFirst() && !hasSettled ? link.fail("The main thread", thrown) : thrown;
+      if (!hasSettled) { // after a restart it may follow from a fault
+        throw link.start().isFirst() ? link.fail("The main thread", thrown) : thrown;
+      }
+      link.reportAssertion(thrown);
+      link.events().logged("ERROR", "main", () -> "The main thread has failed.", thrown);
     }
   }
 
   private void startDrivers() {
     hasSettled = true;
     for (String driver : link.start().drivers()) {
-      link.execute(
-          () -> {
-            try {
-              find(driver, PekkoNode.class).invoke(PekkoNode.current());
-            } catch (Throwable thrown) {
-              throw link.fail("The driver", thrown);
-            }
-          });
+      link.tasks()
+          .hold(
+              () -> {
+                try {
+                  find(driver, PekkoNode.class).invoke(PekkoNode.current());
+                } catch (Throwable thrown) {
+                  throw link.fail("The driver", thrown);
+                }
+              });
     }
   }
 

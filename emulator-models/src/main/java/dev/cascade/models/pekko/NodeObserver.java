@@ -100,6 +100,7 @@ final class NodeObserver implements NodeEvents {
   private final SortedSet<Peer> unreachable = new TreeSet<>();
   private LiveInstances instances;
   private @Nullable Joining joining;
+  private @Nullable Object view;
   private String exitReason = "Exit";
 
   NodeObserver(Env<Object> env, Deployment deployment, Lifecycle lifecycle) {
@@ -125,7 +126,7 @@ final class NodeObserver implements NodeEvents {
 
   @Override
   public void hasNoCluster() {
-    env.publish(MembershipView.Outsider.INSTANCE);
+    show(MembershipView.Outsider.INSTANCE);
     lifecycle.ready();
   }
 
@@ -196,6 +197,24 @@ final class NodeObserver implements NodeEvents {
     }
   }
 
+  private void show(Object next) {
+    view = next;
+    env.publish(next);
+  }
+
+  void publishAgain() {
+    if (view != null) {
+      env.publish(view);
+    }
+    if (!instances.all().isEmpty()) {
+      env.publish(instances);
+    }
+  }
+
+  String exitReason() {
+    return exitReason;
+  }
+
   private void publishView() {
     SortedMap<String, String> byHost = new TreeMap<>();
     members.forEach(
@@ -206,7 +225,7 @@ final class NodeObserver implements NodeEvents {
             members.entrySet().stream()
                 .filter(one -> one.getValue().equals(UP) && !unreachable.contains(one.getKey()))
                 .count());
-    env.publish(
+    show(
         new MembershipView(
             deployment.cluster(),
             env.host().name(),
@@ -235,9 +254,9 @@ final class NodeObserver implements NodeEvents {
   }
 
   @Override
-  public void failed(String path, String exception, Throwable cause) {
+  public void failed(String path, String exception, Throwable cause, boolean isGuardian) {
     env.event("actor-failed", "path", path, "exception", exception);
-    if (path.equals("/user")) { // restarts would hide that the application never runs
+    if (isGuardian) { // restarts would hide that the application never runs
       lifecycle.fail(
           new IllegalStateException(
               "The guardian has failed, which ends its ActorSystem: " + cause, cause));

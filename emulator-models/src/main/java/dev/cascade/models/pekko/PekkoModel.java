@@ -41,7 +41,7 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
 
   /** Bounded by the variants of a scenario that one command reads. */
-  private final Map<List<Object>, NamedApplication> named = new LinkedHashMap<>();
+  private final Map<ApplicationConfig, NamedApplication> named = new LinkedHashMap<>();
 
   /** The model of scenario files. */
   public PekkoModel() {
@@ -125,9 +125,7 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
             boot.start(
                 placement.entry(),
                 NodeProcess.spec(
-                    deployment,
-                    given != null ? given : named(config, false).application(),
-                    questions)));
+                    deployment, given != null ? given : named(config).application(), questions)));
     placement.replicas(TEMPLATE);
   }
 
@@ -156,11 +154,10 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
     return runsProgram(config) ? isolated.withSharedClasses(config) : config;
   }
 
-  private synchronized NamedApplication named(PekkoConfig config, boolean isIsolated) {
-    ApplicationConfig application = Objects.requireNonNull(config.application());
+  private synchronized NamedApplication named(PekkoConfig config) {
     return named.computeIfAbsent(
-        List.of(application, isIsolated),
-        any -> new NamedApplication(application, loader, isIsolated));
+        Objects.requireNonNull(config.application()),
+        application -> new NamedApplication(application, loader, null));
   }
 
   private void checkApplication(String entry, PekkoConfig config, Surroundings others) {
@@ -174,12 +171,8 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
     }
     try {
       boolean isIsolated = IsolatedNodes.areWanted(config, others);
-      // With that key a node has other jars, properties or variables than this JVM.
-      if (config.jvm() == null) {
-        named(config, isIsolated)
-            .warnings()
-            .forEach((where, text) -> others.warning(entry, where, text));
-      }
+      (isIsolated ? isolated.warningsOf(config, loader) : named(config).warnings())
+          .forEach((where, text) -> others.warning(entry, where, text));
       if (isIsolated) {
         isolated.check(entry, config, others);
       }

@@ -1,5 +1,6 @@
 package dev.cascade.models.pekko;
 
+import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -26,11 +27,16 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** An application without a cluster, whose driver calls the method that its argument names. */
-@SuppressWarnings("FutureReturnValueIgnored") // as users do
+@SuppressWarnings({
+  "FutureReturnValueIgnored",
+  "SystemExitOutsideMain",
+  "DoNotCallSuggester"
+}) // as users do
 public final class Idioms {
   private static final long LOADED_MILLIS = System.currentTimeMillis();
   private static final ExecutorService POOL = Executors.newFixedThreadPool(2);
   private static int starts;
+  private static boolean isPrepared;
   private static String chosen = "";
 
   enum Color {
@@ -41,10 +47,22 @@ public final class Idioms {
 
   private Idioms() {}
 
-  public static void main(String[] arguments) {
+  public static void main(String[] arguments) throws InterruptedException {
     starts++;
     chosen = arguments[0];
-    if (chosen.equals("brokenMain")) {
+    if (chosen.equals("exitsAtOnce")) {
+      System.exit(2);
+    } else if (chosen.equals("systemName")) {
+      ActorSystem<Void> early =
+          ActorSystem.create(
+              Behaviors.empty(),
+              "early",
+              ConfigFactory.parseString("pekko.actor.provider = local"));
+      Thread.sleep(500);
+      early.terminate();
+      early.getWhenTerminated().toCompletableFuture().join();
+      ActorSystem.create(Behaviors.empty(), "own", TestCluster.config(""));
+    } else if (chosen.equals("brokenMain")) {
       throw new IllegalStateException("no licence");
     } else if (!chosen.equals("noSystem")) {
       ActorSystem.create(
@@ -54,6 +72,12 @@ public final class Idioms {
               }),
           "idioms",
           TestCluster.config("pekko.actor.provider = local"));
+    }
+    if (chosen.equals("isPrepared")) {
+      Thread.sleep(2_000);
+      isPrepared = true;
+      System.out.println("prepared");
+      throw new IllegalStateException("too late to matter");
     }
   }
 
@@ -161,6 +185,22 @@ public final class Idioms {
       outcomes.add(arrived.get() == round);
     }
     return outcomes;
+  }
+
+  static Object systemName() {
+    return PekkoNode.current().system().name();
+  }
+
+  static Object isPrepared() {
+    return isPrepared;
+  }
+
+  static void exits() {
+    System.exit(1);
+  }
+
+  static void endsItsSystem() {
+    PekkoNode.current().system().terminate();
   }
 
   static void logs() {

@@ -18,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,8 +30,18 @@ class IsolatedNodeScenarioTest {
   private final List<String> results = new ArrayList<>();
 
   private PekkoNodes nodes(String idiom) {
+    return nodes(idiom, UnaryOperator.identity());
+  }
+
+  private static RunResult checked(PekkoNodes nodes) {
+    return Emulation.of(scenario(30, nodes))
+        .with(ScenarioPatch.EMPTY.set("survives", Map.of("draw", false)))
+        .run();
+  }
+
+  private PekkoNodes nodes(String idiom, UnaryOperator<JvmProgram> more) {
     return PekkoNodes.of(
-            JvmProgram.of("node", 2)
+            more.apply(JvmProgram.of("node", 2))
                 .main(Idioms.class, idiom)
                 .classes(JvmConfig.Classes.SHARED)
                 .logging(
@@ -102,16 +114,47 @@ class IsolatedNodeScenarioTest {
 
   @Test
   void crashOfPekkosOwnActorIsReported() {
-    RunResult run =
-        Emulation.of(scenario(10, nodes("crashesPekko")))
-            .with(ScenarioPatch.EMPTY.set("survives", Map.of("draw", false)))
-            .run();
+    RunResult run = checked(nodes("crashesPekko"));
 
     assertThat(run.findings().checks().usage())
         .filteredOn(one -> one.topic() == Usage.Topic.DOUBT)
         .singleElement()
         .asString()
         .contains("Pekko's own actor TcpManager", "ActorKilledException");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exits, exited with status 1", "endsItsSystem, ActorSystem has ended"})
+  void nodeThatKeepsEndingHasNotRecovered(String idiom, String words) {
+    assertThat(checked(nodes(idiom)).end().failure().message())
+        .contains("does not come back", words);
+  }
+
+  @Test
+  void nodeWithoutRestartsMustStillStart() {
+    assertThat(checked(nodes("exitsAtOnce").withoutRestarts()).end().failure().message())
+        .contains("never starts");
+  }
+
+  @Test
+  void driverWaitsForTheSignAndALateFailureEndsOnlyMain() {
+    assertThat(
+            checked(nodes("isPrepared", program -> program.waitingForLine("prepared")))
+                .end()
+                .failure())
+        .isNull();
+    assertThat(results).containsExactly("true", "true");
+  }
+
+  @Test
+  @Tag("incident")
+  void localSystemMayPrecedeTheConfiguredOne() {
+    run(
+        scenario(
+            4,
+            nodes("systemName", program -> program.property("pekko.actor.provider", "cluster"))));
+
+    assertThat(results).containsExactly("own", "own");
   }
 
   @Test

@@ -15,6 +15,7 @@ import dev.cascade.testkit.EmulationAssertions;
 import dev.cascade.testkit.FaultSearchAssert;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ class StaticFieldsScenarioTest {
     static final Map<String, Integer> PRICES = new TreeMap<>(Map.of("tea", 3));
     static final List<List<String>> NESTED = List.of(new ArrayList<>());
     static final int[] CELL = {0};
+    static final Random DICE = new Random(7);
     static boolean isOpen;
   }
 
@@ -75,7 +77,7 @@ class StaticFieldsScenarioTest {
             Map.of(),
             Pattern.compile("a"),
             new int[] {2, 3},
-            new Random(),
+            new SecureRandom(),
             scala.Option.apply(1).toList());
     static final Map<String, Size> TABLE = new TreeMap<>();
     static int limit;
@@ -127,7 +129,7 @@ class StaticFieldsScenarioTest {
               State.PRICES.put("tea", 4);
               State.NESTED.get(0).clear();
               State.CELL[0] = 1;
-              State.IDS.set(1);
+              State.IDS.set(State.DICE.nextInt());
               Till.INSTANCE.sales = Math.max(1, Till.INSTANCE.sales);
               if (!State.isOpen) {
                 State.isOpen = true;
@@ -142,7 +144,7 @@ class StaticFieldsScenarioTest {
             printed ->
                 assertThat(printed)
                     .contains(
-                        ": Base.IDS, State.CELL, State.NESTED, State.PRICES, State.STOCK, State.isOpen, Till.INSTANCE. ",
+                        ": Base.IDS, State.CELL, State.DICE, State.NESTED, State.PRICES, State.STOCK, State.isOpen, Till.INSTANCE. ",
                         "name the application by its class"));
   }
 

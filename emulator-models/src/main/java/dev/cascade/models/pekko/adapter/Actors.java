@@ -125,7 +125,10 @@ public final class Actors {
       Throwable cause = unwrapped(failed.cause());
       link.events()
           .failed(
-              failed.child().path().toStringWithoutAddress(), cause.getClass().getName(), cause);
+              failed.child().path().toStringWithoutAddress(),
+              cause.getClass().getName(),
+              cause,
+              node.isGuardian(failed.child()));
       String own = ActorNames.ofPekkos(failed.child());
       if (own != null
           && !(cause instanceof DeathPactException)) { // with which a connection follows its user

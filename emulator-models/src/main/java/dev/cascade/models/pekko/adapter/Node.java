@@ -6,6 +6,7 @@ import dev.cascade.models.pekko.link.NodeLink;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.DeadLetter;
 import org.apache.pekko.actor.Dropped;
@@ -16,6 +17,9 @@ import scala.runtime.BoxedUnit;
 
 /** One life of a node, with its ActorSystem. */
 public final class Node {
+  /** The time for which a local system may precede the configured one with remoting; a guess. */
+  private static final long PRELUDE_NANOS = 10_000_000_000L;
+
   /** Set only in an isolated node, which has this field to itself. */
   private static @Nullable Node isolated;
 
@@ -33,6 +37,7 @@ public final class Node {
 
   private @Nullable ExtendedActorSystem system;
   private Runnable whenBooted = () -> {};
+  private boolean isBooted;
   private boolean shutsDownByHook;
   private int seedNodes;
   private int numbers;
@@ -128,7 +133,13 @@ public final class Node {
           "The node creates a second ActorSystem%s. Start one in each node."
               .formatted(link.isIsolated() ? " with remoting" : link.place()));
     }
-    if (system == null || isRemote(created)) {
+    if (isBooted && isRemote(created)) {
+      throw link.refuse(
+          "The node creates an ActorSystem with remoting, but has taken an earlier local one for its own. Maybe set pekko.actor.provider in application.conf? A node then waits 10 s for that system.");
+    }
+    if (system == null
+        || isRemote(created)
+        || (!isBooted && system.whenTerminated().isCompleted())) {
       system = created;
     }
     subscribe(created, Dropped.class, event -> link.events().dropped());
@@ -142,23 +153,34 @@ public final class Node {
     return !(one.provider() instanceof org.apache.pekko.actor.LocalActorRefProvider);
   }
 
+  @SuppressWarnings("ReferenceEquality") // the guardians of two systems with one name are equal
+  boolean isGuardian(ActorRef actor) {
+    return system != null && actor == system.guardian();
+  }
+
   void started(ExtendedActorSystem created) {
-    if (!created.equals(system)) {
+    if (link.isIsolated() && !isRemote(created) && NodeSettings.expectsRemoting()) {
+      link.after(PRELUDE_NANOS, () -> boot(created));
+    } else {
+      boot(created);
+    }
+  }
+
+  private void boot(ExtendedActorSystem created) {
+    if (!created.equals(system) || created.whenTerminated().isCompleted()) {
       return;
     }
+    isBooted = true;
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(created);
     created.registerOnTermination(
         (Runnable)
-            () -> {
-              if (created.equals(system)) {
+            () ->
                 link.events()
                     .ended(
                         shutdown
                             .getShutdownReason()
                             .map(reason -> reason.getClass().getSimpleName().replace("Reason$", ""))
-                            .orElse("Exit"));
-              }
-            });
+                            .orElse("Exit")));
     link.events().booted();
     if (created.settings().HasCluster()) {
       Membership.offer(this, seedNodes);
@@ -166,7 +188,6 @@ public final class Node {
       link.events().hasNoCluster();
     }
     whenBooted.run();
-    whenBooted = () -> {};
   }
 
   /** Subscribes without an actor, so that watching takes no step and no thread. */

@@ -1,10 +1,12 @@
 package dev.cascade.models.pekko.adapter;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import dev.cascade.models.pekko.link.NodeLink;
+import java.util.Locale;
 
 /** The keys of the user's configuration that Cascade replaces. */
 final class NodeSettings {
@@ -30,6 +32,18 @@ final class NodeSettings {
   private static final String ARTERY = "pekko.remote.artery.enabled";
 
   private NodeSettings() {}
+
+  /** Whether the default configuration, which a local system has not taken, has remoting. */
+  static boolean expectsRemoting() {
+    try {
+      return !ConfigFactory.load()
+          .getString("pekko.actor.provider")
+          .toLowerCase(Locale.ROOT)
+          .contains("local");
+    } catch (ConfigException incomplete) {
+      return false;
+    }
+  }
 
   static Config adapt(Config user, NodeLink link) {
     if (user.hasPath(ARTERY) && !user.getBoolean(ARTERY)) {

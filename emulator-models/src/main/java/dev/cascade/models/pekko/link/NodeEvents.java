@@ -51,7 +51,7 @@ public interface NodeEvents {
   Limits limitsOf(String path);
 
   /** An actor has thrown an exception to its parent. */
-  void failed(String path, String exception, Throwable cause);
+  void failed(String path, String exception, Throwable cause, boolean isGuardian);
 
   /** That actor was one of Pekko's own. */
   void pekkoFailed(String actor, String exception);

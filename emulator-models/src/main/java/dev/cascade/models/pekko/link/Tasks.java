@@ -2,7 +2,11 @@ package dev.cascade.models.pekko.link;
 
 import dev.cascade.jvm.process.GuestThread;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The work that the engine and drivers have for an isolated node, and the threads that wait for it.
@@ -12,7 +16,24 @@ public final class Tasks {
   private final Deque<Runnable> due = new ArrayDeque<>();
   private final Deque<GuestThread> idle = new ArrayDeque<>();
 
+  /** The tasks that wait for the node's sign of readiness; null after that. */
+  private @Nullable List<Runnable> held = new ArrayList<>();
+
   Tasks() {}
+
+  /** Adds one that does not begin before {@link #release}. */
+  public void hold(Runnable task) {
+    if (held == null) {
+      add(task);
+    } else {
+      held.add(task);
+    }
+  }
+
+  public void release() {
+    Objects.requireNonNull(held).forEach(this::add);
+    held = null;
+  }
 
   /** The engine may call it too. */
   void add(Runnable task) {
