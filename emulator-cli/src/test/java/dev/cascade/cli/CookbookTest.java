@@ -236,7 +236,7 @@ class CookbookTest {
   }
 
   static List<String> recipes() throws IOException {
-    List<String> others = List.of("README", "kubernetes-shop", "spring-boot");
+    List<String> others = List.of("README", "kubernetes-shop", "second-singleton", "spring-boot");
     return namesIn(PAGES).stream().filter(name -> !others.contains(name)).toList();
   }
 

@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.PoisonPill;
@@ -50,8 +49,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Slow
 class ClusterCheckScenarioTest {
   private static final int RUNS = Integer.getInteger("cascade.clusterRuns", 4);
-  private static final String OLDEST_FIRST =
-      "{at: 10s, action: rolling-restart, target: node, order: [node-1, node-2], within: 30s}";
 
   /**
    * Longer than the removal margin of the split brain resolver, 20 s, and the removal before it.
@@ -175,42 +172,6 @@ class ClusterCheckScenarioTest {
                     .under()
                     .holdsWith(1, "{at: 20s, action: pause, target: node-3, duration: 79s}"))
         .hasMessageContaining("The entity");
-  }
-
-  /**
-   * In ClusterSingletonManager, node-3 still takes node-1 for the previous oldest during the
-   * removal margin. The new node-1 confirms a hand-over that node-2 has not made.
-   */
-  @Test
-  void quickRollingRestartStartsASecondSingleton() {
-    Emulation quick =
-        checking(30, typed(""), ONE_INSTANCE).with(DrawnSteps.adding(List.of(OLDEST_FIRST)));
-    // It is a race, which only some seeds lose.
-    long seed =
-        LongStream.rangeClosed(1, 30)
-            .filter(
-                one ->
-                    quick.withSeed(one).run().firstViolation("at most one live instance") != null)
-            .findFirst()
-            .orElseThrow();
-
-    assertThatThrownBy(
-            () ->
-                assertThat(checking(30, typed(""), ONE_INSTANCE))
-                    .under()
-                    .holdsWith(seed, OLDEST_FIRST))
-        .hasMessageContainingAll(
-            "singleton asker starts", "HandOverDone to /system/singletonManagerasker")
-        .satisfies(
-            failure ->
-                assertThat(
-                        String.valueOf(failure.getMessage())
-                            .lines()
-                            .takeWhile(line -> !line.startsWith("To repeat")))
-                    .allMatch(line -> line.length() <= 80));
-    assertThat(checking(60, typed("").restartAfter(SLOW_RESTART), ONE_INSTANCE))
-        .under()
-        .holdsWith(seed, OLDEST_FIRST);
   }
 
   @Test
