@@ -68,6 +68,7 @@ public class Dialogue {
           return switch (words[0]) {
             case "@status" -> "" + ((org.postgresql.jdbc.PgConnection) session).getTransactionState();
             case "@driver" -> session.getMetaData().getDriverVersion();
+            case "@type" -> typeOf(session.getMetaData(), words[1]);
             case "@catalog" -> catalog(session.getMetaData(), words[1]);
             case "@batch" -> batch(session, words[1]);
             case "@types" -> types(session);
@@ -145,5 +146,16 @@ public class Dialogue {
       rows.add(String.join(" ", row));
     }
     return rows.toString();
+  }
+
+  private static String typeOf(DatabaseMetaData database, String name) throws SQLException {
+    try (ResultSet types = database.getTypeInfo()) {
+      while (types.next()) {
+        if (types.getString("TYPE_NAME").equals(name)) {
+          return types.getString("DATA_TYPE");
+        }
+      }
+    }
+    return "none";
   }
 }

@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,6 +42,14 @@ public final class SqlSetUp {
         Stream.of(PgType.values())
             .flatMap(type -> type.names.stream().map(name -> "('" + name + "'," + type.oid + ")"))
             .collect(Collectors.joining(",", "insert into compat.types values ", "")));
+    statement.execute(
+        Stream.of(PgType.values())
+            .map(type -> "('" + type.name().toLowerCase(Locale.ROOT) + "'," + type.oid + ")")
+            .collect(
+                Collectors.joining(
+                    ",",
+                    "create table compat.type_names (typname varchar, oid int) as values ",
+                    "")));
     for (String name :
         Stream.of(Functions.class.getMethods())
             .filter(method -> Modifier.isStatic(method.getModifiers()))
