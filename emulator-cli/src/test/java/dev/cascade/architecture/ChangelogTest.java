@@ -36,10 +36,7 @@ class ChangelogTest {
           "invariants and `ever` see a state",
           "a message that a Pekko node cannot serialize",
           "`ONE_INSTANCE` covers",
-          // real programs, which have no defaults to restore
-          "each Pekko node of a scenario file",
-          "in a search, timers and packets",
-          "a Pekko node's pools and waits",
+
           // fewer faults
           "for `atOnce`, a Pekko node",
           "Netty's native transports",

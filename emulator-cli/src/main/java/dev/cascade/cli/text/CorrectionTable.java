@@ -660,6 +660,21 @@ public final class CorrectionTable {
               "TCP of Pekko nodes",
               "Pekko's own actors run a node's TCP.",
               run -> run.entries("pekko").noSetting()),
+          new Row(
+              FIFTH,
+              "each Pekko node of a scenario file",
+              "Each Pekko node has its own static fields.",
+              run -> run.entries("pekko").noSetting()),
+          new Row(
+              FIFTH,
+              "in a search, timers and packets",
+              "Timers and packets can overtake a node's local messages.",
+              run -> run.entries("pekko").noSetting()),
+          new Row(
+              FIFTH,
+              "a Pekko node's pools and waits",
+              "A node's pools keep the JDK's order of tasks.",
+              run -> run.entries("pekko").noSetting()),
 
           // ---- after 0.5: Kafka's clients
           new Row(

@@ -47,6 +47,12 @@ final class Selection {
   /** Fewer messages than this, of one type on one link, are no routine. */
   private static final int ROUTINE_MIN = 3;
 
+  /**
+   * A rare message this close to the violation is drawn, whatever its role; a guess at a few round
+   * trips.
+   */
+  private static final long JUST_BEFORE_NANOS = 20_000_000;
+
   private final Tape tape;
 
   /** Whether captions say what is routine, so that it need not be guessed from counts. */
@@ -204,7 +210,8 @@ final class Selection {
     if (route.loss() != null) {
       return Interest.LOST;
     }
-    if (group.get(0).role() == Caption.Role.ROUTINE) {
+    if (group.get(0).role() == Caption.Role.ROUTINE
+        && causes.timeNanos() - group.get(0).sentNanos() > JUST_BEFORE_NANOS) {
       return Interest.ROUTINE;
     }
     if (counts.getOrDefault(route, 0) < ROUTINE_MIN) {

@@ -298,7 +298,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
 
   private void recovered(Phase next) {
     phase = next;
-    env.publish(new Ready());
+    publishReady();
     passOrderOn();
   }
 
@@ -343,6 +343,13 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     env.withdraw();
     adapter.withdrawn();
     if (phase == Phase.READY) {
+      publishReady();
+    }
+  }
+
+  /** An adapter's model has its own states for that. */
+  private void publishReady() {
+    if (adapter.classes() == null) {
       env.publish(new Ready());
     }
   }

@@ -114,7 +114,7 @@ public final class Node {
   /** Returns the logger of SLF4J that takes the place of one. */
   public Object loggerFor(Object logger) {
     return loggers.computeIfAbsent(
-        NodeLogger.nameOf(logger), name -> NodeLogger.create(this, name));
+        NodeLogger.nameOf(logger), name -> NodeLogger.create(this, logger));
   }
 
   Config configure(Config user) {

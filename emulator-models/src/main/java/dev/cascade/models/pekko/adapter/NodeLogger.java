@@ -11,24 +11,26 @@ import org.slf4j.Logger;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Takes the lines of SLF4J 1.7 or 2. Only {@code pekko.loglevel} decides which levels are enabled,
- * so what is printed, and the logging library, cannot change a run.
+ * Takes the lines of SLF4J 1.7 or 2. The level that is printed enables none, so it cannot change a
+ * run.
  */
-record NodeLogger(Node node, String name) implements InvocationHandler {
+record NodeLogger(Node node, Logger original) implements InvocationHandler {
   static String nameOf(Object logger) {
     return ((Logger) logger).getName();
   }
 
-  static Object create(Node node, String name) {
+  static Object create(Node node, Object original) {
     return Proxy.newProxyInstance(
-        Logger.class.getClassLoader(), new Class<?>[] {Logger.class}, new NodeLogger(node, name));
+        Logger.class.getClassLoader(),
+        new Class<?>[] {Logger.class},
+        new NodeLogger(node, (Logger) original));
   }
 
   @Override
   public @Nullable Object invoke(Object proxy, Method method, Object[] values) throws Throwable {
     String called = method.getName();
     return switch (called) {
-      case "getName" -> name;
+      case "getName" -> original.getName();
       case "isTraceEnabled" -> false;
       case "isDebugEnabled" -> isDebugging();
       case "isInfoEnabled", "isWarnEnabled", "isErrorEnabled" -> true;
@@ -46,8 +48,14 @@ record NodeLogger(Node node, String name) implements InvocationHandler {
     };
   }
 
+  /**
+   * Applications often leave the choice to their logging library; an unisolated node has the
+   * test's.
+   */
   private boolean isDebugging() {
-    return node.hasSystem() && node.system().eventStream().logLevel() >= Logging.DebugLevel();
+    return node.hasSystem()
+        && node.system().eventStream().logLevel() >= Logging.DebugLevel()
+        && (!node.link().isIsolated() || original.isDebugEnabled());
   }
 
   private void log(Method method, Object[] values) {
@@ -60,7 +68,7 @@ record NodeLogger(Node node, String name) implements InvocationHandler {
         .events()
         .logged(
             method.getName().toUpperCase(Locale.ROOT),
-            name,
+            original.getName(),
             () ->
                 String.valueOf(
                     MessageFormatter.arrayFormat((String) values[at], arguments).getMessage()),
