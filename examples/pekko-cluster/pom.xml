@@ -89,6 +89,10 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
+        <configuration>
+          <!-- For a few runs, the optimizing compiler costs more than it gains. -->
+          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:+UseParallelGC</argLine>
+        </configuration>
       </plugin>
     </plugins>
   </build>

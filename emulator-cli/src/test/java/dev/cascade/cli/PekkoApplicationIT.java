@@ -89,7 +89,9 @@ class PekkoApplicationIT {
     Cli.Said said = run(PekkoShop.scenario().replace("within: 10s", "within: 2s"), "-o", "json");
 
     assertThat(said.code()).as(said.out() + said.err()).isEqualTo(1);
-    assertThat(said.out()).doesNotContain("correctedDefaults");
+    assertThat(said.out())
+        .contains("written for release 0.5")
+        .doesNotContainPattern("written for release 0\\.[1-4]");
   }
 
   @Tag("long")

@@ -63,6 +63,8 @@ public final class Socket {
   /** The first bytes of an HTTP/2 client, also after an upgrade (RFC 9113, 3.4). */
   private static final String HTTP2_PREFACE = "PRI * ";
 
+  private static final int HTTP2_PREFACE_BYTES = 24;
+
   /** The reasons for which a connection breaks. */
   public enum Failure {
     REFUSED("Connection refused"),
@@ -177,7 +179,11 @@ public final class Socket {
     }
     boolean isCut = length > MSS_BYTES || (length > 1 && random.chance(CUT_RATIO));
     int from = isCut ? random.nextInt(1, Math.min(length, SEGMENT_BYTES_MAX)) : 0;
-    if (isCut) {
+    // Servers choose their protocol by the first read, and no network cuts so early.
+    if (from < HTTP2_PREFACE_BYTES && bytes.startsWith(HTTP2_PREFACE)) {
+      from = 0;
+    }
+    if (from > 0) {
       write(Part.PIECE, bytes.substring(0, from), labels.of(from, false));
     }
     for (; from < length; from += SEGMENT_BYTES_MAX) {

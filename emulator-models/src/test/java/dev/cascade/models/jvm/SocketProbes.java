@@ -22,6 +22,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -103,6 +104,18 @@ final class SocketProbes {
           failure(pair::writeForever),
           pair.client.getLocalSocketAddress().equals(pair.server.getRemoteSocketAddress()));
     }
+  }
+
+  public static Object http2PrefaceComesInOneRead() throws Exception {
+    byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+    int least = preface.length;
+    for (int i = 0; i < 50; i++) {
+      try (Pair pair = Pair.of(new Socket())) {
+        pair.client.getOutputStream().write(preface);
+        least = Math.min(least, pair.server.getInputStream().read(new byte[100]));
+      }
+    }
+    return least;
   }
 
   static String rebind(SocketAddress address, boolean reuses) throws IOException {

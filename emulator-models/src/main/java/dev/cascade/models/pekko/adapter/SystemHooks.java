@@ -12,6 +12,7 @@ import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.Dropped;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.dispatch.Envelope;
+import org.apache.pekko.event.DummyClassForStringSources;
 import org.apache.pekko.event.Logging;
 
 /** The hooks in Pekko that all nodes need. They change nothing for any other ActorSystem. */
@@ -116,7 +117,10 @@ public final class SystemHooks {
       return;
     }
     NodeEvents events = Node.current().link().events();
-    String logger = event.logClass().getName();
+    String logger =
+        event.logClass() == DummyClassForStringSources.class
+            ? event.logSource().split("\\(", 2)[0]
+            : event.logClass().getName();
     Throwable cause =
         event instanceof Logging.LogEventWithCause failed
                 && !Logging.noCause().equals(failed.cause())
