@@ -662,18 +662,18 @@ public final class CorrectionTable {
               run -> run.entries("pekko").noSetting()),
           new Row(
               FIFTH,
-              "each Pekko node of a scenario file",
-              "Each Pekko node has its own static fields.",
+              "static fields of Pekko nodes",
+              "Each Pekko node of a scenario file has its own static fields and libraries.",
               run -> run.entries("pekko").noSetting()),
           new Row(
               FIFTH,
-              "in a search, timers and packets",
-              "Timers and packets can overtake a node's local messages.",
+              "order in Pekko nodes",
+              "In a search, timers and packets can overtake a Pekko node's local messages.",
               run -> run.entries("pekko").noSetting()),
           new Row(
               FIFTH,
-              "a Pekko node's pools and waits",
-              "A node's pools keep the JDK's order of tasks.",
+              "pools of Pekko nodes",
+              "A Pekko node's pools and waits follow the JDK, fail the run, or give a warning.",
               run -> run.entries("pekko").noSetting()),
 
           // ---- after 0.5: Kafka's clients

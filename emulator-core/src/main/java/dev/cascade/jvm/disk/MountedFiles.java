@@ -68,10 +68,11 @@ final class MountedFiles implements FileTree.Mounts {
       return null;
     }
     File relative = new File("." + path);
-    return new File("." + path.replaceFirst("(?<=.)/.*", "")).exists()
-            && !path.matches("/(tmp|root)/.*")
-        ? relative
-        : new File(path).isFile() ? new File(path) : null;
+    if (!relative.exists() && new File(path).isFile()) {
+      return new File(path);
+    }
+    String top = path.replaceFirst("(?<=.)/.*", "");
+    return !OF_SYSTEM.matcher(top).matches() && new File("." + top).exists() ? relative : null;
   }
 
   private boolean isBelowRoot(String path) {

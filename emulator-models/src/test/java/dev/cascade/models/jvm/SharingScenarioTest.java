@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.testkit.Counterexample;
 import dev.cascade.testkit.EmulationAssertions;
 import dev.cascade.testkit.FaultSearchAssert;
+import java.lang.invoke.ConstantBootstraps;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -47,6 +48,13 @@ class SharingScenarioTest {
 
     static void leaky() throws InterruptedException {
       Driver.publish(new Seen(isShared()));
+    }
+
+    static void constantHandle() throws Exception {
+      var unused =
+          ConstantBootstraps.staticFieldVarHandle(
+              MethodHandles.lookup(), "counter", VarHandle.class, Uninitialized.class, int.class);
+      handle();
     }
 
     static void handle() throws Exception {
@@ -184,8 +192,14 @@ class SharingScenarioTest {
 
   @Test
   void refusalOfSharedClassesLeadsToFreshOnes() {
-    assertThat(Programs.failureOf(() -> search(app("handle"), true).failsIn(2)))
+    assertThat(Programs.failureOf(() -> search(app("constantHandle"), true).failsIn(2)))
         .contains("found none in 2 runs", "classes fresh, as a run differed");
+  }
+
+  @Test
+  void handleInitializesItsSharedClass() {
+    assertThat(Programs.failureOf(() -> search(app("handle"), true).failsIn(2)))
+        .contains("found none in 2 runs", "classes shared");
   }
 
   @Test
