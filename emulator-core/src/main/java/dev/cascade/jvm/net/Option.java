@@ -1,6 +1,7 @@
 package dev.cascade.jvm.net;
 
 import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.tcp.Keepalive;
 import dev.cascade.jvm.tcp.Socket;
 import java.net.SocketException;
 import java.net.SocketOption;
@@ -20,9 +21,9 @@ enum Option {
   IP_MULTICAST_LOOP(1),
   IP_MULTICAST_TTL(1),
   IP_TOS(0),
-  TCP_KEEPCOUNT(9),
-  TCP_KEEPIDLE(7200),
-  TCP_KEEPINTERVAL(75),
+  TCP_KEEPCOUNT(Keepalive.DEFAULTS.probes()),
+  TCP_KEEPIDLE(Keepalive.DEFAULTS.idleSeconds()),
+  TCP_KEEPINTERVAL(Keepalive.DEFAULTS.intervalSeconds()),
   TCP_NODELAY(0),
   TCP_QUICKACK(1);
 

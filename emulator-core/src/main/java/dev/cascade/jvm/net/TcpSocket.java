@@ -3,10 +3,10 @@ package dev.cascade.jvm.net;
 import dev.cascade.engine.HostKernel;
 import dev.cascade.jvm.decode.Conversation;
 import dev.cascade.jvm.hook.Internals;
-import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.tcp.IpPort;
+import dev.cascade.jvm.tcp.Keepalive;
 import dev.cascade.jvm.tcp.Label;
 import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.jvm.tcp.Socket;
@@ -32,8 +32,8 @@ final class TcpSocket extends IpSocket {
   private @Nullable Socket connection;
   private @Nullable Backlog backlog;
 
-  /** Ends a connect, and afterwards sends keepalive probes. */
-  private Timers.@Nullable Timer timer;
+  /** Cancels the timeout of a connect, and afterwards the keepalive probes. */
+  private Runnable cancelTimer = () -> {};
 
   private boolean isServer;
   private boolean isConnecting;
@@ -98,9 +98,10 @@ final class TcpSocket extends IpSocket {
                       ? network.tcp.connect(peer, local, remote)
                       : network.connectToModel(model);
               attach(socket);
-              timer =
+              cancelTimer =
                   network.tcp.afterJiffies(
-                      Socket.CONNECT_NANOS, () -> socket.fail(Socket.Failure.TIMED_OUT));
+                          Socket.CONNECT_NANOS, () -> socket.fail(Socket.Failure.TIMED_OUT))
+                      ::cancel;
             });
     return UNAVAILABLE;
   }
@@ -141,7 +142,7 @@ final class TcpSocket extends IpSocket {
     if (socket != null) {
       sizeBuffers(socket);
       if (!isConnecting) {
-        keepAlive(socket, 0);
+        keepAlive(socket);
       }
       changed();
     }
@@ -156,35 +157,17 @@ final class TcpSocket extends IpSocket {
     return options.containsKey(option) ? 2 * get(option) : Socket.BUFFER_BYTES;
   }
 
-  private void keepAlive(Socket socket, int unanswered) {
-    cancelTimer();
-    if (!isOn(Option.SO_KEEPALIVE) || socket.error() != null) {
-      return;
-    }
-    long idle = TimeUnit.SECONDS.toNanos(get(Option.TCP_KEEPIDLE));
-    long quiet = socket.isFlushed() ? socket.idleNanos() : 0;
-    if (quiet < idle) {
-      timer = network.tcp.afterJiffies(idle - quiet, () -> keepAlive(socket, 0));
-    } else if (unanswered >= get(Option.TCP_KEEPCOUNT)) {
-      socket.fail(Socket.Failure.TIMED_OUT);
-    } else {
-      socket.probe();
-      long heard = network.env().monotonicNanos() - quiet;
-      timer =
-          network.tcp.afterJiffies(
-              TimeUnit.SECONDS.toNanos(get(Option.TCP_KEEPINTERVAL)),
-              () ->
-                  keepAlive(
-                      socket,
-                      network.env().monotonicNanos() - socket.idleNanos() == heard
-                          ? unanswered + 1
-                          : 0));
-    }
-  }
-
-  private void cancelTimer() {
-    if (timer != null) {
-      timer.cancel();
+  private void keepAlive(Socket socket) {
+    cancelTimer.run();
+    if (isOn(Option.SO_KEEPALIVE)) {
+      cancelTimer =
+          Keepalive.start(
+              network.tcp,
+              socket,
+              new Keepalive.Times(
+                  get(Option.TCP_KEEPIDLE),
+                  get(Option.TCP_KEEPINTERVAL),
+                  get(Option.TCP_KEEPCOUNT)));
     }
   }
 
@@ -313,7 +296,7 @@ final class TcpSocket extends IpSocket {
   @Override
   void release() {
     network.tcpPorts.remove(this);
-    cancelTimer();
+    cancelTimer.run();
     if (backlog != null) {
       backlog.close();
     } else if (connection != null && connection.release(get(Option.SO_LINGER) == 0)) {

@@ -156,6 +156,16 @@ final class BridgePrograms {
     }
   }
 
+  static void pipeliningClient() throws Exception {
+    Thread.sleep(1000);
+    try (Socket socket = new Socket("api", PORT)) {
+      for (int i = 0; i < 2; i++) {
+        socket.getOutputStream().write(given());
+        Thread.sleep(Duration.ofMinutes(21).toMillis());
+      }
+    }
+  }
+
   static void probingServer() throws IOException {
     try (ServerSocket server = new ServerSocket(PORT);
         Socket socket = server.accept()) {

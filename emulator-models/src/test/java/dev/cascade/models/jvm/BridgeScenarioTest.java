@@ -650,6 +650,17 @@ class BridgeScenarioTest {
     assertThat(outcomes(run, ModelConnection.CALLS.name())).isEqualTo(calls);
   }
 
+  @Test
+  void refusesAPipelinedRequestOnAConnectionThatAModelHasGivenUp() {
+    assertRefused(
+        emulation(
+            Duration.ofMinutes(23),
+            "9 partition api-1, duration: 20m",
+            oneThread("api", "endpoints: [{path: /, cpu: 10s}]"),
+            program("client", 1, "pipeliningClient").property("bytes", "GET / HTTP/1.1~~").entry()),
+        "pipelines a request to (api)");
+  }
+
   /** The clients' end begins at 18 s. */
   @Test
   void loadStopsOnlyBeforeALastCheck() {

@@ -8,13 +8,17 @@ import dev.cascade.models.jvm.JvmConfig;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.pekko.TcpProbes.Party;
 import dev.cascade.models.world.Slow;
+import dev.cascade.run.Emulation;
+import dev.cascade.scenario.DrawnSteps;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.io.Tcp;
 import org.apache.pekko.io.TcpMessage;
+import org.apache.pekko.io.TcpSO;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
@@ -109,6 +113,45 @@ class TcpScenarioTest {
 
     assertThat(seen).containsExactly("node-2", true, false);
     assertThat(errors).isEmpty();
+  }
+
+  /**
+   * Linux gives a silent peer up after 7,200 + 9 × 75 seconds; its timers may be an eighth late.
+   */
+  @Test
+  void keepaliveFindsACrashedPeer() {
+    PekkoNodes nodes =
+        PekkoNodes.startedBy(
+            "node",
+            2,
+            node -> {
+              Party party = new Party(ActorSystem.create());
+              if (node.number() == 1) {
+                party.listen("0.0.0.0", 80);
+                party.next(Tcp.Connected.class);
+                party.register();
+                return;
+              }
+              Thread.sleep(2000);
+              party.send(
+                  TcpMessage.connect(
+                      InetSocketAddress.createUnresolved("node-1", 80),
+                      null,
+                      List.of(TcpSO.keepAlive(true)),
+                      Duration.ofSeconds(1),
+                      false));
+              party.next(Tcp.Connected.class);
+              long began = System.nanoTime();
+              seen.add(party.register().next(Tcp.ErrorClosed.class).cause());
+              seen.add(Duration.ofNanos(System.nanoTime() - began).toSeconds());
+            });
+
+    Emulation.of(scenario(9000, nodes))
+        .with(DrawnSteps.adding(List.of("{at: 5s, action: crash, target: node-1}")))
+        .run();
+
+    assertThat(seen).startsWith("Connection timed out");
+    assertThat((long) seen.get(1)).isBetween(7875L, 7875L * 9 / 8);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.jvm.net.Ipv4;
 import dev.cascade.jvm.tcp.IpPort;
+import dev.cascade.jvm.tcp.Keepalive;
 import dev.cascade.jvm.tcp.Label;
 import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.jvm.tcp.Socket;
@@ -76,6 +77,10 @@ final class Connection extends SocketChannel implements Registration.Selectable 
     @Override
     public SocketAddress getRemoteSocketAddress() {
       sizeBuffers(tcp()); // Pekko asks when it has set all options
+      if (List.<Object>of(true).equals(options.get("setKeepAlive"))) {
+        cancelTimeout.run();
+        cancelTimeout = Keepalive.start(network.kernel, tcp(), Keepalive.DEFAULTS);
+      }
       return remote;
     }
 
@@ -280,36 +285,36 @@ final class Connection extends SocketChannel implements Registration.Selectable 
 
   @Override
   public boolean isConnectionPending() {
-    throw new UnsupportedOperationException();
+    throw NodeNetwork.unsupportedCall();
   }
 
   @Override
   public Connection shutdownInput() {
-    throw new UnsupportedOperationException();
+    throw NodeNetwork.unsupportedCall();
   }
 
   @Override
   public long read(ByteBuffer[] targets, int offset, int length) {
-    throw new UnsupportedOperationException();
+    throw NodeNetwork.unsupportedCall();
   }
 
   @Override
   public long write(ByteBuffer[] sources, int offset, int length) {
-    throw new UnsupportedOperationException();
+    throw NodeNetwork.unsupportedCall();
   }
 
   @Override
   public <T> Connection setOption(SocketOption<T> name, T value) {
-    throw new UnsupportedOperationException();
+    throw NodeNetwork.unsupportedCall();
   }
 
   @Override
   public <T> T getOption(SocketOption<T> name) {
-    throw new UnsupportedOperationException();
+    throw NodeNetwork.unsupportedCall();
   }
 
   @Override
   public Set<SocketOption<?>> supportedOptions() {
-    throw new UnsupportedOperationException();
+    throw NodeNetwork.unsupportedCall();
   }
 }

@@ -132,16 +132,16 @@ final class Listener extends ServerSocketChannel implements Registration.Selecta
 
   @Override
   public <T> Listener setOption(SocketOption<T> name, T value) {
-    throw new UnsupportedOperationException();
+    throw NodeNetwork.unsupportedCall();
   }
 
   @Override
   public <T> T getOption(SocketOption<T> name) {
-    throw new UnsupportedOperationException();
+    throw NodeNetwork.unsupportedCall();
   }
 
   @Override
   public Set<SocketOption<?>> supportedOptions() {
-    throw new UnsupportedOperationException();
+    throw NodeNetwork.unsupportedCall();
   }
 }

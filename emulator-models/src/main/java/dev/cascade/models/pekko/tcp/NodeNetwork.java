@@ -6,6 +6,7 @@ import static dev.cascade.engine.agent.Redirect.within;
 import dev.cascade.engine.agent.Redirect;
 import dev.cascade.engine.agent.RedirectedCall;
 import dev.cascade.engine.agent.Sentry;
+import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.jvm.net.Ipv4;
 import dev.cascade.jvm.tcp.Kernel;
 import dev.cascade.models.pekko.jvm.Jvm;
@@ -19,7 +20,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketAddress;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.pekko.actor.ActorRef;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +82,7 @@ public final class NodeNetwork {
   final BitSet servedPorts = new BitSet();
 
   private final List<String> entries;
+  private final Map<String, Address> byAddress = new LinkedHashMap<>();
   private int lastPort;
 
   public NodeNetwork(Kernel kernel, RandomStream random, List<String> entries) {
@@ -106,20 +110,31 @@ public final class NodeNetwork {
     return Ipv4.toInet(node.host(), Ipv4.ofHost(node.host()));
   }
 
+  /** Ends the run for a method of a channel that Pekko itself does not call. */
+  static RuntimeException unsupportedCall() {
+    return Jvm.current()
+        .sentry()
+        .refuse(
+            "A direct call of Pekko's socket channel%s is not emulated. %s."
+                .formatted(Sentry.place(), UnisolatedNodes.ADVICE));
+  }
+
   /** Finds a node by its name or dotted address, whether or not its host exists now. */
   @Nullable Address find(String host) throws IOException {
     for (String entry : entries) {
       if (host.matches(entry + "-\\d+")) {
         return Address.of(host, entry);
       }
-      for (int number = 1; number <= NODES_MAX && host.startsWith("10."); number++) {
-        Address node = Address.of(entry + "-" + number, entry);
-        if (inet(node).getHostAddress().equals(host)) {
-          return node;
+    }
+    if (host.startsWith("10.") && byAddress.isEmpty()) {
+      for (String entry : entries) {
+        for (int number = 1; number <= NODES_MAX; number++) {
+          Address node = Address.of(entry + "-" + number, entry);
+          byAddress.putIfAbsent(inet(node).getHostAddress(), node);
         }
       }
     }
-    return null;
+    return byAddress.get(host);
   }
 
   /** Takes a port; 0 stands for any free one. */
