@@ -54,6 +54,7 @@
       <includes>
         <include>**/*.md</include>
         <include>**/*.png</include>
+        <include>**/*.svg</include>
         <include>cookbook/**</include>
       </includes>
     </fileSet>

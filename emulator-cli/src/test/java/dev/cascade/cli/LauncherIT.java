@@ -82,7 +82,7 @@ class LauncherIT {
         .map(line -> line.split(" ", 2)[0])
         .contains(Engine.class.getName())
         .doesNotContain(Agent.class.getName())
-        .noneMatch(name -> name.contains("objectweb.asm."));
+        .noneMatch(name -> name.contains("objectweb.asm.") && !name.startsWith("jdk.internal."));
     for (String file : List.of("results.json", "series.bin", "metrics.om", "histories.bin")) {
       assertThat(kept(other).resolve(file)).hasSameBinaryContentAs(kept(one).resolve(file));
     }

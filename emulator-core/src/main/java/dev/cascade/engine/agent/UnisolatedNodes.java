@@ -98,7 +98,7 @@ public final class UnisolatedNodes {
       if (times >= READINGS_MAX) {
         throw Objects.requireNonNull(Sentry.current())
             .refuse(
-                "A loop waits for the clock%s, which stands still while a thread runs. Maybe sleep? %s."
+                "A loop waits for the clock%s, which does not advance while a thread runs. Maybe sleep? %s."
                     .formatted(Sentry.place(), ADVICE));
       } else if (times == 2 && call.name().equals("nanoTime") && isApplication(call.caller())) {
         differs(

@@ -168,9 +168,9 @@ final class IsolatedNodes {
   }
 
   PekkoConfig withSharedClasses(PekkoConfig config) {
-    return PekkoConfigCopy.of(config)
-        .jvm(program().withSharedClasses(Objects.requireNonNullElse(config.jvm(), DEFAULTS)))
-        .build();
+    JvmConfig shared =
+        program().withSharedClasses(Objects.requireNonNullElse(config.jvm(), DEFAULTS));
+    return PekkoConfigCopy.of(config).extras(new PekkoExtras(shared, config.isolated())).build();
   }
 
   void check(String entry, PekkoConfig config, Surroundings others) {

@@ -2,6 +2,7 @@ package dev.cascade.models.pekko;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.jvm.JvmConfig;
 import dev.cascade.models.jvm.ProgramAdapter;
 import dev.cascade.models.pekko.jvm.ActorRule;
@@ -54,12 +55,7 @@ public record PekkoConfig(
     @JsonPropertyDescription(
             "Methods, such as com.example.Audit.record, whose real threads, sockets and files are allowed. Nodes with any are not isolated.")
         List<String> allow,
-    @JsonPropertyDescription(
-            "Further settings of an isolated node's JVM, as for the model jvm. Its main, arguments, cores, restartAfter and grace are those above.")
-        @Nullable JvmConfig jvm,
-    @JsonPropertyDescription(
-            "Whether each node is a JVM program, with its own static fields, sockets and files. If absent, it is one wherever JVM programs run.")
-        @Nullable Boolean isolated)
+    @JsonUnwrapped PekkoExtras extras)
     implements ProgramAdapter.Config {
 
   /** The settings of release 0.5. */
@@ -89,25 +85,16 @@ public record PekkoConfig(
         checks,
         log,
         allow,
-        null,
-        null);
+        new PekkoExtras(null, null));
   }
 
   public PekkoConfig {
     actors = List.copyOf(actors);
     checks = List.copyOf(checks);
     allow = List.copyOf(allow);
-    if ((jvm != null || Boolean.TRUE.equals(isolated)) && !allow.isEmpty()) {
+    if ((extras.jvm() != null || Boolean.TRUE.equals(extras.isolated())) && !allow.isEmpty()) {
       throw new IllegalArgumentException(
           "An isolated node has emulated threads, sockets and files, so none can be allowed. Maybe leave out allow?");
-    }
-    if (jvm != null && Boolean.FALSE.equals(isolated)) {
-      throw new IllegalArgumentException(
-          "The key jvm is only for isolated nodes. Maybe leave out isolated?");
-    }
-    if (jvm != null && (jvm.lastCheck() || !jvm.equals(IsolatedNodes.withoutOwnKeys(jvm)))) {
-      throw new IllegalArgumentException(
-          "The jvm of a node has no main, arguments, cores, restartAfter, grace or lastCheck. Maybe put the first two into application, and the next three beside it?");
     }
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (%s) must be at least 1.".formatted(cores));
@@ -116,5 +103,14 @@ public record PekkoConfig(
       throw new IllegalArgumentException(
           "The restartAfter and the grace must be longer than zero.");
     }
+  }
+
+  @Override
+  public @Nullable JvmConfig jvm() {
+    return extras.jvm();
+  }
+
+  @Nullable Boolean isolated() {
+    return extras.isolated();
   }
 }

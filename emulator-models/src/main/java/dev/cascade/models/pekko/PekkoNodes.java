@@ -90,8 +90,7 @@ public final class PekkoNodes {
             .cores(jvm.cores())
             .restartAfter(jvm.restartAfter())
             .grace(jvm.grace())
-            .jvm(IsolatedNodes.withoutOwnKeys(jvm))
-            .isolated(true)
+            .extras(new PekkoExtras(IsolatedNodes.withoutOwnKeys(jvm), true))
             .build());
   }
 

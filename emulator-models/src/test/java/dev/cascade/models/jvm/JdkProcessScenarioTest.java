@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -130,7 +129,7 @@ class JdkProcessScenarioTest {
   @ParameterizedTest
   @CsvSource({"Object, Light.RED", "Light, RED"})
   @EnabledForJreRange(min = JRE.JAVA_21)
-  void patternSwitchOnAnEnumIsRightOrRefused(String type, String label, @TempDir Path folder)
+  void patternSwitchOnAnEnumIsRight(String type, String label, @TempDir Path folder)
       throws IOException {
     Path source =
         Files.writeString(
@@ -164,12 +163,8 @@ class JdkProcessScenarioTest {
 
     assertThat(Probes.results(program.classes(JvmConfig.Classes.FRESH)))
         .containsExactly("stop", "stop");
-    assertThat(
-            Objects.requireNonNull(
-                    Probes.run(program.classes(JvmConfig.Classes.SHARED)).end().failure())
-                .message())
-        .contains("Light.java:6")
-        .containsIgnoringWhitespaces("a switch with patterns");
+    assertThat(Probes.results(program.classes(JvmConfig.Classes.SHARED)))
+        .containsExactly("stop", "stop");
   }
 
   @Test

@@ -33,7 +33,7 @@ import org.slf4j.event.Level;
  */
 @Slow
 class KnownFlawsScenarioTest {
-  /** After its first restart node-3 is the youngest, however the nodes have joined. */
+  /** Its first restart makes node-3 the youngest, however the nodes have joined. */
   private static final String TWO_OLDEST_IN_A_ROW =
       "{at: 16s, action: rolling-restart, target: node, order: [node-3, node-1, node-2], within: 70s}";
 

@@ -15,7 +15,7 @@ final class TableNames {
   private static final Pattern NAME = Pattern.compile(PART + "(?: ?\\. ?" + PART + ")*+");
   private static final Pattern TOKEN = Pattern.compile(NAME.pattern() + "|\\S");
 
-  /** After these words, TABLE begins no query. */
+  /** The words after which TABLE begins no query. */
   private static final List<String> DEFINING =
       List.of("create", "alter", "drop", "truncate", "on", "temp", "temporary");
 
