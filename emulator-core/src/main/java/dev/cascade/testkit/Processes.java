@@ -13,12 +13,30 @@ import dev.cascade.scenario.TopologyEntry;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A user's own behaviors as entries of a scenario that is built in Java, without a model. */
 public final class Processes {
   private Processes() {}
+
+  /**
+   * A {@link ProtocolProcess} on several hosts, at the {@link #addresses} of its name.
+   *
+   * @param create returns a new instance for each start: {@code Server::new}
+   */
+  public static TopologyEntry<?> of(
+      String name, int hosts, Supplier<? extends ProtocolProcess> create) {
+    return process(name, hosts, spec(create));
+  }
+
+  /** The spec that {@link #of} runs, for a process that needs costs, events or metrics. */
+  public static ProcessSpec<Object> spec(Supplier<? extends ProtocolProcess> create) {
+    return ProcessSpec.of(
+        env -> Behaviors.withTimers(timers -> create.get().behavior(env, timers)));
+  }
 
   /** One process on a host of its own with one core, {@code <name>-1/<name>}. */
   public static <C> TopologyEntry<?> process(

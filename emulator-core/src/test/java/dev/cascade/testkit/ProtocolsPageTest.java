@@ -34,7 +34,7 @@ class ProtocolsPageTest {
 
   @Test
   void examplePassesWithASync() {
-    assertThatCode(() -> run(block("java").replaceFirst("disk.write.*", "$0 disk.sync();")))
+    assertThatCode(() -> run(block("java").replaceFirst("\\.write.*", "$0 disk().sync();")))
         .doesNotThrowAnyException();
   }
 
@@ -44,7 +44,7 @@ class ProtocolsPageTest {
             () ->
                 run(
                     block("java")
-                        .replaceFirst("env.send.*", "$0 disk.sync();")
+                        .replaceFirst("\\.send.*", "$0 disk().sync();")
                         .replace("holdsIn(100)", "holdsIn(500)")))
         .hasMessageStartingWith("\"one owner\" is violated");
   }
