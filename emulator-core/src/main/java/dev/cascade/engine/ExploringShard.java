@@ -61,6 +61,27 @@ class ExploringShard extends Shard {
     return fresh;
   }
 
+  private Tape.Turn tapedTurn() {
+    return tape == null
+        ? new Tape.Turn(causeHost(), causeTurn(), 0)
+        : tape.turn(causeHost(), causeTurn());
+  }
+
+  @Override
+  final Runnable traced(Runnable task) {
+    if (tape == null && nowNanos() > 0) { // hosts boot before a tape starts
+      return task;
+    }
+    Tape.Turn cause = tapedTurn();
+    return () -> {
+      if (tape == null) {
+        task.run();
+      } else {
+        tape.runTask(tapedTurn().whole(), cause, task);
+      }
+    };
+  }
+
   private void noteSent(Event event) {
     if (tape != null && event instanceof Message message) {
       tape.sent(message, nowNanos());
@@ -89,7 +110,7 @@ class ExploringShard extends Shard {
   @Override
   final void published(PublishedState state) {
     if (tape != null) {
-      tape.published(state, new Tape.Turn(causeHost(), causeTurn()));
+      tape.published(state, tapedTurn());
     }
   }
 
@@ -170,14 +191,14 @@ class ExploringShard extends Shard {
   void record(RecordedEvent event) {
     super.record(event);
     if (tape != null) {
-      tape.happened(event, new Tape.Turn(causeHost(), causeTurn()));
+      tape.happened(event, tapedTurn());
     }
   }
 
   /** Records a new value of a host's gauge on the tape, if there is one. */
   final void showed(String host, String gauge, String value) {
     if (tape != null) {
-      tape.showed(nowNanos(), host, gauge, value, new Tape.Turn(causeHost(), causeTurn()));
+      tape.showed(nowNanos(), host, gauge, value, tapedTurn());
     }
   }
 
@@ -195,8 +216,7 @@ class ExploringShard extends Shard {
     super.handling(process, message);
     HostRuntime host = process.host();
     if (host != null && tape != null && !process.isHostActor()) {
-      tape.handled(
-          process.description(), message, new Tape.Turn(causeHost(), causeTurn()), nowNanos());
+      tape.handled(process.description(), message, tapedTurn(), nowNanos());
     }
     if (host != null && !process.isHostActor() && scope.isAmong(host.info().entry())) {
       long from = message.from == null ? 0 : message.from.key();

@@ -13,6 +13,9 @@ public interface LowLevel {
   /** Adds a line to the run's log of programs. That changes no run. */
   void print(String line);
 
+  /** Returns a task for a later turn, whose effects diagrams trace back to the present work. */
+  Runnable traced(Runnable task);
+
   /** Returns the record of this address's program, which this process runs from now on. */
   ProgramLife life();
 

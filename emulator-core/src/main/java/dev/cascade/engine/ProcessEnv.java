@@ -734,6 +734,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   }
 
   @Override
+  public Runnable traced(Runnable task) {
+    return shard.traced(task);
+  }
+
+  @Override
   public UnisolatedNodes unisolatedNodes() {
     return shard.inspection().unisolatedNodes();
   }

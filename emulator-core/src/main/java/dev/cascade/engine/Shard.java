@@ -316,6 +316,11 @@ public class Shard {
   /** A process has published a new state in the current turn. */
   void published(PublishedState state) {}
 
+  /** See {@link LowLevel#traced}. */
+  Runnable traced(Runnable task) {
+    return task;
+  }
+
   /** A message was dropped before it left its host. */
   void lostAtSender(Message message, String reason) {}
 

@@ -11,6 +11,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +29,19 @@ public final class Tape {
   /** Marks a time that is unknown or has not occurred yet. */
   public static final long NEVER = -1;
 
-  /** A turn of a host. */
-  public record Turn(long host, long number) {}
+  /**
+   * A turn of a host.
+   *
+   * @param task tells apart the timers that share the turn, each with its own cause; else 0
+   */
+  public record Turn(long host, long number, long task) {
+    /** Stands for a turn that is not on the tape, such as the start of a process. */
+    public static final Turn UNKNOWN = new Turn(0, -1, 0);
+
+    Turn whole() {
+      return new Turn(host, number, 0);
+    }
+  }
 
   /** A recorded message that crossed the network or loopback. */
   public static final class Taped {
@@ -46,7 +58,8 @@ public final class Tape {
     private @Nullable Turn handled;
     private @Nullable String loss;
 
-    private Taped(Message message, Address from, @Nullable Caption caption, long nowNanos) {
+    private Taped(
+        Message message, Address from, @Nullable Caption caption, long nowNanos, Turn cause) {
       this.from = from;
       this.to = message.to();
       this.type = caption != null ? caption.type() : MessageType.nameOf(message.payload);
@@ -54,7 +67,7 @@ public final class Tape {
       this.role = caption != null ? caption.role() : Caption.Role.DRAWN;
       this.isReply = message.kind == Message.Kind.REPLY;
       this.sentNanos = nowNanos;
-      this.cause = new Turn(message.causeHost, message.causeTurn);
+      this.cause = cause;
     }
 
     /** Returns the sender's address. */
@@ -142,6 +155,8 @@ public final class Tape {
   private final TapedBytes bytes = new TapedBytes();
   private long endNanos = Long.MAX_VALUE;
   private long sent;
+  private Turn lastTask = Turn.UNKNOWN;
+  private boolean isInTask;
 
   /** Ignores all that happens after a time, so that it does not displace what happened before. */
   public void endAt(long timeNanos) {
@@ -180,6 +195,29 @@ public final class Tape {
 
   // ---- engine callbacks
 
+  /** Returns a turn, or its task that is running. */
+  Turn turn(long host, long number) {
+    Turn whole = new Turn(host, number, 0);
+    return isInTask && lastTask.whole().equals(whole) ? lastTask : whole;
+  }
+
+  /**
+   * Runs one of the timers that share an alarm. Its cause is the turn that started it, not the one
+   * that last moved the alarm. A turn whose tasks have different causes has none as a whole.
+   */
+  void runTask(Turn turn, Turn cause, Runnable task) {
+    boolean isMixed = lastTask.whole().equals(turn) && !Objects.equals(behind(turn), behind(cause));
+    local.put(turn, isMixed ? Turn.UNKNOWN : cause);
+    lastTask = new Turn(turn.host(), turn.number(), lastTask.task() + 1);
+    local.put(lastTask, cause);
+    isInTask = true;
+    try {
+      task.run();
+    } finally {
+      isInTask = false;
+    }
+  }
+
   void sent(Message message, long nowNanos) {
     addMessage(message, nowNanos);
     if (message.payload instanceof DecodedBytes decoded) {
@@ -196,7 +234,8 @@ public final class Tape {
       return;
     }
     sent++;
-    Taped taped = new Taped(message, message.from, caption, nowNanos);
+    Turn cause = turn(message.causeHost, message.causeTurn);
+    Taped taped = new Taped(message, message.from, caption, nowNanos, cause);
     Taped original =
         caption == null || caption.identity() == null
             ? null
@@ -204,7 +243,7 @@ public final class Tape {
     if (original == null) {
       keep(taped.role == Caption.Role.FOLDED ? folded : messages, taped);
     } else {
-      keep(folded, new Taped(message, message.from, Caption.folded("resent"), nowNanos));
+      keep(folded, new Taped(message, message.from, Caption.folded("resent"), nowNanos, cause));
     }
     underWay.put(message, original == null ? taped : original);
   }
@@ -216,7 +255,7 @@ public final class Tape {
       taped.loss = null; // a retransmission has made up for it
 
       if (taped.isReply) {
-        replies.put(taped.cause, taped); // its outcome has the same cause
+        replies.put(taped.cause.whole(), taped); // its outcome has the same cause
       }
     }
   }
@@ -225,13 +264,13 @@ public final class Tape {
     Taped taped = underWay.remove(message);
     if (taped != null && taped.handled == null) {
       taped.loss = reason;
-      replies.remove(taped.cause, taped);
+      replies.remove(taped.cause.whole(), taped);
     }
   }
 
   void handled(String process, Message message, Turn turn, long nowNanos) {
     turns.computeIfAbsent(new Activity(process, nowNanos), any -> new ArrayList<>(1)).add(turn);
-    Turn cause = new Turn(message.causeHost, message.causeTurn);
+    Turn cause = new Turn(message.causeHost, message.causeTurn, 0);
     Taped taped = underWay.remove(message);
     if (taped == null && message.kind == Message.Kind.OUTCOME) {
       taped = replies.remove(cause);
@@ -248,7 +287,7 @@ public final class Tape {
     if (taped.role != Caption.Role.FOLDED) {
       byHandled.put(turn, taped);
     } else if (DecodedBytes.cueOf(message.payload) != null) {
-      local.put(turn, cause); // replication lies between a write and its confirmation
+      local.put(turn, taped.cause); // replication lies between a write and its confirmation
     }
   }
 

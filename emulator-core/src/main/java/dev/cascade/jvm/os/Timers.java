@@ -1,5 +1,6 @@
 package dev.cascade.jvm.os;
 
+import dev.cascade.engine.LowLevel;
 import dev.cascade.node.Alarm;
 import dev.cascade.node.Env;
 import java.util.TreeSet;
@@ -51,7 +52,7 @@ public final class Timers {
   }
 
   public Timer after(long nanos, Runnable task) {
-    Timer timer = new Timer(env.monotonicNanos() + nanos, task);
+    Timer timer = new Timer(env.monotonicNanos() + nanos, ((LowLevel) env).traced(task));
     pending.add(timer);
     if (timer.dueNanos < alarmNanos) {
       ringAt(timer.dueNanos);

@@ -39,9 +39,6 @@ final class Causes {
   /** Up to this many messages, a diagram has room for more than the two sides of an overlap. */
   private static final int FEW_MESSAGES = 200;
 
-  /** Stands for a turn that is not on the tape, such as the start of a process. */
-  private static final Tape.Turn UNKNOWN = new Tape.Turn(0, -1);
-
   private final Tape tape;
   private final List<Taped> messages;
   private final List<List<Taped>> chains = new ArrayList<>();
@@ -177,7 +174,7 @@ final class Causes {
   private void ofThrown(String name, RunFailure failure) {
     List<Tape.Turn> turns = tape.turnsOf(failure.actor(), timeNanos);
 
-    Tape.Turn last = turns.isEmpty() ? UNKNOWN : turns.get(turns.size() - 1);
+    Tape.Turn last = turns.isEmpty() ? Tape.Turn.UNKNOWN : turns.get(turns.size() - 1);
     evidence.add(
         new Shown(timeNanos, failure.actor(), failure.message(), Tape.Kind.EVENT, name, last));
     followWithRivals(tape.behind(last));
@@ -239,7 +236,7 @@ final class Causes {
                     && one.who().equals(who)
                     && one.what().equals(what))
         .findFirst()
-        .orElse(new Shown(state.timeNanos(), who, what, Tape.Kind.STATE, "", UNKNOWN));
+        .orElse(new Shown(state.timeNanos(), who, what, Tape.Kind.STATE, "", Tape.Turn.UNKNOWN));
   }
 
   /** Starts from each client's first operation after its last success. */

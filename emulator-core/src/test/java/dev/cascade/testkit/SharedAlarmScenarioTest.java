@@ -1,0 +1,70 @@
+package dev.cascade.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.jvm.os.Step;
+import dev.cascade.jvm.os.Timers;
+import dev.cascade.node.Address;
+import dev.cascade.node.Env;
+import dev.cascade.node.WireMessage;
+import dev.cascade.run.Checks;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.diagram.SpaceTime;
+import dev.cascade.scenario.Scenario;
+import java.time.Duration;
+import java.util.List;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Timers behind one alarm, as the threads of a program are, keep their own causes (issue 86). */
+class SharedAlarmScenarioTest {
+  record Job(long dueMillis, boolean isAnswered) implements WireMessage {}
+
+  record Answer() implements WireMessage {}
+
+  private static Behavior<Object> server(Env<Object> env) {
+    Timers timers = new Timers(env);
+    Runnable answer = () -> env.send(Address.of("client-1", "client"), new Answer());
+    return Behaviors.receiveMessage(
+        message -> {
+          if (message instanceof Job job) {
+            timers.after(
+                job.dueMillis() * 1_000_000 - env.monotonicNanos(),
+                job.isAnswered() ? answer : () -> {});
+          } else {
+            ((Step) message).work().run();
+          }
+          return Behaviors.same();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {10, 30})
+  void answerIsTracedToItsOwnRequest(long neighbourDueMillis) {
+    Job own = new Job(30, true);
+    Job neighbour = new Job(neighbourDueMillis, false);
+    var scenario =
+        Scenario.named("jobs")
+            .duration(Duration.ofSeconds(1))
+            .entry(Processes.process("server", 1, SharedAlarmScenarioTest::server))
+            .entry(
+                Processes.process(
+                    "client",
+                    1,
+                    env -> {
+                      List.of(neighbour, own, neighbour)
+                          .forEach(job -> env.sendInOrder(Address.of("server-1", "server"), job));
+                      return Behaviors.receiveMessage(
+                          answer -> {
+                            throw new AssertionError("answered");
+                          });
+                    }));
+
+    assertThat(SpaceTime.of(Emulation.of(scenario).run(), Checks.ASSERTIONS).messages())
+        .filteredOn(SpaceTime.Arrow::led)
+        .map(arrow -> arrow.first().content())
+        .containsExactly(own.toString(), "Answer[]");
+  }
+}
