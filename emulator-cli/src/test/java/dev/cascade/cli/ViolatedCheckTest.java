@@ -89,6 +89,26 @@ class ViolatedCheckTest {
   }
 
   @Test
+  void keptSearchRepeatsItsFailureFirst() throws IOException {
+    String[] command = {
+      "explore",
+      cli.file("bank.yaml", DRAWING),
+      "--keep",
+      folder.resolve("kept").toString(),
+      "--no-report",
+      "-q",
+      "-o",
+      "json"
+    };
+    JsonNode first = RunJson.MAPPER.readTree(violated(cli.keeping(command)));
+    JsonNode second = RunJson.MAPPER.readTree(violated(cli.keeping(command)));
+
+    assertThat(second.path("runs").asInt()).isOne();
+    assertThat(second.at("/rate/runs").asText()).isEqualTo("0");
+    assertThat(second.path("command")).isEqualTo(first.path("command"));
+  }
+
+  @Test
   void savedRunIsExplainedDrawnAndShrunk() {
     violated(cli.keeping("run", cli.file("bank.yaml", PAUSED), "-q", "--no-report"));
     Path run = cli.runs().resolve("bank/latest");

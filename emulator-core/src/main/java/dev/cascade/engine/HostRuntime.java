@@ -521,6 +521,10 @@ final class HostRuntime implements Cpu.Clock {
     for (FileTable.LostWrites loss :
         disks.crash(shard.stream(name()).fork("disk@" + nowNanos()), nowNanos())) {
       metrics().counter(ResourceMetrics.DISK_WRITES_LOST, "entry", info.entry()).add(loss.lost());
+      shard
+          .inspection()
+          .patterns()
+          .changed(nowNanos(), name(), loss.file(), () -> disks.read(loss.file()));
       String lost = Integer.toString(loss.lost());
       String kept = Integer.toString(loss.kept());
       event(

@@ -5,6 +5,7 @@ import dev.cascade.engine.check.Activity;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.Invariants;
 import dev.cascade.engine.check.OperationLog;
+import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.engine.check.Scrutiny;
@@ -49,6 +50,7 @@ public final class Inspection {
   private final Invariants invariants;
   private final OperationLog operations;
   private @Nullable Cues cues;
+  private Patterns patterns = new Patterns(0, 0);
   private boolean isClosed;
   private boolean isObserved;
   private long bytesHash;
@@ -145,6 +147,15 @@ public final class Inspection {
   /** Sets the listener, which may pause the engine early. It needs a single shard. */
   public void listen(Cues listener) {
     cues = listener;
+  }
+
+  /** Begins to note patterns. */
+  public void watch(Patterns newPatterns) {
+    patterns = newPatterns;
+  }
+
+  public Patterns patterns() {
+    return patterns;
   }
 
   @Nullable Cues cues() {
@@ -254,6 +265,7 @@ public final class Inspection {
                     .formatted(MessageType.nameOf(value)));
       } else if (invariants.publish(state, alive)) {
         shard.published(state);
+        patterns.changed(shard.nowNanos(), process.host(), MessageType.nameOf(value), () -> copy);
         cue(Cues.Kind.EVENT, MessageType.nameOf(value), process, null);
       }
     }
@@ -331,6 +343,7 @@ public final class Inspection {
   void cue(Cues.Kind kind, String label, Address process, @Nullable Address receiver) {
     if (cues != null) {
 
+      patterns.cued(shard.nowNanos(), process.host(), label);
       cues.on(shard.nowNanos(), kind, label, process, receiver);
       shard.pauseAt(cues.pauseAtNanos());
     }

@@ -81,6 +81,7 @@ abstract class ProcessDisk {
     }
     if (isAlive()) {
       host.acts();
+      inspection.patterns().changed(host.nowNanos(), host.name(), file, () -> table.read(file));
       cue(Cues.Kind.WRITE, file);
     }
   }

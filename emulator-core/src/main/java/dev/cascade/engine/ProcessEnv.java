@@ -730,6 +730,7 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   public void print(String line) {
     if (isAlive()) {
       shard.events().add(PrintedLines.event(shard.nowNanos(), host.name(), line));
+      shard.inspection().patterns().printed(shard.nowNanos(), host.name(), line);
     }
   }
 

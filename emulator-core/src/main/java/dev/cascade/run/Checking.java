@@ -168,7 +168,8 @@ final class Checking {
         new Checks.Contents(operations.resultsHash(), bytesHash, invariants.statesHash()),
         Stream.of(scenario.faults() == null ? List.<Usage>of() : usages.all(), costs, unisolated())
             .flatMap(List::stream)
-            .toList());
+            .toList(),
+        inspection.patterns().sightings());
   }
 
   /** A run that is cut short has these too, since they may explain a false alarm. */

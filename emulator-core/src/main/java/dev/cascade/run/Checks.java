@@ -1,5 +1,6 @@
 package dev.cascade.run;
 
+import dev.cascade.engine.check.Sighting;
 import dev.cascade.engine.check.Usage;
 import dev.cascade.scenario.DrawnFault;
 import java.time.Duration;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param operations the outcomes of the recorded operations
  * @param unused a warning for each setting that applied to nothing in a whole run
  * @param usage what a whole run with {@code survives} has exercised, and any run's costs; not API
+ * @param sightings the patterns from which a search may branch; not API
  */
 public record Checks(
     List<Check> results,
@@ -23,7 +25,8 @@ public record Checks(
     Operations operations,
     List<String> unused,
     Contents contents,
-    List<Usage> usage) {
+    List<Usage> usage,
+    List<Sighting> sightings) {
   /** The check that no actor throws an AssertionError. */
   public static final String ASSERTIONS = "assertions";
 
@@ -114,7 +117,7 @@ public record Checks(
       Operations operations,
       List<String> unused,
       Contents contents) {
-    this(results, drawn, operations, unused, contents, List.of());
+    this(results, drawn, operations, unused, contents, List.of(), List.of());
   }
 
   public Checks {
@@ -122,6 +125,7 @@ public record Checks(
     drawn = List.copyOf(drawn);
     unused = List.copyOf(unused);
     usage = List.copyOf(usage);
+    sightings = List.copyOf(sightings);
   }
 
   /** The checks that ended in this way. */

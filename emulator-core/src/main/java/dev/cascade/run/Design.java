@@ -10,6 +10,7 @@ import dev.cascade.fault.Fault;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.node.SessionLimit;
 import dev.cascade.node.Surroundings;
+import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
@@ -44,6 +45,10 @@ public record Design(EngineSettings settings, List<Entry> entries) {
     if (scenario.drawsFaults() && options.isRealTime()) {
       throw new UnsupportedScenarioException(
           "Faults are drawn only in virtual time. Maybe --time virtual, or --set survives.draw=false?");
+    }
+    if (!scenario.drawsFaults() && !DrawnSteps.branches(scenario).isEmpty()) {
+      throw new UnsupportedScenarioException(
+          "The schedule has branches, but the run draws no faults. Maybe leave out the branches?");
     }
     if (countsEffects(scenario) && options.isRealTime()) {
       throw new UnsupportedScenarioException(
@@ -95,6 +100,11 @@ public record Design(EngineSettings settings, List<Entry> entries) {
   /** Whether an entry runs a user's whole programs. */
   public static boolean runsPrograms(Scenario scenario) {
     return scenario.topology().stream().anyMatch(Design::runsProgram);
+  }
+
+  /** Whether a run takes seconds. */
+  public static boolean hasCostlyRuns(Scenario scenario) {
+    return scenario.topology().stream().anyMatch(entry -> entry.model().hasCostlyRuns());
   }
 
   public static <C> boolean runsProgram(TopologyEntry<C> entry) {

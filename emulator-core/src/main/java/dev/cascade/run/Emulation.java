@@ -16,6 +16,7 @@ import dev.cascade.port.Port;
 import dev.cascade.property.Expression;
 import dev.cascade.property.language.Literals;
 import dev.cascade.random.DurationText;
+import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Exposed;
 import dev.cascade.scenario.Latest;
 import dev.cascade.scenario.MethodStep;
@@ -142,6 +143,13 @@ public final class Emulation implements AutoCloseable {
     return isAlone
         ? variant(new Emulation(scenario.seed(seed), file, true, controls))
         : variant(file(), scenario.active(), seed, scenario.timing().schedule());
+  }
+
+  /** One run of a search, without control runs; not API. */
+  public Emulation withChoices(long seed, Schedule schedule) {
+    return variant(
+        new Emulation(
+            DrawnSteps.seeded(scenario, seed, schedule), file, true, new LinkedHashMap<>()));
   }
 
   /**

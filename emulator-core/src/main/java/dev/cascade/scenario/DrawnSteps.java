@@ -6,6 +6,8 @@ import dev.cascade.scenario.config.RecordWriter;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.schedule.Branch;
+import dev.cascade.schedule.Schedule;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -33,6 +35,21 @@ public final class DrawnSteps {
     return scenario.method().stream().flatMap(step -> drawn(step).stream()).toList();
   }
 
+  /** The moments from which a run of a scenario draws its faults anew. */
+  public static List<Branch> branches(Scenario scenario) {
+    Schedule schedule = scenario.timing().schedule();
+    return schedule == null ? List.of() : schedule.branches();
+  }
+
+  /**
+   * The scenario of one run of a search. Its text is written once, which is a tenth of a small run.
+   */
+  public static Scenario seeded(Scenario scenario, long seed, Schedule schedule) {
+    return scenario.with(
+        scenario.timing().seed(seed).schedule(schedule),
+        scenario.document().with("seed", seed).scheduled(schedule));
+  }
+
   /** The fault of a step; empty if it was not drawn. */
   public static Optional<DrawnFault> drawn(MethodStep step) {
     return step.name().startsWith(PREFIX) ? DrawnFault.of(step) : Optional.empty();
@@ -56,6 +73,10 @@ public final class DrawnSteps {
   }
 
   private static Scenario with(Scenario scenario, FaultSpace space, List<DrawnFault> faults) {
+    Schedule schedule = scenario.timing().schedule();
+    if (schedule != null && !schedule.branches().isEmpty()) {
+      return with(scenario.schedule(schedule.branches(List.of())), space, faults);
+    }
     ScenarioDocument document = scenario.document();
     List<MethodStep> steps = new ArrayList<>(scenario.method());
     List<Tree> items = new ArrayList<>(document.items(Section.METHOD));

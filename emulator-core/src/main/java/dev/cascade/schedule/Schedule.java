@@ -7,6 +7,7 @@ import dev.cascade.random.DurationText;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +24,16 @@ import org.jspecify.annotations.Nullable;
  * @param steps number of messages from which the lowered or delayed ones are picked; 0 for random
  * @param seed seed for the schedule's choices; the run's seed if null
  * @param scope the messages that it may reorder
+ * @param branches the moments from which a run draws its faults anew, in the order of time
  */
 @RecordBuilder
-public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long seed, Scope scope) {
+public record Schedule(
+    Strategy strategy,
+    int depth,
+    int steps,
+    @Nullable Long seed,
+    Scope scope,
+    List<Branch> branches) {
   /**
    * The order drawn from the run's seed: the same run as without a schedule, with choices tracked.
    */
@@ -40,7 +48,7 @@ public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long s
   private static final int DEPTH_MAX = 100;
 
   private static final List<String> KEYS =
-      List.of("depth", "steps", "seed", "among", "after", "until");
+      List.of("depth", "steps", "seed", "among", "after", "until", "branches");
 
   /**
    * The messages that a schedule may reorder.
@@ -71,6 +79,12 @@ public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long s
   }
 
   public Schedule {
+    branches = List.copyOf(branches);
+    if (branches.size() > Branch.MAX
+        || !branches.equals(branches.stream().sorted(Comparator.comparing(Branch::at)).toList())) {
+      throw new IllegalArgumentException(
+          "A schedule has at most %d branches, in the order of their times.".formatted(Branch.MAX));
+    }
     if (strategy != Strategy.RANDOM && (depth < 1 || depth > DEPTH_MAX)) {
       throw new IllegalArgumentException(
           "The depth (%d) of a schedule must be 1 to %d.".formatted(depth, DEPTH_MAX));
@@ -84,6 +98,11 @@ public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long s
           "The schedule (random) takes no depth, steps or seed: the run's seed determines its"
               + " order.");
     }
+  }
+
+  /** A schedule without branches. */
+  public Schedule(Strategy strategy, int depth, int steps, @Nullable Long seed, Scope scope) {
+    this(strategy, depth, steps, seed, scope, List.of());
   }
 
   /** A schedule of all messages. */
@@ -122,12 +141,14 @@ public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long s
             DurationText.parse(parts.getOrDefault("after", "0s")),
             until == null ? null : DurationText.parse(until));
     String seed = parts.get("seed");
+    String branches = parts.get("branches");
     return new Schedule(
         strategy,
         whole(parts, "depth", random ? 0 : DEPTH),
         whole(parts, "steps", random ? 0 : STEPS),
         seed == null ? null : number("seed", seed),
-        scope);
+        scope,
+        branches == null ? List.of() : Branch.parseAll(branches));
   }
 
   private static int whole(Map<String, String> parts, String key, int otherwise) {
@@ -170,6 +191,11 @@ public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long s
     return ScheduleCopy.of(this).scope(newScope).build();
   }
 
+  /** Returns a copy with other branches. */
+  public Schedule branches(List<Branch> newBranches) {
+    return ScheduleCopy.of(this).branches(newBranches).build();
+  }
+
   /** As {@link #parse} reads it. */
   @Override
   @JsonValue
@@ -190,6 +216,9 @@ public record Schedule(Strategy strategy, int depth, int steps, @Nullable Long s
     }
     if (scope.until() != null) {
       parts.put("until", DurationText.format(scope.until()));
+    }
+    if (!branches.isEmpty()) {
+      parts.put("branches", String.join("+", branches.stream().map(Branch::toString).toList()));
     }
     StringBuilder text = new StringBuilder(strategy.word());
     parts.forEach(

@@ -13,39 +13,33 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.batch.Runner;
-import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
-import dev.cascade.study.explore.CheckedSearch;
 import dev.cascade.study.explore.FaultShrinking;
 import dev.cascade.study.explore.Look;
 import dev.cascade.study.explore.OutsideCheck;
-import dev.cascade.study.explore.Repeatability;
+import dev.cascade.study.explore.Plan;
 import dev.cascade.study.explore.Search;
-import dev.cascade.study.explore.Tally;
-import dev.cascade.text.Wrapping;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A search for faults under which a system fails. Beside the invariants that are given here, it
  * checks the scenario's properties, the assertions in its actors, and the operations that its
- * clients record. Nothing runs before {@link #holdsIn}, {@link #failsIn} or {@link #holdsWith}.
+ * clients record. Nothing runs before an ending such as {@link #holdsFor} or {@link #holdsWith}.
  */
 public final class FaultSearchAssert {
   /** Runs for shrinking: seconds for a small protocol. */
   private static final int SHRINK_RUNS = 1000;
-
-  private static final int RUNS_PER_LINE = 5;
 
   private final Emulation emulation;
   private final @Nullable Runner runner;
@@ -53,13 +47,15 @@ public final class FaultSearchAssert {
   private final FaultSpaceCopy space;
   private Schedule schedule;
   private boolean countsMessages;
-  private int shrinkRuns;
+  private @Nullable Integer shrinkRuns;
+  private @Nullable Duration shrinkTime;
+  private @Nullable Path folder;
 
   FaultSearchAssert(Emulation emulation, List<FaultKind> kinds, @Nullable Runner runner) {
     Scenario scenario = emulation.scenario();
     this.emulation = emulation;
     this.runner = runner;
-    this.shrinkRuns = Design.runsPrograms(scenario) ? FaultShrinking.PROGRAM_RUNS : SHRINK_RUNS;
+
     this.schedule = Objects.requireNonNullElse(scenario.timing().schedule(), Schedule.RANDOM);
     this.space = FaultSpaceCopy.of(Objects.requireNonNullElse(scenario.faults(), FaultSpace.of()));
     if (!kinds.isEmpty()) {
@@ -109,9 +105,27 @@ public final class FaultSearchAssert {
     return this;
   }
 
-  /** Limits the runs for shrinking; 1000 by default, and 50 with JVM programs. */
+  /** Limits the runs for shrinking; 1000 by default, and 50 with JVM programs or Pekko nodes. */
   public FaultSearchAssert shrinkingIn(int runs) {
     shrinkRuns = runs;
+    return this;
+  }
+
+  /**
+   * Limits the time for shrinking, on the wall clock; by default to that of the search, if it has
+   * one.
+   */
+  public FaultSearchAssert shrinkingFor(Duration time) {
+    shrinkTime = time;
+    return this;
+  }
+
+  /**
+   * Keeps what the search has reached in a folder. The next one repeats the earlier failures, and
+   * goes on from there.
+   */
+  public FaultSearchAssert keptIn(Path newFolder) {
+    folder = newFolder;
     return this;
   }
 
@@ -158,36 +172,44 @@ public final class FaultSearchAssert {
    * have tested each check. Prints what they covered.
    */
   public void holdsIn(int runs) {
+    print(passing(runs));
+  }
+
+  /**
+   * As {@link #holdsIn}, for a time on the wall clock. It uses all cores, unless the runs share
+   * state.
+   */
+  public void holdsFor(Duration time) {
+    try (SearchExecution search = execution(Integer.MAX_VALUE, Objects.requireNonNull(time))) {
+      print(search.passing());
+    }
+  }
+
+  private static void print(Search.Outcome outcome) {
     System.out.println(
         SearchFailure.covered(
-            Objects.requireNonNullElse(RunningTest.name(), "The search") + " holds",
-            passing(runs)));
+            Objects.requireNonNullElse(RunningTest.name(), "The search") + " holds", outcome));
   }
 
   /** Returns the outcome of a search that holds, or throws. */
   Search.Outcome passing(int runs) {
-    CheckedSearch search = checkedSearch();
-    Search.Outcome outcome = run(search, runs);
-    if (!outcome.tally().hits().isEmpty()) {
-      throw SearchFailure.of(shrunk(search, outcome));
+    try (SearchExecution search = execution(runs, null)) {
+      return search.passing();
     }
-    Look first = outcome.tally().first();
-    if (first != null) {
-      requireRepeat(search, first, () -> search.repeat(first.seed()));
-    }
-    requireNoGap(outcome, runs);
-    return outcome;
   }
 
   /** Asserts that the search finds a violation in at most this many runs, as for a planted bug. */
   public Counterexample failsIn(int runs) {
-    CheckedSearch search = checkedSearch();
-    Search.Outcome outcome = run(search, runs);
-    if (outcome.tally().hits().isEmpty()) {
-      throw new AssertionError(
-          SearchFailure.covered("Expected a violation, but found none", outcome));
+    try (SearchExecution search = execution(runs, null)) {
+      return search.failing();
     }
-    return shrunk(search, outcome);
+  }
+
+  /** As {@link #failsIn}, with the time and the cores of {@link #holdsFor}. */
+  public Counterexample failsWithin(Duration time) {
+    try (SearchExecution search = execution(Integer.MAX_VALUE, Objects.requireNonNull(time))) {
+      return search.failing();
+    }
   }
 
   /**
@@ -207,7 +229,7 @@ public final class FaultSearchAssert {
             .scenario();
     Search search = new Search(scenario, schedule, List.of(), null);
     try (OutsideCheck outside = new OutsideCheck(search)) {
-      RunResult run = runOnce(search.variant(seed));
+      RunResult run = runOnce(search.variant(new Plan(seed, List.of())));
       new Warnings().printAll(OutsideCheck.isolationWarnings(run));
       requireHolds(scenario, run, faults);
       return outside.warningsOf(run);
@@ -218,7 +240,8 @@ public final class FaultSearchAssert {
     List<String> hits = Look.hits(run, List.of());
     if (!hits.isEmpty()) {
       throw SearchFailure.of(
-          new Counterexample(hits.get(0), 0, List.of(faults), violating(run, hits.get(0))));
+          new Counterexample(
+              hits.get(0), 0, List.of(faults), SearchExecution.violating(run, hits.get(0))));
     }
     List<String> rare =
         scenario.invariants().stream()
@@ -243,124 +266,19 @@ public final class FaultSearchAssert {
     return checked.with(ScenarioPatch.EMPTY.set(Section.SURVIVES.key, faults));
   }
 
-  private CheckedSearch checkedSearch() {
+  private SearchExecution execution(int runs, @Nullable Duration time) {
     Scenario scenario = prepared(space.build()).scenario();
     Search search = new Search(scenario, schedule, List.of(), null);
-    return new CheckedSearch(
+    int usual =
+        shrinkTime == null && Design.hasCostlyRuns(scenario)
+            ? FaultShrinking.PROGRAM_RUNS
+            : SHRINK_RUNS;
+    return new SearchExecution(
         countsMessages ? search.withMeasuredSteps(scenario.timing().seed()) : search,
-        warning -> new Warnings().printAll(List.of(warning)));
-  }
-
-  private Search.Outcome run(CheckedSearch search, int runs) {
-    if (runs < 1) {
-      throw new IllegalArgumentException("At least one run is needed, not " + runs + ".");
-    }
-    List<Long> seeds = Runner.seeds(search.plain().scenario().timing().seed(), runs);
-    Search.Outcome outcome =
-        search.run(
-            one -> {
-              Search.Outcome made =
-                  runner()
-                      .followedBy(new Warnings(), on -> one.run(on, seeds, 1, this::printProgress));
-              if (made.end() == Search.End.FOUND) {
-                printProgress(made.tally());
-              }
-              return made;
-            },
-            () -> false);
-    new Warnings().printAll(outcome.coverage().isolationWarnings());
-    Look failed = outcome.tally().failed();
-    if (failed != null) {
-      throw new FailedRun(Objects.requireNonNull(failed.failed()).withDrawnSteps())
-          .failure("A run of the search failed.");
-    }
-    new Warnings().printAll(outcome.coverage().unused());
-    return outcome;
-  }
-
-  /** A search of whole programs takes minutes, and so does the repeat of a violation. */
-  private void printProgress(Tally tally) {
-    if (!Design.runsPrograms(emulation.scenario())) {
-      return;
-    }
-    if (!tally.hits().isEmpty()) {
-      Wrapping.ofLines(
-              "Run %d violates \"%s\". The search now checks and shrinks it."
-                  .formatted(tally.runs(), tally.hits().get(0).hits().get(0)))
-          .forEach(System.out::println);
-    } else if (tally.runs() % RUNS_PER_LINE == 0) {
-      System.out.println("No violation in " + tally.runs() + " runs so far.");
-    }
-  }
-
-  /** Behaviors and invariants may share the test's fields, so by default they run in its thread. */
-  private Runner runner() {
-    return runner != null ? runner : Runner.inCallingThread();
-  }
-
-  private static void requireRepeat(CheckedSearch search, Look first, Supplier<RunResult> repeat) {
-    search
-        .repeatProblem(first, repeat)
-        .ifPresent(
-            problem -> {
-              throw new AssertionError(String.join("\n", Wrapping.ofLines(problem)));
-            });
-  }
-
-  private static void requireNoGap(Search.Outcome outcome, int runs) {
-    List<String> gaps = new ArrayList<>(outcome.coverage().gaps());
-    if (outcome.tally().runs() < runs) {
-      gaps.add("The runner ended before all %d runs were done.".formatted(runs));
-    } else if (gaps.isEmpty() && outcome.tally().unjudged() == runs) {
-      gaps.add(
-          "Each run is inconclusive. Maybe see why with assertThat(emulation.run()).passes()?");
-    }
-    if (!gaps.isEmpty()) {
-      throw new AssertionError(
-          String.join("\n", Wrapping.ofLines(String.join("\n", gaps)))
-              + "\n"
-              + SearchFailure.covered("Nothing was violated", outcome));
-    }
-  }
-
-  private Counterexample shrunk(CheckedSearch search, Search.Outcome outcome) {
-    Look hit = outcome.tally().hits().get(0);
-    String name = hit.hits().get(0);
-    // A violated property ends a run of the search early, which changes its hash.
-    boolean isWhole = search.plain().scenario().properties().isEmpty();
-    RunResult found =
-        violating(
-            isWhole ? search.repeat(hit.seed()) : runOnce(search.plain().variant(hit.seed())),
-            name);
-    requireRepeat(search, hit, () -> isWhole ? found : search.repeat(hit.seed()));
-    FaultShrinking shrinking = new FaultShrinking(runner(), found, name, shrinkRuns, runs -> {});
-    RunResult last = shrinking.shrinkAndRepeat();
-    Scenario smallest = last.scenario();
-    if (shrinkRuns > 0 && shrinking.runs() >= shrinkRuns && !DrawnSteps.of(smallest).isEmpty()) {
-      Warnings.print(
-          RunningTest.name(),
-          "Shrinking stopped at its limit, so fewer or smaller faults may suffice. Maybe raise shrinkingIn(%d)?"
-              .formatted(shrinkRuns));
-    }
-    return new Counterexample(
-        name,
-        outcome.tally().runs(),
-        DrawnSteps.of(smallest).stream().map(DrawnFault::yaml).toList(),
-        violating(last, name));
-  }
-
-  /** Returns a run that has a violation to shrink and draw, or throws what is wrong with it. */
-  private static RunResult violating(RunResult run, String violated) {
-    if (run.firstViolation(violated) == null && Look.hits(run, List.of()).contains(violated)) {
-      throw new FailedRun(run)
-          .failure("\"%s\" is not as the scenario expects.".formatted(violated));
-    }
-    if (run.firstViolation(violated) == null) {
-      throw new FailedRun(run)
-          .failure(
-              "\"%s\" was violated, but not when that run was repeated. %s"
-                  .formatted(violated, Repeatability.CAUSES));
-    }
-    return run;
+        new SearchExecution.Budget(runs, time),
+        new SearchExecution.Budget(
+            Objects.requireNonNullElse(shrinkRuns, usual), shrinkTime == null ? time : shrinkTime),
+        folder,
+        runner);
   }
 }

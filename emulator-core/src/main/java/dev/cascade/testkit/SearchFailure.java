@@ -65,7 +65,7 @@ final class SearchFailure {
         .orElseGet(() -> FailedRun.line(run.property(name)));
   }
 
-  private static String regression(Counterexample found) {
+  static String regression(Counterexample found) {
     Schedule schedule = found.run().scenario().timing().schedule();
     long seed = found.seed();
     return "%s.holdsWith(%d%s%s);"

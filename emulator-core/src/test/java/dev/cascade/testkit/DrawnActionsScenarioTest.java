@@ -275,7 +275,7 @@ class DrawnActionsScenarioTest {
     assertThat(nodes().run().findings().checks().unused()).hasSize(2);
     assertThat(
             search
-                .run(Runner.inCallingThread(), Runner.seeds(1, 10), 1, tally -> {})
+                .run(Runner.inCallingThread(), new Search.Terms(1, 10, 1), tally -> {})
                 .coverage()
                 .unused())
         .singleElement()

@@ -237,7 +237,7 @@ class FaultSearchScenarioTest {
 
     Search.Outcome outcome =
         new Search(scenario, Schedule.RANDOM, List.of("later"), null)
-            .run(Runner.inCallingThread(), List.of(1L), 1, tally -> {});
+            .run(Runner.inCallingThread(), new Search.Terms(1, 1, 1), tally -> {});
 
     assertThat(outcome.end()).isEqualTo(Search.End.FOUND);
   }

@@ -74,10 +74,11 @@ public record SearchAnswer(
     json.put("unjudged", tally.unjudged());
     ClopperPearson interval = tally.interval();
     json.putObject("rate")
-        .put("estimate", tally.runs() == 0 ? 0 : (double) tally.hits().size() / tally.runs())
+        .put("estimate", tally.rate())
         .put("low", interval.low())
         .put("high", interval.high())
-        .put("confidence", 0.95);
+        .put("confidence", 0.95)
+        .put("runs", tally.samples());
     ObjectNode violated = json.putObject("properties");
     byProperty().forEach(violated::put);
     json.put("schedules", tally.schedules());
@@ -126,14 +127,18 @@ public record SearchAnswer(
                 paint.bold("EXPLORED"),
                 scenario.metadata().name(),
                 paint.dim(schedule.toString())));
-    out.println(
-        "    deviates     in %d of %s: %s (95 %%: %s to %s)"
-            .formatted(
-                tally.hits().size(),
-                Figures.count(tally.runs(), "run"),
-                percent(tally.runs() == 0 ? 0 : (double) tally.hits().size() / tally.runs()),
-                percent(interval.low()),
-                percent(interval.high())));
+    String found = "in %d of %s".formatted(tally.hits().size(), Figures.count(tally.runs(), "run"));
+    String rate =
+        "%s (95 %%: %s to %s)"
+            .formatted(percent(tally.rate()), percent(interval.low()), percent(interval.high()));
+    print(
+        "deviates",
+        tally.samples() == tally.runs()
+            ? found + ": " + rate
+            : tally.samples() == 0
+                ? found
+                : "%s; of the %d independent ones in %s".formatted(found, tally.samples(), rate),
+        out);
     byProperty().forEach((name, count) -> out.println("      %s in %d".formatted(name, count)));
     out.println("    ended        " + ended(asked));
     out.println(

@@ -26,7 +26,6 @@ import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
 import dev.cascade.run.WriteException;
-import dev.cascade.run.batch.Runner;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Overrides;
@@ -39,6 +38,7 @@ import dev.cascade.schedule.Strategy;
 import dev.cascade.study.explore.CheckedSearch;
 import dev.cascade.study.explore.Look;
 import dev.cascade.study.explore.Search;
+import dev.cascade.study.explore.SearchFile;
 import dev.cascade.study.explore.Tally;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
@@ -80,6 +80,13 @@ public final class ExploreCommand implements Callable<Integer> {
   @Option(names = "--no-report", description = "Writes no HTML report for the run that was found.")
   boolean noReport;
 
+  @Option(
+      names = "--keep",
+      paramLabel = "FOLDER",
+      description =
+          "Keeps what the search has reached here. The next one repeats the earlier failures, and goes on from there.")
+  @Nullable Path keep;
+
   @Mixin JvmsOption jvms = new JvmsOption();
   @Mixin ResumeOption resume = new ResumeOption();
   @Mixin RunsOption runs = new RunsOption();
@@ -107,10 +114,10 @@ public final class ExploreCommand implements Callable<Integer> {
     Duration wall = Duration.ofNanos(System.nanoTime() - began);
     Look failed = tally.failed();
     if (failed != null) {
-      tellFailure(failed, schedule);
+      tellFailure(failed, search);
     }
     Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
-    String command = hit == null ? "" : command(schedule, hit);
+    String command = hit == null ? "" : command(search, hit);
     SearchAnswer answer =
         new SearchAnswer(
             scenario,
@@ -139,7 +146,7 @@ public final class ExploreCommand implements Callable<Integer> {
     if (run == null || !hasUserCode || end == Search.End.FAILED || end == Search.End.INTERRUPTED) {
       return null;
     }
-    return search.repeatProblem(run, () -> search.repeat(run.seed())).orElse(null);
+    return search.repeatProblem(run, () -> search.repeat(run.plan())).orElse(null);
   }
 
   /** The JSON says which files there are, so it follows the attempt, however that ends. */
@@ -219,6 +226,8 @@ public final class ExploreCommand implements Callable<Integer> {
           List.of(which.typed(), mitigations.names, search.schedule(), asked.from).toString();
       batch.saveIfPossibleIn(
           runs.folder(search.scenario()), "./cascade explore " + question, resume);
+      String name = search.scenario().metadata().name() + mitigations.typed();
+      SearchFile kept = keep == null ? null : new SearchFile(keep, name, this::warn);
       SlowProgress progress = new SlowProgress(output.screen(), output.quiet);
       return batch.run(
           runner ->
@@ -226,8 +235,8 @@ public final class ExploreCommand implements Callable<Integer> {
                   one ->
                       one.run(
                           runner.timeLimit(limit),
-                          Runner.seeds(asked.from, asked.runsMax),
-                          asked.deviations,
+                          new Search.Terms(
+                              asked.from, asked.runsMax, asked.deviations, () -> false, kept),
                           tally -> progress.print(() -> progress(tally, beganNanos))),
                   () ->
                       runner.isStopped()
@@ -253,12 +262,10 @@ public final class ExploreCommand implements Callable<Integer> {
 
   /** Reruns the first deviating run to its end and saves it. */
   private SavedRun keep(ScenarioFile file, Search search, Look hit) {
-    Schedule schedule = search.schedule();
-    Schedule repeated =
-        schedule.strategy() == Strategy.RANDOM
-            ? null
-            : search.variant(hit.seed()).timing().schedule();
-    return keep(Emulation.of(file, mitigations.names, seed(hit), repeated), command(schedule, hit));
+    return keep(
+        Emulation.of(
+            file, mitigations.names, search.seedOf(hit.plan()), neededSchedule(search, hit)),
+        command(search, hit));
   }
 
   private SavedRun keep(ShrunkFile shrunk) {
@@ -281,29 +288,31 @@ public final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  private long seed(Look look) {
-    return asked.seed == null ? look.seed() : asked.seed;
+  /** Returns null if the seed alone repeats a run. */
+  private static @Nullable Schedule neededSchedule(Search search, Look look) {
+    Schedule own = search.scheduleOf(look.plan());
+    return own.strategy() == Strategy.RANDOM && own.branches().isEmpty() ? null : own;
   }
 
-  private String command(Schedule schedule, Look look) {
+  private String command(Search search, Look look) {
     StringBuilder command = new StringBuilder("./cascade run ").append(which.typed());
-    command.append(" --seed ").append(seed(look));
+    command.append(" --seed ").append(search.seedOf(look.plan()));
     command.append(mitigations.typed());
-    if (schedule.strategy() != Strategy.RANDOM) {
-      Schedule own = asked.seed == null ? schedule : schedule.seed(look.seed());
+    Schedule own = neededSchedule(search, look);
+    if (own != null) {
       command.append(" --schedule ").append(Shell.quoted(own.toString()));
     }
     Models.arguments().forEach(word -> command.append(' ').append(Shell.quoted(word)));
     return command.toString();
   }
 
-  private void tellFailure(Look look, Schedule schedule) {
+  private void tellFailure(Look look, Search search) {
     RunResult result = look.failed();
     if (result != null && result.end().failure() != null) {
       FailureReport.print(
           result,
           result.end().failure(),
-          command(schedule, look),
+          command(search, look),
           output.verbose,
           output.screen().err());
       if (!result.recording().log().isEmpty()) {
@@ -312,7 +321,7 @@ public final class ExploreCommand implements Callable<Integer> {
                 RunFolderWriter.begin(runs.folder(), kept.scenario()),
                 kept,
                 AnswerSearch.of(kept),
-                command(schedule, look),
+                command(search, look),
                 PageKind.NONE)
             .printPlaces(output.screen().err(), false);
       }

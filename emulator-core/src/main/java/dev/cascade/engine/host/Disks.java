@@ -118,6 +118,12 @@ public final class Disks {
     }
   }
 
+  /** Returns the content of a file that outlasts a crash; null if there is none. */
+  public @Nullable Object read(String file) {
+    Object content = machine.read(file);
+    return content == null ? volume.read(file) : content;
+  }
+
   /** Undoes some of the changes that were not synced, and returns them. */
   public List<FileTable.LostWrites> crash(RandomStream random, long nowNanos) {
     List<FileTable.LostWrites> losses = new ArrayList<>(machine.crash(random.fork("machine")));

@@ -1,5 +1,6 @@
 package dev.cascade.run.method;
 
+import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
@@ -65,10 +66,8 @@ final class EffectLottery {
     return random;
   }
 
-  /** Without digits, as a file for each key or entry would make all writes rare. */
   private static long mix(long sort, TurnEffect effect) {
-    long label =
-        effect.label().chars().filter(c -> !Character.isDigit(c)).reduce(0, (a, c) -> 31 * a + c);
+    long label = Patterns.withoutDigits(effect.label());
     return Hash64.mix(sort + 31 * label + effect.kind().name().hashCode());
   }
 }

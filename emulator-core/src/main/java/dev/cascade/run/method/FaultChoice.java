@@ -5,7 +5,6 @@ import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Direction;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
-import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.JoinHost;
 import dev.cascade.random.RandomStream;
@@ -13,11 +12,13 @@ import dev.cascade.scenario.DrawableActions;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnFaultCopy;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.schedule.Branch;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -49,6 +50,14 @@ final class FaultChoice {
   private final List<FaultKind> kinds = new ArrayList<>();
   private final List<DrawnFault> drawn = new ArrayList<>();
 
+  /** The branches that have not begun. */
+  private final Collection<Branch> branches;
+
+  /** A run's guess at the system's timeout. Its branches share it, so good guesses breed. */
+  private final long timeoutNanos;
+
+  private boolean prefersOutages;
+
   /** The stream of the present draw. */
   private RandomStream random;
 
@@ -62,7 +71,10 @@ final class FaultChoice {
       Calm calm,
       Engine engine,
       long periodNanos,
-      long untilNanos) {
+      long untilNanos,
+      Collection<Branch> branches) {
+    this.branches = branches;
+    this.timeoutNanos = periodNanos / engine.random("drawn timeout").pick(List.of(10, 20, 20, 50));
     this.space = Objects.requireNonNull(scenario.faults());
     this.actions = new DrawableActions(scenario);
     this.random = random;
@@ -71,6 +83,26 @@ final class FaultChoice {
     this.periodNanos = periodNanos;
     this.untilNanos = untilNanos;
     kinds.addAll(some(space.kinds(), 1 + random.nextInt(space.kinds().size())));
+  }
+
+  /**
+   * Draws other kinds. In most branches half of the faults take hosts away for a few timeouts, as a
+   * deep bug needs several changes of a leader.
+   */
+  void preferOutages(RandomStream choices) {
+    random = choices;
+    prefersOutages = random.chance(0.85);
+    kinds.clear();
+    kinds.addAll(some(space.kinds(), 1 + random.nextInt(space.kinds().size())));
+    List<FaultKind> outages =
+        space.kinds().stream()
+            .filter(
+                kind ->
+                    kind.kind() == FaultKind.Type.CRASH || kind.kind() == FaultKind.Type.PARTITION)
+            .toList();
+    for (int i = kinds.size(); i > 0 && prefersOutages && !outages.isEmpty(); i--) {
+      kinds.add(random.pick(outages));
+    }
   }
 
   List<DrawnFault> drawn() {
@@ -82,14 +114,14 @@ final class FaultChoice {
    *
    * @param choices equal streams give a like fault
    * @param processes those that run on a host
-   * @param suspects the process of a cue and its receiver, which are preferred; empty without a cue
+   * @param suspects the hosts of a cue and its receiver, which are preferred; empty without a cue
    */
   @Nullable DrawnFault next(
       RandomStream choices,
       long nowNanos,
       List<HostInfo> hosts,
       Function<String, List<String>> processes,
-      List<Address> suspects) {
+      List<String> suspects) {
     if (nowNanos >= untilNanos || drawn.size() == space.perRun()) {
       return null;
     }
@@ -228,7 +260,7 @@ final class FaultChoice {
   }
 
   private @Nullable DrawnFault action(
-      FaultKind kind, long nowNanos, List<HostInfo> hosts, List<Address> suspects) {
+      FaultKind kind, long nowNanos, List<HostInfo> hosts, List<String> suspects) {
     List<HostInfo> free =
         hosts.stream()
             .filter(host -> kind.mayHit(host) && actions.offers(host.entry(), kind.kind()))
@@ -333,10 +365,9 @@ final class FaultChoice {
   }
 
   /** Three servers are not overlooked beside 200 clients: half of the draws begin with an entry. */
-  private HostInfo first(List<HostInfo> free, List<Address> suspects) {
-    for (Address suspect : suspects) {
-      Optional<HostInfo> host =
-          free.stream().filter(one -> one.name().equals(suspect.host())).findFirst();
+  private HostInfo first(List<HostInfo> free, List<String> suspects) {
+    for (String suspect : suspects) {
+      Optional<HostInfo> host = free.stream().filter(one -> one.name().equals(suspect)).findFirst();
       if (host.isPresent() && random.chance(0.65)) {
         return host.get();
       }
@@ -378,7 +409,26 @@ final class FaultChoice {
         Math.min(
             periodNanos, kind.longest() == null ? periodNanos * 2 / 3 : kind.longest().toNanos());
     // A host that is back before its peers notice meets their old messages.
-    return Math.min(untilNanos - nowNanos, time(random, most, restarts(kind) ? 0.5 : 0.15));
+    long length =
+        prefersOutages && random.chance(0.7)
+            ? Math.min(
+                most, twoDigits((long) (timeoutNanos * StrictMath.pow(5, random.nextDouble()))))
+            : time(random, most, restarts(kind) ? 0.5 : 0.15);
+    long endNanos = Math.min(untilNanos, nowNanos + length);
+    // The end of a delay limits other delays, also before a branch.
+    return (kind.kind() == FaultKind.Type.LATENCY ? endNanos : cutByBranches(endNanos)) - nowNanos;
+  }
+
+  /** A fault that is under way at a branch may end sooner; the history up to the branch stays. */
+  private long cutByBranches(long drawnEndNanos) {
+    long endNanos = drawnEndNanos;
+    for (Branch branch : branches) {
+      RandomStream cuts = RandomStream.of(branch.seed()).fork("cut " + drawn.size());
+      if (cuts.chance(0.5)) {
+        endNanos = Math.min(endNanos, branch.at().toNanos() + time(cuts, periodNanos / 8, 0.4));
+      }
+    }
+    return endNanos;
   }
 
   private long amount(FaultKind kind, long endNanos) {

@@ -2,6 +2,7 @@ package dev.cascade.run.method;
 
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.check.UsersWrites;
@@ -10,7 +11,6 @@ import dev.cascade.fault.FaultSpace;
 import dev.cascade.node.Address;
 import dev.cascade.property.SteadyState;
 import dev.cascade.property.SteadyStateCheck;
-import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
 import dev.cascade.run.Design;
 import dev.cascade.run.MetricVocabulary;
@@ -20,7 +20,10 @@ import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Timing;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.schedule.Branch;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -31,10 +34,11 @@ import org.jspecify.annotations.Nullable;
  * Draws a run's faults while it goes on: at uniform times, right after cues, inside turns, and soon
  * after the start or end of another fault. Each is done as a step at its time, so the scenario with
  * these steps has the same history. The weights are guesses, as in {@link FaultChoice}.
+ *
+ * <p>At each branch of the run's schedule it draws its weights anew, from that branch's seed. No
+ * draw before a branch depends on it.
  */
 final class FaultDraw {
-  /** Sorts of cues that are counted apart; a power of two. */
-  private static final int SORTS = 1024;
 
   /** Draws follow the steps of their instant, also those that were drawn inside the turn before. */
   private static final int FIRST_PLACE = 1 << 29;
@@ -43,20 +47,18 @@ final class FaultDraw {
   private final Engine engine;
   private final Agenda agenda;
   private final Consumer<MethodStep> perform;
-  private final RandomStream random;
+  private final FaultSpace space;
   private final FaultChoice choice;
-  private final EffectLottery lottery;
   private final List<String> transactional;
   private final long periodNanos;
   private final long untilNanos;
-  private final long cuesFromNanos;
-  private final long salt;
-  private final double cueChance;
-  private final double followChance;
-  private final int[] seen = new int[SORTS];
-  private final long[] silentUntilNanos = new long[SORTS];
-  private final double repeatChance;
-  private int cuesLeft;
+
+  /** The branches that have not begun. */
+  private final Deque<Branch> branches = new ArrayDeque<>();
+
+  private RandomStream random;
+  private EffectLottery lottery;
+  private CueLottery cues;
   private int place = FIRST_PLACE;
   private long interruptedNanos = -1;
   private final boolean awaitsRestarts;
@@ -64,7 +66,7 @@ final class FaultDraw {
 
   FaultDraw(
       Scenario scenario, Engine engine, Agenda agenda, Calm calm, Consumer<MethodStep> perform) {
-    FaultSpace space = Objects.requireNonNull(scenario.faults());
+    this.space = Objects.requireNonNull(scenario.faults());
     Timing timing = scenario.timing();
     long fromNanos = beginNanos(scenario);
     this.scenario = scenario;
@@ -74,9 +76,28 @@ final class FaultDraw {
     this.random = engine.random("drawn faults");
     this.untilNanos = timing.warmup().plus(space.period(timing.measured())).toNanos();
     this.periodNanos = Math.max(1_000_000, untilNanos - fromNanos); // an empty period draws nothing
-    this.choice = new FaultChoice(scenario, random, calm, engine, periodNanos, untilNanos);
+    for (Branch branch : DrawnSteps.branches(scenario)) {
+      long atNanos = Math.max(fromNanos, branch.at().toNanos());
+      if (atNanos < untilNanos) {
+        branches.add(
+            new Branch(
+                Duration.ofNanos(atNanos),
+                branch.seed(),
+                atNanos > fromNanos ? branch.host() : ""));
+        agenda.addStep(atNanos, place++, this::branch);
+      }
+    }
+    if (timing.schedule() != null) { // as each run of a search has
+      engine
+          .inspection()
+          .watch(
+              new Patterns(
+                  branches.isEmpty() ? fromNanos : branches.getLast().at().toNanos(), untilNanos));
+    }
+    this.choice =
+        new FaultChoice(scenario, random, calm, engine, periodNanos, untilNanos, branches);
     this.lottery = new EffectLottery(engine.random("drawn effects"), fromNanos, periodNanos);
-    this.salt = random.nextLong();
+
     this.awaitsRestarts = engine.random("drawn waits").chance(2.0 / 3);
     List<String> own = Design.ownEntries(scenario);
     this.transactional =
@@ -84,19 +105,22 @@ final class FaultDraw {
             .filter(entry -> !own.contains(entry.name()) && !(entry.model() instanceof UsersWrites))
             .map(TopologyEntry::name)
             .toList();
-    this.cuesFromNanos = fromNanos + (random.chance(0.3) ? 0 : random.nextLong(periodNanos / 2));
-    this.cueChance = random.pick(List.of(0.0, 0.1, 0.3, 0.9));
-    this.followChance = random.pick(List.of(0.0, 0.2, 0.45));
-    this.repeatChance = random.chance(0.5) ? 0 : random.pick(List.of(0.3, 0.6, 0.9));
-    this.cuesLeft = repeatChance > 0 ? 2 * space.perRun() : 1 + random.nextInt(space.perRun());
-    if (random.chance(0.5)) {
-      Duration rest = timing.duration().minusNanos(untilNanos);
+    this.cues = new CueLottery(random, fromNanos, periodNanos / 2, periodNanos, space.perRun());
+    planLast();
+    planUniform(fromNanos, (int) StrictMath.pow(1 + space.perRun() / 2.0, random.nextDouble()));
+  }
+
+  private void planLast() {
+    if (random.chance(0.5) && branches.isEmpty()) {
+      Duration rest = scenario.timing().duration().minusNanos(untilNanos);
       agenda.addStep(
           untilNanos + 1, place++, () -> inject(choice.last(random, engine.hosts(), rest)));
     }
+  }
+
+  private void planUniform(long fromNanos, int faults) {
     long grainNanos = periodNanos < 1_000_000_000 ? 1_000 : 1_000_000;
-    int timed = (int) StrictMath.pow(1 + space.perRun() / 2.0, random.nextDouble());
-    for (int i = 0; i < timed; i++) {
+    for (int i = 0; i < faults; i++) {
       plan(
           fromNanos + grainNanos * (1 + random.nextLong(periodNanos / grainNanos - 1)),
           List.of(),
@@ -109,6 +133,35 @@ final class FaultDraw {
           fromNanos + grainNanos * (1 + random.nextLong(periodNanos / grainNanos / 8)),
           List.of(),
           random);
+    }
+  }
+
+  /**
+   * Begins the next branch: with faults near a host's rare state, or else with many at any time.
+   */
+  private void branch() {
+    Branch branch = branches.remove();
+    long nowNanos = branch.at().toNanos();
+    random = RandomStream.of(branch.seed());
+    choice.preferOutages(random);
+    lottery = new EffectLottery(random.fork("effects"), nowNanos, periodNanos);
+    cues =
+        new CueLottery(
+            random,
+            nowNanos,
+            branch.host().isEmpty() ? periodNanos / 2 : 1,
+            periodNanos,
+            space.perRun());
+    planLast();
+    if (branch.host().isEmpty()) {
+      planUniform(nowNanos, 4 + random.nextInt(1 + space.perRun() / 2));
+      return;
+    }
+    if (random.chance(0.7)) {
+      plan(nowNanos, List.of(branch.host()), random);
+    }
+    for (int i = random.nextInt(4); i > 0; i--) {
+      plan(nowNanos + FaultChoice.time(random, periodNanos / 3, 0.1), List.of(), random);
     }
   }
 
@@ -196,47 +249,25 @@ final class FaultDraw {
   /** May plan a fault for right after a cue. */
   void after(
       long nowNanos, Cues.Kind kind, String label, Address process, @Nullable Address receiver) {
-    if (cuesLeft == 0 || nowNanos >= untilNanos || mustWait(nowNanos)) {
+    if (cues.isSpent() || nowNanos >= untilNanos || mustWait(nowNanos)) {
       return;
     }
-    long sort = Hash64.mix(salt + 31L * label.hashCode() + kind.name().hashCode());
-    RandomStream choices = repeatChance > 0 ? repeated(sort, process, nowNanos) : single(sort);
-    if (choices != null && nowNanos >= cuesFromNanos) {
-      cuesLeft--;
+    RandomStream choices = cues.picks(nowNanos, kind, label, process);
+    if (choices != null) {
       plan(
           nowNanos + (choices.chance(0.6) ? 1 : FaultChoice.time(choices, periodNanos / 50, 0.5)),
-          receiver == null ? List.of(process) : List.of(process, receiver),
+          receiver == null ? List.of(process.host()) : List.of(process.host(), receiver.host()),
           choices);
     }
   }
 
-  /** Follows half of the sorts of cues, and the rarer one is, the sooner: votes, not heartbeats. */
-  private @Nullable RandomStream single(long sort) {
-    int count = ++seen[(int) sort & (SORTS - 1)];
-    return sort < 0 && random.chance(cueChance * 3 / (count + 2)) ? random : null;
-  }
-
-  /**
-   * Answers a quarter of the sorts with the same fault again and again, whenever a host gives one
-   * after a silence: each new leader is cut off, say. Independent draws rarely form such a chain.
-   */
-  private @Nullable RandomStream repeated(long sort, Address process, long nowNanos) {
-    int slot = (int) Hash64.combine(sort, process.hostKey()) & (SORTS - 1);
-    boolean endsSilence = nowNanos >= silentUntilNanos[slot];
-    silentUntilNanos[slot] = nowNanos + periodNanos / 25;
-    if (sort >>> 62 != 0 || !endsSilence || !random.chance(repeatChance)) {
-      return null;
-    }
-    return random.fork(sort + " " + random.nextInt(2));
-  }
-
-  private void plan(long timeNanos, List<Address> suspects, RandomStream choices) {
-    if (timeNanos < untilNanos) {
+  private void plan(long timeNanos, List<String> suspects, RandomStream choices) {
+    if (timeNanos < (branches.isEmpty() ? untilNanos : branches.getFirst().at().toNanos())) {
       agenda.addStep(timeNanos, place++, () -> draw(timeNanos, suspects, choices));
     }
   }
 
-  private void draw(long nowNanos, List<Address> suspects, RandomStream choices) {
+  private void draw(long nowNanos, List<String> suspects, RandomStream choices) {
     if (mustWait(nowNanos)) {
       plan(nowNanos + 1 + random.nextLong(untilNanos - nowNanos), suspects, choices);
       return;
@@ -251,8 +282,11 @@ final class FaultDraw {
   }
 
   private void planFollowers(DrawnFault fault) {
+    if (drawn().size() == space.perRun()) {
+      engine.inspection().patterns().endAt(fault.at().toNanos());
+    }
     for (long edgeNanos : new long[] {fault.at().toNanos(), FaultChoice.endOf(fault)}) {
-      if (random.chance(followChance)) {
+      if (cues.isFollowed()) {
         plan(edgeNanos + FaultChoice.time(random, periodNanos / 8, 0.4), List.of(), random);
       }
     }

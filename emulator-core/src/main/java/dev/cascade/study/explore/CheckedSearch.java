@@ -23,7 +23,7 @@ public final class CheckedSearch {
   /** The first run that fresh classes have confirmed, with that repeat. */
   private @Nullable Confirmed confirmed;
 
-  private record Confirmed(long seed, RunResult repeat) {}
+  private record Confirmed(Plan plan, RunResult repeat) {}
 
   public CheckedSearch(Search search, Consumer<String> warnings) {
     this.search = search;
@@ -57,16 +57,16 @@ public final class CheckedSearch {
         runs.apply(new Search(cheaper, search.schedule(), search.properties(), search.seed()));
     List<Look> samples = samples(outcome);
     for (Look sample : samples) {
-      RunResult fresh = search.repeat(sample.seed());
+      RunResult fresh = search.repeat(sample.plan());
       Optional<String> difference =
-          ClassSharing.difference(sample, Look.of(fresh, sample.seed(), search.properties()));
+          ClassSharing.difference(sample, Look.of(fresh, sample.plan(), search.properties()));
       if (difference.isPresent()) {
         confirmed = null;
         warnings.accept(
             "The search begins again with fresh classes, which are slower. " + difference.get());
         return noted(runs.apply(search), "fresh, as a run differed with shared ones");
       }
-      confirmed = confirmed == null ? new Confirmed(sample.seed(), fresh) : confirmed;
+      confirmed = confirmed == null ? new Confirmed(sample.plan(), fresh) : confirmed;
     }
     return noted(
         outcome, "shared; %d of the runs repeated with fresh ones".formatted(samples.size()));
@@ -95,7 +95,9 @@ public final class CheckedSearch {
   }
 
   /** As {@link Search#repeat}, but without a run if the check has made it. */
-  public RunResult repeat(long seed) {
-    return confirmed != null && confirmed.seed() == seed ? confirmed.repeat() : search.repeat(seed);
+  public RunResult repeat(Plan plan) {
+    return confirmed != null && confirmed.plan().equals(plan)
+        ? confirmed.repeat()
+        : search.repeat(plan);
   }
 }

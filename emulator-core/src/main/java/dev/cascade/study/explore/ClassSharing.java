@@ -31,7 +31,7 @@ public final class ClassSharing {
         new Run.Check() {
           @Override
           public void onEnd(RunResult repeat) {
-            if (difference(Look.of(repeat, 0, List.of()), Look.of(run, 0, List.of())).isPresent()) {
+            if (difference(Look.of(repeat), Look.of(run)).isPresent()) {
               throw new UnsupportedScenarioException("The repeat differs.");
             }
           }
@@ -75,12 +75,13 @@ public final class ClassSharing {
     String failure = failureOf(shared);
     if (!failure.isEmpty() && !failure.equals(failureOf(fresh))) {
       return Optional.of(
-          "The run with seed %d fails only with shared ones:\n%s"
-              .formatted(shared.seed(), failure.indent(2).stripTrailing()));
+          "The run with %s fails only with shared ones:\n%s"
+              .formatted(shared.plan().words(), failure.indent(2).stripTrailing()));
     }
     return Optional.ofNullable(differingPart(shared, fresh))
         .map(
-            part -> "The run with seed %d has %s with shared ones.".formatted(shared.seed(), part));
+            part ->
+                "The run with %s has %s with shared ones.".formatted(shared.plan().words(), part));
   }
 
   private static @Nullable String differingPart(Look one, Look other) {

@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What the runs of a search have tried and judged, and why that may be too little for a pass. */
 public final class Coverage {
+  /** The runs that are kept for a repeat with other clocks, in some megabytes. */
+  private static final int CLOCK_READERS_MAX = 20_000;
+
   private final List<Line> notes = new ArrayList<>();
   private final List<String> further = new ArrayList<>(); // warnings
   private final List<Look> clockReaders = new ArrayList<>();
@@ -41,6 +44,7 @@ public final class Coverage {
   private final Usages usages = new Usages();
   private final Map<String, Doubt> doubts = new LinkedHashMap<>(); // by check
   private final UnmatchedCosts costs = new UnmatchedCosts();
+  private int clockRuns;
   private int cued;
   private int inside;
   private int runs;
@@ -54,7 +58,7 @@ public final class Coverage {
   }
 
   /** The first doubt about a check, and the number of runs that had one. */
-  private record Doubt(long seed, String sentence, int runs) {}
+  private record Doubt(Plan run, String sentence, int runs) {}
 
   /** One line of the report. */
   public record Line(String label, String text) {}
@@ -79,7 +83,8 @@ public final class Coverage {
       unused =
           unused == null ? own.unused() : unused.stream().filter(own.unused()::contains).toList();
     }
-    if (own.usage().stream().anyMatch(one -> one.topic() == Usage.Topic.CLOCK)) {
+    if (own.usage().stream().anyMatch(one -> one.topic() == Usage.Topic.CLOCK)
+        && ++clockRuns <= CLOCK_READERS_MAX) {
       clockReaders.add(look);
     }
     operations = operations.plus(own.operations());
@@ -88,7 +93,8 @@ public final class Coverage {
       cued += fault.isCued() && fault.afterEffects() == null ? 1 : 0;
       inside += fault.afterEffects() == null ? 0 : 1;
     }
-    add(own.usage(), run.scenario().timing().seed());
+    Plan plan = new Plan(run.scenario().timing().seed(), look.plan().branches());
+    add(own.usage(), plan);
     for (Checks.Check check : own.results()) {
       if (List.of(Checks.ASSERTIONS, Checks.EXCEPTIONS).contains(check.name())) {
         continue; // every run checks these, but lists them only if they fail
@@ -97,7 +103,7 @@ public final class Coverage {
           check.name(),
           check.outcome(),
           check.outcome() == Checks.Outcome.UNKNOWN
-              ? "With seed %d: %s".formatted(run.scenario().timing().seed(), check.reason())
+              ? "With %s: %s".formatted(plan.words(), check.reason())
               : check.reason());
     }
     for (PropertyVerdict property : run.findings().properties()) {
@@ -116,7 +122,7 @@ public final class Coverage {
     }
   }
 
-  private void add(List<Usage> ofRun, long seed) {
+  private void add(List<Usage> ofRun, Plan plan) {
     Set<String> doubted = new TreeSet<>();
     for (Usage one : ofRun) {
       if (one.topic() != Usage.Topic.DOUBT) {
@@ -124,8 +130,8 @@ public final class Coverage {
       } else if (doubted.add(one.owner())) {
         doubts.merge(
             one.owner(),
-            new Doubt(seed, one.subject(), 1),
-            (first, next) -> new Doubt(first.seed, first.sentence, first.runs + 1));
+            new Doubt(plan, one.subject(), 1),
+            (first, next) -> new Doubt(first.run, first.sentence, first.runs + 1));
       }
     }
   }
@@ -165,8 +171,8 @@ public final class Coverage {
     doubts.forEach(
         (check, doubt) ->
             all.add(
-                "\"%s\" is doubtful in %d of %d runs. With seed %d: %s"
-                    .formatted(check, doubt.runs, runs, doubt.seed, doubt.sentence)));
+                "\"%s\" is doubtful in %d of %d runs. With %s: %s"
+                    .formatted(check, doubt.runs, runs, doubt.run.words(), doubt.sentence)));
     all.addAll(further);
     return all;
   }
@@ -180,7 +186,11 @@ public final class Coverage {
     further.add(warning);
   }
 
-  /** The runs in which a plain process read a clock of the JDK. */
+  int clockRuns() {
+    return clockRuns;
+  }
+
+  /** The first runs in which a plain process read a clock of the JDK. */
   List<Look> clockReaders() {
     return clockReaders;
   }
@@ -310,7 +320,7 @@ public final class Coverage {
   }
 
   /** Adds a line on how the runs were made. */
-  void note(Line line) {
+  public void note(Line line) {
     notes.add(line);
   }
 

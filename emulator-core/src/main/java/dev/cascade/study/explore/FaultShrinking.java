@@ -4,6 +4,7 @@ import dev.cascade.engine.check.Usage;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.fault.FaultSpaceCopy;
+import dev.cascade.run.Design;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.RunResultCopy;
@@ -23,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +58,7 @@ public final class FaultShrinking {
   private final int budget;
   private final IntConsumer progress;
   private RunResult smallest;
+  private BooleanSupplier isOutOfTime = () -> false;
   private int runs;
   private boolean sharesClasses;
 
@@ -75,6 +78,12 @@ public final class FaultShrinking {
     this.check = check;
     this.budget = budget;
     this.progress = progress;
+  }
+
+  /** Ends it early, once a condition is true. */
+  public FaultShrinking until(BooleanSupplier condition) {
+    isOutOfTime = condition;
+    return this;
   }
 
   /** Returns the smallest failing run, perhaps without its recording. */
@@ -108,10 +117,7 @@ public final class FaultShrinking {
       return null;
     }
     RunResult fresh = faults().equals(given) ? failing : runOnce(shared.scenario());
-    return ClassSharing.difference(Look.of(shared, 0, List.of()), Look.of(fresh, 0, List.of()))
-            .isEmpty()
-        ? fresh
-        : null;
+    return ClassSharing.difference(Look.of(shared), Look.of(fresh)).isEmpty() ? fresh : null;
   }
 
   /** Runs a scenario in this thread. */
@@ -157,7 +163,7 @@ public final class FaultShrinking {
             .build();
     int count =
         (budget - RESERVE - runs) / (used.size() > 3 ? 1 : 4); // few are easy to read already
-    if (scenario.topology().stream().anyMatch(entry -> entry.model().hasCostlyRuns())) {
+    if (Design.hasCostlyRuns(scenario)) {
       count = Math.min(count, COSTLY_DRAWS * (used.size() - 2));
     }
     return count > 0
@@ -230,6 +236,9 @@ public final class FaultShrinking {
           smallest = RunResultCopy.of(found).scenario(withAllKinds).build();
           return true;
         }
+        if (isOutOfTime.getAsBoolean()) {
+          break;
+        }
       }
     }
     return false;
@@ -241,6 +250,9 @@ public final class FaultShrinking {
   }
 
   private boolean isOver() {
-    return runs >= budget || runner.isStopped() || runner.isOutOfTime();
+    return isOutOfTime.getAsBoolean()
+        || runs >= budget
+        || runner.isStopped()
+        || runner.isOutOfTime();
   }
 }

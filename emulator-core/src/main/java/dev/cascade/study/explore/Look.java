@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Summary of one run of a search.
  *
- * @param seed seed of the run or its schedule
+ * @param plan its seed and branches
  * @param hits checks and properties that matched the search
  * @param judged whether the run was conclusive
  * @param wallSeconds how long it took on the wall clock
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param failed the result if the run failed from a model or engine bug; otherwise null
  */
 public record Look(
-    long seed,
+    Plan plan,
     List<String> hits,
     boolean judged,
     double wallSeconds,
@@ -39,7 +39,15 @@ public record Look(
       double wallSeconds,
       ScheduleCounts counts,
       @Nullable RunResult failed) {
-    this(seed, hits, judged, wallSeconds, counts, failed, "", Checks.NONE.contents());
+    this(
+        new Plan(seed, List.of()),
+        hits,
+        judged,
+        wallSeconds,
+        counts,
+        failed,
+        "",
+        Checks.NONE.contents());
   }
 
   public Look {
@@ -49,14 +57,13 @@ public record Look(
   /**
    * Summarizes a run.
    *
-   * @param seed seed of the run or its schedule
    * @param sought properties to find violations of; empty to match any deviation
    */
-  public static Look of(RunResult result, long seed, List<String> sought) {
+  public static Look of(RunResult result, Plan plan, List<String> sought) {
     ScheduleCounts counts = result.recording().schedule();
     boolean failed = result.end().ending() == Ending.FAILED && result.verdict() != Verdict.FAIL;
     return new Look(
-        seed,
+        plan,
         failed ? List.of() : hits(result, sought),
         !failed && isJudged(result, sought),
         result.end().wallTime().toNanos() / 1e9,
@@ -64,6 +71,16 @@ public record Look(
         failed ? result : null,
         result.recording().traceHash(),
         result.findings().checks().contents());
+  }
+
+  /** Summarizes a run with written faults. */
+  static Look of(RunResult result) {
+    return of(result, new Plan(result.scenario().timing().seed(), List.of()), List.of());
+  }
+
+  /** The seed of the run or its schedule. */
+  public long seed() {
+    return plan.seed();
   }
 
   /** Other properties may stay undecided, as most do in a short run of a long scenario. */

@@ -150,9 +150,12 @@ public final class OutsideCheck implements AutoCloseable {
       String change = changeOf(run);
       if (change != null) {
         return Optional.of(
-            "The run with seed %d has %s if the JDK's clocks begin at another time. Maybe a reading%s is compared with a real time, from a static field or the test? Read both times inside the process. If it is intended, as with a fixed date, call env.allow(\"%s\")."
+            "The run with %s has %s if the JDK's clocks begin at another time. Maybe a reading%s is compared with a real time, from a static field or the test? Read both times inside the process. If it is intended, as with a fixed date, call env.allow(\"%s\")."
                 .formatted(
-                    run.seed(), change, coverage.subjects(Usage.Topic.CLOCK).get(0), CLOCKS));
+                    run.plan().words(),
+                    change,
+                    coverage.subjects(Usage.Topic.CLOCK).get(0),
+                    CLOCKS));
       }
       repeated++;
       // A repeat of whole programs needs fresh classes, and so costs many runs.
@@ -164,7 +167,7 @@ public final class OutsideCheck implements AutoCloseable {
         new Coverage.Line(
             "clocks",
             "%d of %d runs that read them also hold with other origins"
-                .formatted(repeated, coverage.clockReaders().size())));
+                .formatted(repeated, coverage.clockRuns())));
     if (!unsteady.isEmpty()) {
       coverage.note(
           new Coverage.Line(
@@ -200,7 +203,7 @@ public final class OutsideCheck implements AutoCloseable {
   }
 
   private Look repeat(Look run, ClockOrigins origins) {
-    return Look.of(origins.apply(() -> search.repeat(run.seed())), run.seed(), search.properties());
+    return Look.of(origins.apply(() -> search.repeat(run.plan())), run.plan(), search.properties());
   }
 
   @Override

@@ -23,9 +23,9 @@ public final class Repeatability {
     return difference(search, first, repeat)
         .map(
             difference ->
-                "The run with seed %d%s does not repeat: %s. So the search cannot be trusted. %s"
+                "The run with %s%s does not repeat: %s. So the search cannot be trusted. %s"
                     .formatted(
-                        first.seed(),
+                        first.plan().words(),
                         first.isHit()
                             ? ", which violated \"%s\",".formatted(first.hits().get(0))
                             : "",
@@ -46,7 +46,7 @@ public final class Repeatability {
       return Optional.of("it published other states the second time");
     }
     if (contents.bytesHash() != first.contents().bytesHash()
-        && bytesKeepChanging(search, first.seed())) {
+        && bytesKeepChanging(search, first.plan())) {
       return Optional.of("the bytes that it sends or stores differ each time");
     }
     return Optional.empty();
@@ -56,10 +56,10 @@ public final class Repeatability {
    * Compares runs from one call site, since a serialized exception holds the stack of the run's
    * caller.
    */
-  private static boolean bytesKeepChanging(Search search, long seed) {
+  private static boolean bytesKeepChanging(Search search, Plan plan) {
     long previous = 0;
     for (int i = 0; i < BYTE_REPEATS; i++) {
-      long hash = search.repeat(seed).findings().checks().contents().bytesHash();
+      long hash = search.repeat(plan).findings().checks().contents().bytesHash();
       if (i > 0 && hash == previous) {
         return false;
       }

@@ -3,12 +3,7 @@ package dev.cascade.study.explore;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
-import dev.cascade.run.Verdict;
-import dev.cascade.run.batch.Batch;
-import dev.cascade.run.batch.Evaluation;
-import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
-import dev.cascade.run.batch.Variant;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.schedule.Schedule;
@@ -16,6 +11,7 @@ import dev.cascade.schedule.ScheduleCounts;
 import dev.cascade.schedule.Strategy;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +37,7 @@ public record Search(
     FOUND,
     /** All runs are done. */
     RUNS,
-    /** The runner's time limit has passed. */
+    /** Its time limit has passed. */
     TIME,
     /** The runner was stopped. */
     INTERRUPTED,
@@ -60,8 +56,29 @@ public record Search(
    * @param tally statistics over its runs
    * @param end why it ended
    * @param coverage its faults and checks
+   * @param firstHit the brief result of the first deviating run; null without one
    */
-  public record Outcome(Tally tally, End end, Coverage coverage) {}
+  public record Outcome(Tally tally, End end, Coverage coverage, @Nullable RunResult firstHit) {}
+
+  /**
+   * Where a search begins and ends.
+   *
+   * @param runs the most new runs; those that a file asks for come on top
+   * @param enough number of deviating runs that ends the search; 0 for no limit
+   * @param isOutOfTime asked after each new run
+   * @param file keeps the search; null for none
+   */
+  public record Terms(
+      long firstSeed,
+      int runs,
+      int enough,
+      BooleanSupplier isOutOfTime,
+      @Nullable SearchFile file) {
+    /** Terms without a time or a file. */
+    public Terms(long firstSeed, int runs, int enough) {
+      this(firstSeed, runs, enough, () -> false, null);
+    }
+  }
 
   /** Returns the search with as many steps in its schedule as a pilot run has messages. */
   public Search withMeasuredSteps(long number) {
@@ -71,22 +88,32 @@ public record Search(
             ? new Schedule(strategy, 1, 1, null, schedule.scope())
             : Schedule.RANDOM.scope(schedule.scope());
     Scenario calm = scenario.drawsFaults() ? DrawnSteps.fixed(scenario, List.of()) : scenario;
-    try (Emulation emulation = new Search(calm, pilot, properties, seed).emulation(number)) {
+    try (Emulation emulation =
+        new Search(calm, pilot, properties, seed).emulation(new Plan(number, List.of()))) {
       ScheduleCounts counts = emulation.run().recording().schedule();
       long messages = counts == null ? 1 : Math.min(Integer.MAX_VALUE, counts.messages());
       return new Search(scenario, schedule.steps((int) Math.max(1, messages)), properties, seed);
     }
   }
 
-  /** The scenario of one run; the number seeds the run, or only its schedule. */
-  public Scenario variant(long number) {
-    return seed == null
-        ? scenario.seed(number).schedule(schedule)
-        : scenario.seed(seed).schedule(schedule.seed(number));
+  /** The scenario of one run. */
+  public Scenario variant(Plan plan) {
+    return scenario.seed(seedOf(plan)).schedule(scheduleOf(plan));
+  }
+
+  /** The seed of one run's scenario. */
+  public long seedOf(Plan plan) {
+    return seed == null ? plan.seed() : seed;
+  }
+
+  /** The schedule of one run. */
+  public Schedule scheduleOf(Plan plan) {
+    Schedule seeded = seed == null ? schedule : schedule.seed(plan.seed());
+    return plan.branches().isEmpty() ? seeded : seeded.branches(plan.branches());
   }
 
   /** A property that is not sought must not end a run before the sought one is violated. */
-  private RunOptions options() {
+  RunOptions options() {
     boolean seeksAll =
         properties.isEmpty()
             || scenario.properties().stream().allMatch(one -> properties.contains(one.name()));
@@ -94,43 +121,22 @@ public record Search(
   }
 
   /** Makes one of its runs again, in this thread. */
-  public RunResult repeat(long number) {
-    try (Emulation again = emulation(number)) {
+  public RunResult repeat(Plan plan) {
+    try (Emulation again = emulation(plan)) {
       return again.run();
     }
   }
 
-  private Emulation emulation(long number) {
-    return Emulation.of(variant(number)).options(options());
+  private Emulation emulation(Plan plan) {
+    return Emulation.of(variant(plan)).options(options());
   }
 
   /**
    * Runs until enough runs deviate or a limit is reached.
    *
-   * @param numbers the seeds to try, in order
-   * @param enough number of deviating runs that ends the search; 0 for no limit
    * @param progress receives the tally after each run
    */
-  public Outcome run(Runner runner, List<Long> numbers, int enough, Consumer<Tally> progress) {
-    Tally tally = new Tally(enough);
-    Coverage coverage = new Coverage(scenario, properties);
-    // Variants of one emulation share the text that other JVMs get.
-    Emulation base = Emulation.of(scenario.schedule(schedule)).options(options());
-    List<Variant> variants =
-        List.of(new Variant(Scenario.BASE, seed == null ? base::withSeed : this::emulation));
-    try (Batch<Verdict> batch = runner.start(variants, numbers, Evaluation.VERDICT)) {
-      for (Finished<Verdict> run : batch) {
-        Look look = Look.of(run.result(), run.seed(), properties);
-        coverage.add(run.result(), look);
-        if (!tally.add(look)) {
-          return new Outcome(tally, tally.failed() == null ? End.FOUND : End.FAILED, coverage);
-        }
-        progress.accept(tally);
-      }
-    }
-    if (runner.isStopped()) {
-      return new Outcome(tally, End.INTERRUPTED, coverage);
-    }
-    return new Outcome(tally, tally.runs() < numbers.size() ? End.TIME : End.RUNS, coverage);
+  public Outcome run(Runner runner, Terms terms, Consumer<Tally> progress) {
+    return new Searching(this, runner, terms, progress).run();
   }
 }

@@ -7,16 +7,22 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Statistics over the runs of a search, in seed order. A search that stops at a number of hits
+ * Statistics over the runs of a search, in their order. A search that stops at a number of hits
  * always ends with a hit; the confidence interval corrects for that.
  */
 public final class Tally {
   private static final double MISS = 0.025; // on either side: 95 %
 
+  /** Distinct schedules that are counted, in some tens of megabytes. */
+  private static final int ORDERS_MAX = 500_000;
+
   private final int enough;
   private final List<Look> hits = new ArrayList<>();
   private final TreeSet<Long> orders = new TreeSet<>();
   private int runs;
+  private int samples;
+  private int sampleHits;
+  private boolean endsWithSample;
   private int unjudged;
   private long choices;
   private long messages;
@@ -36,6 +42,18 @@ public final class Tally {
 
   /** Counts a run; whether the search should go on. */
   public boolean add(Look look) {
+    return add(look, true);
+  }
+
+  /**
+   * Counts a run.
+   *
+   * @param isSample whether it is independent of the others, and so counts for the rate
+   */
+  boolean add(Look look, boolean isSample) {
+    samples += isSample ? 1 : 0;
+    sampleHits += isSample && look.isHit() ? 1 : 0;
+    endsWithSample = isSample;
     first = first == null ? look : first;
     last = look;
     runs++;
@@ -43,7 +61,9 @@ public final class Tally {
     choices += look.counts().choices();
     messages += look.counts().messages();
     wallSeconds += look.wallSeconds();
-    orders.add(look.counts().order());
+    if (orders.size() < ORDERS_MAX) {
+      orders.add(look.counts().order());
+    }
     if (look.isHit()) {
       hits.add(look);
     }
@@ -60,18 +80,29 @@ public final class Tally {
     return enough > 0 && hits.size() >= enough;
   }
 
-  /** Returns the confidence interval of the hit rate, with at least 95 % coverage. */
+  /** The number of runs that count for the rate: those with a new seed and no branch. */
+  public int samples() {
+    return samples;
+  }
+
+  /** The share of these that matched the search. */
+  public double rate() {
+    return samples == 0 ? 0 : (double) sampleHits / samples;
+  }
+
+  /** Returns the confidence interval of the rate, with at least 95 % coverage. */
   public ClopperPearson interval() {
-    if (runs == 0) {
+    if (samples == 0) {
       return new ClopperPearson(0, 1);
     }
-    double low = ClopperPearson.of(hits.size(), runs, MISS, MISS).low();
-    if (!hasEnough()) {
-      return new ClopperPearson(low, ClopperPearson.of(hits.size(), runs, MISS, MISS).high());
+    ClopperPearson plain = ClopperPearson.of(sampleHits, samples, MISS, MISS);
+    if (!hasEnough() || !endsWithSample) {
+      return plain;
     }
     // The stopping rule makes the last run a hit, so the upper bound excludes it.
-    double high = runs == 1 ? 1 : ClopperPearson.of(hits.size() - 1, runs - 1, MISS, MISS).high();
-    return new ClopperPearson(low, high);
+    double high =
+        samples == 1 ? 1 : ClopperPearson.of(sampleHits - 1, samples - 1, MISS, MISS).high();
+    return new ClopperPearson(plain.low(), high);
   }
 
   /**

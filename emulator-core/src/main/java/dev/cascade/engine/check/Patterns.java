@@ -1,0 +1,131 @@
+package dev.cascade.engine.check;
+
+import dev.cascade.random.Hash64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Notes the patterns that a run reaches, so that a search can branch from the rare ones: how the
+ * states of its hosts compare, and its kinds of message, event and log line. It only reads, so
+ * passing one of its limits makes a search less directed, and changes no run.
+ */
+public final class Patterns {
+  /** Patterns of one run; a small Raft has some hundreds. */
+  private static final int SIGHTINGS_MAX = 2_000;
+
+  /** Elements of logs that one run may read; some tens of milliseconds. */
+  private static final int ELEMENTS_MAX = 2_000_000;
+
+  /**
+   * Words of a text that tell its kind; a guess at a logger's prefix and the start of its format.
+   */
+  private static final int WORDS_MAX = 16;
+
+  private final HostComparison comparison = new HostComparison();
+  private final Map<Long, Sighting> sightings = new LinkedHashMap<>();
+  private final long fromNanos;
+  private long untilNanos;
+  private long elements;
+  private @Nullable String changedHost;
+  private long changedNanos;
+
+  /** Notes the patterns between two times, both excluded. */
+  public Patterns(long fromNanos, long untilNanos) {
+    this.fromNanos = fromNanos;
+    this.untilNanos = untilNanos;
+  }
+
+  /** Notes none from this time on. */
+  public void endAt(long timeNanos) {
+    untilNanos = Math.min(untilNanos, timeNanos);
+  }
+
+  /** A host has changed a file or a published state. */
+  public void changed(long nowNanos, String host, String name, Supplier<@Nullable Object> content) {
+    if (nowNanos >= untilNanos || elements > ELEMENTS_MAX) {
+      return;
+    }
+    if (nowNanos != changedNanos) {
+      settle();
+    }
+    Object value = content.get();
+    elements += value instanceof List<?> log ? log.size() : 1;
+    comparison.set(host, withoutDigits(name), value);
+    changedHost = host;
+    changedNanos = nowNanos;
+  }
+
+  /** A host has sent a message, used its disk or recorded an event. */
+  public void cued(long nowNanos, String host, String label) {
+    if (nowNanos > fromNanos && nowNanos < untilNanos) {
+      add(withoutDigits(label), nowNanos, host);
+    }
+  }
+
+  /** A program has printed a line. */
+  public void printed(long nowNanos, String host, String line) {
+    if (nowNanos > fromNanos && nowNanos < untilNanos) {
+      add(kindOf(line), nowNanos, host);
+    }
+  }
+
+  /** The patterns so far. */
+  public List<Sighting> sightings() {
+    settle();
+    return List.copyOf(sightings.values());
+  }
+
+  /** Compares once for all changes of an instant. */
+  private void settle() {
+    String host = changedHost;
+    if (host != null) {
+      comparison.changedPatterns(pattern -> add(pattern, changedNanos, host));
+    }
+    changedHost = null;
+  }
+
+  private void add(long pattern, long timeNanos, String host) {
+    if (timeNanos > fromNanos
+        && sightings.size() < SIGHTINGS_MAX
+        && !sightings.containsKey(pattern)) {
+      sightings.put(pattern, new Sighting(pattern, timeNanos, host));
+    }
+  }
+
+  /**
+   * Hashes a name without its digits, as a file for each key or entry would make all writes rare.
+   */
+  public static int withoutDigits(String name) {
+    int hash = 0;
+    for (int i = 0; i < name.length(); i++) {
+      hash = Character.isDigit(name.charAt(i)) ? hash : 31 * hash + name.charAt(i);
+    }
+    return hash;
+  }
+
+  /** Hashes the first words of a text, without those that have a digit, as times and ids do. */
+  static long kindOf(String text) {
+    long kind = 0;
+    long word = 0;
+    int words = 0;
+    boolean hasDigit = false;
+    for (int i = 0; i <= text.length() && words < WORDS_MAX; i++) {
+      char next = i < text.length() ? text.charAt(i) : ' ';
+      if (Character.isLetterOrDigit(next)) {
+        word = 31 * word + next;
+        hasDigit |= Character.isDigit(next);
+      } else {
+        if (word != 0 && !hasDigit) {
+          kind = Hash64.combine(kind, word);
+          words++;
+        }
+        word = 0;
+        hasDigit = false;
+      }
+    }
+    return kind;
+  }
+}

@@ -1,0 +1,270 @@
+package dev.cascade.testkit;
+
+import static dev.cascade.study.explore.FaultShrinking.runOnce;
+
+import dev.cascade.engine.agent.SharedState;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.Design;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.WallClock;
+import dev.cascade.run.batch.Runner;
+import dev.cascade.run.remote.RunPool;
+import dev.cascade.scenario.DrawnFault;
+import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.study.explore.CheckedSearch;
+import dev.cascade.study.explore.Coverage;
+import dev.cascade.study.explore.FaultShrinking;
+import dev.cascade.study.explore.Look;
+import dev.cascade.study.explore.Repeatability;
+import dev.cascade.study.explore.Search;
+import dev.cascade.study.explore.SearchFile;
+import dev.cascade.text.Wrapping;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs the search of one assertion within its budgets, checks it, and shrinks what it finds. */
+final class SearchExecution implements AutoCloseable {
+  /** The heap for each run at once, where runs are costly; a guess from three brokers of Kafka. */
+  private static final long COSTLY_RUN_BYTES = 512 << 20;
+
+  /**
+   * A limit on runs.
+   *
+   * @param time on the wall clock; null for any
+   */
+  record Budget(int runs, @Nullable Duration time) {
+    Budget {
+      if (time != null && (time.isNegative() || time.isZero())) {
+        throw new IllegalArgumentException(
+            "The time (%s) must be longer than zero.".formatted(time));
+      }
+    }
+
+    /** Starts the clock, and returns the test for its end. */
+    BooleanSupplier start() {
+      WallClock clock = new WallClock();
+      return () -> time != null && clock.elapsed().compareTo(time) >= 0;
+    }
+  }
+
+  private final Warnings warnings = new Warnings();
+  private final SearchProgress progress =
+      new SearchProgress(new WallClock()::elapsed, System.out::println);
+  private final CheckedSearch search;
+  private final Scenario scenario;
+  private final Budget budget;
+  private final Budget shrinking;
+  private final @Nullable Path folder;
+  private final Runner runner;
+  private final boolean ownsRunner;
+
+  /** The time for repeats with other clocks, which begins when the runs end. */
+  private BooleanSupplier isCheckOver = () -> false;
+
+  SearchExecution(
+      Search plain,
+      Budget budget,
+      Budget shrinking,
+      @Nullable Path folder,
+      @Nullable Runner given) {
+    if (budget.runs() < 1) {
+      throw new IllegalArgumentException("At least one run is needed, not " + budget.runs() + ".");
+    }
+    this.search = new CheckedSearch(plain, this::warn);
+    this.scenario = plain.scenario();
+    this.budget = budget;
+    this.shrinking = shrinking;
+    this.folder = folder;
+    this.ownsRunner = given == null;
+    this.runner =
+        given != null
+            ? given
+            : budget.time() == null ? Runner.inCallingThread() : onFreeCores(plain.scenario());
+  }
+
+  private static Runner onFreeCores(Scenario scenario) {
+    boolean isIsolated =
+        Design.ownEntries(scenario).isEmpty()
+            && Design.runsPrograms(scenario)
+            && scenario.topology().stream()
+                .allMatch(entry -> Design.runsProgram(entry) || !entry.model().hasCostlyRuns());
+    Optional<String> shared = SharedState.of(scenario.topology(), !isIsolated);
+    if (shared.isPresent()) {
+      Wrapping.ofLines(
+              "The search uses one thread, as its runs share %s. If no run changes that, put .on(Runner.onAllCores()) before under()."
+                  .formatted(shared.get()))
+          .forEach(System.out::println);
+      return Runner.inCallingThread();
+    }
+    Runtime jvm = Runtime.getRuntime();
+    long fitting =
+        Design.hasCostlyRuns(scenario)
+            ? Math.max(1, jvm.maxMemory() / COSTLY_RUN_BYTES)
+            : Long.MAX_VALUE;
+    return Runner.on(RunPool.here((int) Math.min(jvm.availableProcessors(), fitting)));
+  }
+
+  private void warn(String warning) {
+    warnings.printAll(List.of(warning));
+  }
+
+  /** Returns the outcome of a search that holds, or throws. */
+  Search.Outcome passing() {
+    Search.Outcome outcome = run(false);
+    if (!outcome.tally().hits().isEmpty()) {
+      throw SearchFailure.of(shrunk(outcome));
+    }
+    Look first = outcome.tally().first();
+    if (first != null) {
+      requireRepeat(first, () -> search.repeat(first.plan()));
+    }
+    requireNoGap(outcome);
+    return outcome;
+  }
+
+  /** Returns the violation of a search that fails, or throws. */
+  Counterexample failing() {
+    Search.Outcome outcome = run(true);
+    if (outcome.tally().hits().isEmpty()) {
+      throw new AssertionError(
+          SearchFailure.covered("Expected a violation, but found none", outcome));
+    }
+    return shrunk(outcome);
+  }
+
+  private Search.Outcome run(boolean expectsViolation) {
+    Search.Outcome outcome =
+        search.run(one -> attempt(one, expectsViolation), () -> isCheckOver.getAsBoolean());
+    warnings.printAll(outcome.coverage().isolationWarnings());
+    Look failed = outcome.tally().failed();
+    if (failed != null) {
+      throw new FailedRun(Objects.requireNonNull(failed.failed()).withDrawnSteps())
+          .failure("A run of the search failed.");
+    }
+    warnings.printAll(outcome.coverage().unused());
+    if (budget.time() != null) {
+      outcome
+          .coverage()
+          .note(
+              new Coverage.Line(
+                  "time",
+                  "%s, with %s at once"
+                      .formatted(
+                          DurationText.format(budget.time()),
+                          runner.size() == 1 ? "one run" : runner.size() + " runs")));
+    }
+    return outcome;
+  }
+
+  private Search.Outcome attempt(Search one, boolean expectsViolation) {
+    String name =
+        Objects.requireNonNullElse(RunningTest.name(), "search") + " " + scenario.metadata().name();
+    Search.Terms terms =
+        new Search.Terms(
+            scenario.timing().seed(),
+            budget.runs(),
+            1,
+            budget.start(),
+            folder == null ? null : new SearchFile(folder, name, this::warn));
+    Search.Outcome outcome =
+        runner.followedBy(
+            new Warnings(), on -> one.run(on, terms, tally -> progress.searched(tally.runs())));
+    if (outcome.end() == Search.End.FOUND) {
+      progress.found(outcome, expectsViolation);
+    }
+    if (budget.time() != null) {
+      isCheckOver = new Budget(0, budget.time().dividedBy(5).plusNanos(1)).start();
+    }
+    return outcome;
+  }
+
+  private void requireRepeat(Look first, Supplier<RunResult> repeat) {
+    search
+        .repeatProblem(first, repeat)
+        .ifPresent(
+            problem -> {
+              throw new AssertionError(String.join("\n", Wrapping.ofLines(problem)));
+            });
+  }
+
+  private void requireNoGap(Search.Outcome outcome) {
+    List<String> gaps = new ArrayList<>(outcome.coverage().gaps());
+    if (outcome.end() == Search.End.INTERRUPTED
+        || (outcome.end() == Search.End.TIME && (budget.time() == null || runner.isOutOfTime()))) {
+      gaps.add(
+          budget.time() == null
+              ? "The runner ended before all %d runs were done.".formatted(budget.runs())
+              : "The runner ended before the time was over.");
+    } else if (gaps.isEmpty() && outcome.tally().unjudged() == outcome.tally().runs()) {
+      gaps.add(
+          "Each run is inconclusive. Maybe see why with assertThat(emulation.run()).passes()?");
+    }
+    if (!gaps.isEmpty()) {
+      throw new AssertionError(
+          String.join("\n", Wrapping.ofLines(String.join("\n", gaps)))
+              + "\n"
+              + SearchFailure.covered("Nothing was violated", outcome));
+    }
+  }
+
+  private Counterexample shrunk(Search.Outcome outcome) {
+    Look hit = outcome.tally().hits().get(0);
+    String name = hit.hits().get(0);
+    // A violated property ends a run of the search early, which changes its hash.
+    boolean isWhole = scenario.properties().isEmpty();
+    RunResult found =
+        violating(
+            isWhole ? search.repeat(hit.plan()) : runOnce(search.plain().variant(hit.plan())),
+            name);
+    requireRepeat(hit, () -> isWhole ? found : search.repeat(hit.plan()));
+    BooleanSupplier isOutOfTime = shrinking.start();
+    FaultShrinking fewer =
+        new FaultShrinking(runner, found, name, shrinking.runs(), progress::shrunk)
+            .until(isOutOfTime);
+    RunResult last = fewer.shrinkAndRepeat();
+    List<DrawnFault> faults = DrawnSteps.of(last.scenario());
+    boolean isOutOfRuns = fewer.runs() >= shrinking.runs();
+    if (shrinking.runs() > 0 && !faults.isEmpty() && (isOutOfRuns || isOutOfTime.getAsBoolean())) {
+      Warnings.print(
+          RunningTest.name(),
+          "Shrinking stopped at its limit, so fewer or smaller faults may suffice. Maybe raise %s?"
+              .formatted(
+                  isOutOfRuns ? "shrinkingIn(%d)".formatted(shrinking.runs()) : "shrinkingFor"));
+    }
+    return new Counterexample(
+        name,
+        outcome.tally().runs(),
+        faults.stream().map(DrawnFault::yaml).toList(),
+        violating(last, name));
+  }
+
+  @Override
+  public void close() {
+    if (ownsRunner) {
+      runner.close();
+    }
+  }
+
+  /** Returns a run that has a violation to shrink and draw, or throws what is wrong with it. */
+  static RunResult violating(RunResult run, String violated) {
+    if (run.firstViolation(violated) == null && Look.hits(run, List.of()).contains(violated)) {
+      throw new FailedRun(run)
+          .failure("\"%s\" is not as the scenario expects.".formatted(violated));
+    }
+    if (run.firstViolation(violated) == null) {
+      throw new FailedRun(run)
+          .failure(
+              "\"%s\" was violated, but not when that run was repeated. %s"
+                  .formatted(violated, Repeatability.CAUSES));
+    }
+    return run;
+  }
+}

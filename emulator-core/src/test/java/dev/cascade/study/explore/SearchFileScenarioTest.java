@@ -1,0 +1,110 @@
+package dev.cascade.study.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.fault.FaultKind;
+import dev.cascade.random.RandomStream;
+import dev.cascade.run.batch.ResultLog;
+import dev.cascade.run.batch.Runner;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SearchFileScenarioTest {
+  private static final Search SOUND = Ladder.search(30, FaultKind.crashes());
+
+  private final List<String> warnings = new ArrayList<>();
+  @TempDir private Path folder;
+
+  private List<Plan> plans(Search search, int runs, Path place) {
+    List<Plan> plans = new ArrayList<>();
+    Search.Terms terms =
+        new Search.Terms(
+            1, runs, 1, () -> false, new SearchFile(place, "a/../test", warnings::add));
+    search
+        .run(
+            Runner.inCallingThread(),
+            terms,
+            tally -> plans.add(Objects.requireNonNull(tally.last()).plan()))
+        .tally()
+        .hits()
+        .forEach(hit -> plans.add(hit.plan()));
+    return plans;
+  }
+
+  private Path file() throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.findFirst().orElseThrow();
+    }
+  }
+
+  @Test
+  void goesOnWhereTheLastSearchEnded() {
+    List<Plan> whole = plans(SOUND, 60, folder.resolve("whole"));
+    plans(SOUND, 48, folder);
+
+    assertThat(plans(SOUND, 12, folder))
+        .as("the witness, and 12 new runs")
+        .isEqualTo(whole.subList(47, 60));
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void repeatsAFailureFirstAlsoAfterItsCure() {
+    Search flawed = Ladder.search(3, FaultKind.crashes());
+    List<Plan> first = plans(flawed, 500, folder);
+    Plan failure = first.get(first.size() - 1);
+
+    assertThat(first).hasSizeBetween(2, 499);
+    assertThat(plans(SOUND, 2, folder)).hasSize(4).startsWith(failure);
+    assertThat(plans(flawed, 500, folder)).containsExactly(failure);
+  }
+
+  @Test
+  void beginsAnewIfTheSearchHasChanged() {
+    plans(SOUND, 35, folder);
+
+    assertThat(plans(Ladder.search(30, FaultKind.pauses()), 2, folder))
+        .map(Plan::seed)
+        .hasSize(3)
+        .endsWith(1L, 2L);
+  }
+
+  @Test
+  void damageCostsOnlyTime() throws IOException {
+    List<Plan> fresh = plans(SOUND, 1, folder);
+    byte[] whole = Files.readAllBytes(file());
+    for (int seed = 0; seed < 20; seed++) {
+      RandomStream random = RandomStream.of(seed);
+      int at = random.nextInt(whole.length - 1);
+      byte[] damaged = whole.clone();
+      damaged[at] ^= 1;
+      Files.write(file(), random.nextBoolean() ? damaged : Arrays.copyOf(whole, at));
+
+      assertThat(plans(SOUND, 1, folder)).as("seed " + seed).isEqualTo(fresh);
+    }
+    assertThat(warnings).hasSize(20).allMatch(warning -> warning.contains("begins anew"));
+  }
+
+  @Test
+  void ignoresInvalidContentWithARightDigest() throws IOException {
+    List<Plan> fresh = plans(SOUND, 1, folder);
+    Files.writeString(file(), "cascade-search/1 " + ResultLog.digest("{}") + "\n{}");
+
+    assertThat(plans(SOUND, 1, folder)).isEqualTo(fresh);
+    assertThat(warnings).singleElement().asString().contains("its content is invalid");
+  }
+
+  @Test
+  void warnsIfItCannotBeWritten() throws IOException {
+    assertThat(plans(SOUND, 2, Files.createFile(folder.resolve("taken")))).hasSize(2);
+    assertThat(warnings).singleElement().asString().contains("is not kept", "taken");
+  }
+}
