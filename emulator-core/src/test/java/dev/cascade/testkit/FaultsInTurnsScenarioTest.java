@@ -44,11 +44,11 @@ class FaultsInTurnsScenarioTest {
                     int next = server.stored("serial") + 1;
                     for (String step : steps.split(" ", -1)) {
                       switch (step) {
-                        case "write" -> server.disk.write("serial", next);
-                        case "delete" -> server.disk.delete("serial");
-                        case "log" -> server.disk.append("log", next);
-                        case "sync" -> server.disk.sync();
-                        case "publish" -> server.env.publish(next);
+                        case "write" -> server.disk().write("serial", next);
+                        case "delete" -> server.disk().delete("serial");
+                        case "log" -> server.disk().append("log", next);
+                        case "sync" -> server.disk().sync();
+                        case "publish" -> server.env().publish(next);
                         case "reread" -> assertThat(server.stored("serial")).isEqualTo(next);
                         default -> server.send(ask.from(), "serial", next);
                       }
@@ -57,7 +57,7 @@ class FaultsInTurnsScenarioTest {
                 },
                 1,
                 (client, message) -> {
-                  if (message instanceof Note got) client.env.publish(new Got(got.number()));
+                  if (message instanceof Note got) client.env().publish(new Got(got.number()));
                   else if (message.equals(TICK)) client.send(SERVER, "ask", 0);
                 }))
         .under(crashes("server"))
@@ -144,11 +144,11 @@ class FaultsInTurnsScenarioTest {
                 1,
                 (server, message) -> {
                   int order = server.stored("done") + 1;
-                  server.disk.write("total", server.stored(base) + 1);
-                  server.disk.sync();
-                  server.disk.write("done", order);
-                  server.disk.sync();
-                  server.env.publish(order);
+                  server.disk().write("total", server.stored(base) + 1);
+                  server.disk().sync();
+                  server.disk().write("done", order);
+                  server.disk().sync();
+                  server.env().publish(order);
                 },
                 1,
                 Peer.IDLE))
@@ -171,10 +171,10 @@ class FaultsInTurnsScenarioTest {
             system(
                 1,
                 (server, message) -> {
-                  server.env.publish(server.stored("debit") - server.stored("credit"));
+                  server.env().publish(server.stored("debit") - server.stored("credit"));
                   for (String file : List.of("debit", "credit")) {
-                    server.disk.write(file, server.stored(file) + 1);
-                    server.disk.sync();
+                    server.disk().write(file, server.stored(file) + 1);
+                    server.disk().sync();
                   }
                   server.send(CLIENTS.get(0), "done", 0);
                 },
@@ -216,8 +216,9 @@ class FaultsInTurnsScenarioTest {
                     (server, message) -> CLIENTS.forEach(to -> server.send(to, "commit", 0)),
                     2,
                     (client, message) ->
-                        client.env.publish(
-                            message instanceof Note ? ++client.count : client.count)))
+                        client
+                            .env()
+                            .publish(message instanceof Note ? ++client.count : client.count)))
             .under(crashes("server"))
             .eventually(
                 "alike", world -> world.current(Integer.class).stream().distinct().count() == 1)
@@ -230,14 +231,14 @@ class FaultsInTurnsScenarioTest {
     return system(
         1,
         (server, message) -> {
-          if (message instanceof Note note) server.env.publish(note.number());
+          if (message instanceof Note note) server.env().publish(note.number());
         },
         1,
         (client, message) -> {
-          if (message.equals(START)) client.timers.startSingleTimer("greet", at);
+          if (message.equals(START)) client.after(at, "greet");
           if (message.equals(at.isZero() ? START : "greet")) {
-            client.env.sendInOrder(SERVER, new Note("hello", 1, SERVER));
-            client.env.sendInOrder(SERVER, new Note("hello", 2, SERVER));
+            client.env().sendInOrder(SERVER, new Note("hello", 1, SERVER));
+            client.env().sendInOrder(SERVER, new Note("hello", 2, SERVER));
           }
         });
   }

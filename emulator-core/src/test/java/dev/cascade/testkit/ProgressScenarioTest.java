@@ -57,7 +57,7 @@ class ProgressScenarioTest {
   }
 
   private static void ask(Peer client, Address server, String name) {
-    client.open.put(++client.count, client.env.invoke(name));
+    client.open.put(++client.count, client.env().invoke(name));
     client.send(server, name, client.count);
   }
 
@@ -73,7 +73,7 @@ class ProgressScenarioTest {
                             client,
                             SERVER,
                             (client.count % 2 == 0 ? "get k" : "put k")
-                                + client.env.random("key").nextInt(keys)))))
+                                + client.env().random("key").nextInt(keys)))))
         .under(crashes("server"));
   }
 
@@ -200,7 +200,7 @@ class ProgressScenarioTest {
                           ask(
                               client,
                               Address.of(
-                                  client.env.self().host().replace("client", "server"), "server"),
+                                  client.env().self().host().replace("client", "server"), "server"),
                               "put");
                           client.send(Address.of("server-2", "server"), "copy", 0);
                         })))
@@ -229,7 +229,7 @@ class ProgressScenarioTest {
                           ask(client, SERVER, "ping");
                           client.open.put(
                               ++client.count,
-                              client.env.invoke(Register.empty().write(client.count)));
+                              client.env().invoke(Register.empty().write(client.count)));
                           client.send(SERVER, "write", client.count);
                         })))
             .under(crashes("server"));
@@ -253,8 +253,8 @@ class ProgressScenarioTest {
                     client ->
                         ask(
                             client,
-                            client.env.random("server").pick(Processes.addresses("server", 3)),
-                            "get k" + client.env.random("key").nextInt(keys)))))
+                            client.env().random("server").pick(Processes.addresses("server", 3)),
+                            "get k" + client.env().random("key").nextInt(keys)))))
         .under(crashes("server").staysDown(1))
         .holdsIn(RUNS);
   }
@@ -272,7 +272,8 @@ class ProgressScenarioTest {
                             ask(
                                 client,
                                 Address.of(
-                                    client.env.self().host().replace("client", "server"), "server"),
+                                    client.env().self().host().replace("client", "server"),
+                                    "server"),
                                 "get"))))
             .under(crashes("server", "client").staysDown(1));
 
@@ -309,15 +310,15 @@ class ProgressScenarioTest {
             system(
                 1,
                 (server, message) -> {
-                  if (message instanceof Note) server.env.publish(++server.count);
+                  if (message instanceof Note) server.env().publish(++server.count);
                 },
                 1,
                 (client, message) -> {
-                  if (message.equals("count")) client.env.publish(++client.count);
-                  else if (!(stops && client.env.isEnding())) {
-                    client.env.invoke("add").ok();
+                  if (message.equals("count")) client.env().publish(++client.count);
+                  else if (!(stops && client.env().isEnding())) {
+                    client.env().invoke("add").ok();
                     client.send(SERVER, "add", 0);
-                    client.timers.startSingleTimer("count", Duration.ofMillis(1));
+                    client.after(Duration.ofMillis(1), "count");
                   }
                 }))
         .under(partitions().longest(Duration.ofMillis(90)))

@@ -36,7 +36,7 @@ class SearchCoverageScenarioTest {
   record Held(int order, String host) {}
 
   private static FaultSearchAssert publishing(Object state) {
-    return assertThat(system(2, (server, message) -> server.env.publish(state), 1, IDLE))
+    return assertThat(system(2, (server, message) -> server.env().publish(state), 1, IDLE))
         .under(pauses());
   }
 
@@ -49,7 +49,7 @@ class SearchCoverageScenarioTest {
   @Test
   void invariantsSeeARepeatedState() {
     FaultSearchAssert once =
-        assertThat(system(1, (server, message) -> server.env.publish(new Paid(7)), 1, IDLE))
+        assertThat(system(1, (server, message) -> server.env().publish(new Paid(7)), 1, IDLE))
             .under(pauses())
             .always("once", world -> world.unique(Paid.class, Paid::order));
 
@@ -99,7 +99,7 @@ class SearchCoverageScenarioTest {
                 system(
                     1,
                     (server, message) -> {
-                      if (!server.isRestarted) server.env.publish(0);
+                      if (!server.isRestarted) server.env().publish(0);
                     },
                     1,
                     IDLE))
@@ -115,7 +115,7 @@ class SearchCoverageScenarioTest {
             system(
                 2,
                 (server, message) -> {
-                  if (server.env.self().equals(SERVER)) server.env.publish(++server.count);
+                  if (server.env().self().equals(SERVER)) server.env().publish(++server.count);
                   else second.accept(server, message);
                 },
                 1,
@@ -131,7 +131,7 @@ class SearchCoverageScenarioTest {
     assertInconclusive(
         onlyTheFirstPublishes(IDLE).atEnd("equal", areEqual),
         "server-2/server runs, but has never published");
-    onlyTheFirstPublishes((server, message) -> server.env.withdraw())
+    onlyTheFirstPublishes((server, message) -> server.env().withdraw())
         .atEnd("equal", areEqual)
         .holdsIn(1);
   }
@@ -181,7 +181,7 @@ class SearchCoverageScenarioTest {
             system(
                 2,
                 (server, message) -> {
-                  if (!server.isRestarted) server.env.publish(++server.count);
+                  if (!server.isRestarted) server.env().publish(++server.count);
                 },
                 1,
                 IDLE))
@@ -212,12 +212,12 @@ class SearchCoverageScenarioTest {
             system(
                 1,
                 (server, message) -> {
-                  if (message instanceof Note note) server.env.publish(new Paid(note.number()));
-                  server.timers.startSingleTimer("fail over", Duration.ofMinutes(1));
+                  if (message instanceof Note note) server.env().publish(new Paid(note.number()));
+                  server.after(Duration.ofMinutes(1), "fail over");
                 },
                 1,
                 (client, message) ->
-                    client.env.sendInOrder(SERVER, new Note("pay", ++client.count, SERVER))))
+                    client.env().sendInOrder(SERVER, new Note("pay", ++client.count, SERVER))))
         .under(kinds)
         .always("once", world -> world.unique(Paid.class, Paid::order));
   }
@@ -261,7 +261,7 @@ class SearchCoverageScenarioTest {
         assertThat(
                 system(
                     1,
-                    (server, message) -> server.env.publish(new Paid(outside.incrementAndGet())),
+                    (server, message) -> server.env().publish(new Paid(outside.incrementAndGet())),
                     1,
                     IDLE))
             .under(crashes())
