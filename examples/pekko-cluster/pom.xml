@@ -15,8 +15,8 @@
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <pekko.version>1.7.0</pekko.version>
-    <!-- Cascade loads an agent; JDK 21 and later warn without this. -->
-    <argLine>-XX:+EnableDynamicAgentLoading</argLine>
+    <!-- For short tests. Long searches are faster with others; see "JVM flags" in Cascade's docs/reference/test-kit/README.md. -->
+    <argLine>-XX:+EnableDynamicAgentLoading -XX:+UseParallelGC -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m</argLine>
   </properties>
 
   <dependencyManagement>
@@ -89,10 +89,6 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
-        <configuration>
-          <!-- For a few runs, the optimizing compiler costs more than it gains. -->
-          <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=400m -XX:+UseParallelGC</argLine>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -14,6 +14,8 @@
     <zookeeper.version>3.9.4</zookeeper.version>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- For searches of several minutes; see "JVM flags" in Cascade's docs/reference/test-kit/README.md. -->
+    <argLine>-XX:+EnableDynamicAgentLoading -XX:+UseParallelGC -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</argLine>
   </properties>
 
   <dependencies>
