@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -104,6 +105,20 @@ class ExploringShard extends Shard {
   final void lost(Message message, String reason) {
     if (tape != null) {
       tape.lost(message, reason);
+    }
+  }
+
+  @Override
+  final void copied(Message original, Message copy) {
+    if (tape != null) {
+      tape.copied(original, copy, nowNanos());
+    }
+  }
+
+  @Override
+  final void noted(ProcessQueue process, Tape.Kind kind, Supplier<String> text) {
+    if (tape != null) {
+      tape.noted(nowNanos(), process.description(), kind, text.get(), tapedTurn());
     }
   }
 

@@ -91,7 +91,9 @@ final class OrderedStreams {
       return sent;
     }
     shard.ledger().duplicated();
-    shard.carry(host, message.copy(message.payload), delayNanos);
+    Message copy = message.copy(message.payload);
+    shard.copied(message, copy);
+    shard.carry(host, copy, delayNanos);
     return new Sent(message, shard.nowNanos() + delayNanos);
   }
 

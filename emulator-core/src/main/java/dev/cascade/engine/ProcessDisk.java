@@ -32,14 +32,19 @@ abstract class ProcessDisk {
 
   public void write(String file, Object value) {
     change(file, () -> set(file, copy(value)));
+    note(() -> "writes " + file + ": " + Tape.stableText(value));
   }
 
   public void delete(String file) {
     change(file, () -> set(file, null));
+    note(() -> "deletes " + file);
   }
 
   public <T> Optional<T> read(String file, Class<T> type) {
     Object content = visible().read(file);
+    note(
+        () ->
+            "reads " + file + ": " + (content == null ? "no such file" : Tape.stableText(content)));
     return content == null ? Optional.empty() : Optional.of(type.cast(copy(content)));
   }
 
@@ -83,6 +88,12 @@ abstract class ProcessDisk {
       host.acts();
       inspection.patterns().changed(host.nowNanos(), host.name(), file, () -> table.read(file));
       cue(Cues.Kind.WRITE, file);
+    }
+  }
+
+  final void note(Supplier<String> use) {
+    if (isAlive()) {
+      host.shard().noted(process, Tape.Kind.DISK, use);
     }
   }
 
@@ -166,11 +177,14 @@ abstract class ProcessDisk {
     public void append(String file, Object record) {
       Objects.requireNonNull(record, "A record of a log cannot be null.");
       change(file, () -> visible().append(file, copy(record)));
+      note(() -> "appends to " + file + ": " + Tape.stableText(record));
     }
 
     @Override
     public <T> List<T> records(String file, Class<T> type) {
-      return visible().records(file).stream().map(this::copy).map(type::cast).toList();
+      List<?> records = visible().records(file);
+      note(() -> "reads " + file + ", of length " + records.size());
+      return records.stream().map(this::copy).map(type::cast).toList();
     }
 
     @Override
@@ -178,6 +192,7 @@ abstract class ProcessDisk {
       Objects.requireNonNull(whenSafe, "The message of a sync cannot be null.");
       host.shard().guard().checkContact(process, whenSafe);
       if (begins(Cues.Kind.SYNC, "") && isAlive()) {
+        note(() -> "begins a sync");
         long lastChange = table.changes();
         host.disk()
             .sync(
@@ -193,6 +208,7 @@ abstract class ProcessDisk {
       Cost wait = new Cost(0, HostDisk.SYNC_NANOS, host.diskLatencyNanos());
       host.shard().guard().checkContact(process, wait);
       if (begins(Cues.Kind.SYNC, "") && isAlive()) {
+        note(() -> "calls sync");
         host.beginInlineSync(table);
         cue(Cues.Kind.SYNC, "");
         process.spend(wait);
@@ -202,6 +218,7 @@ abstract class ProcessDisk {
     private void makeSafe(long lastChange) {
       List<String> synced = table.sync(lastChange);
       if (isAlive()) {
+        note(() -> "has synced");
         synced.forEach(file -> cue(Cues.Kind.SYNC, file));
       }
     }

@@ -731,6 +731,7 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
     if (isAlive()) {
       shard.events().add(PrintedLines.event(shard.nowNanos(), host.name(), line));
       shard.inspection().patterns().printed(shard.nowNanos(), host.name(), line);
+      shard.noted(queue, Tape.Kind.LOG, () -> line);
     }
   }
 

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Supplier;
 import org.apache.pekko.dispatch.Mailbox;
 import org.jspecify.annotations.Nullable;
 
@@ -315,6 +316,12 @@ public class Shard {
 
   /** A process has published a new state in the current turn. */
   void published(PublishedState state) {}
+
+  /** The network is about to carry a second copy of a message. */
+  void copied(Message original, Message copy) {}
+
+  /** A process has printed a line or used its disk in the current turn. */
+  void noted(ProcessQueue process, Tape.Kind kind, Supplier<String> text) {}
 
   /** See {@link LowLevel#traced}. */
   Runnable traced(Runnable task) {

@@ -12,12 +12,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.internal.TimerSchedulerImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Records a run's recent messages, with their payloads and the turns that sent and handled them,
- * plus process events, published states and gauge values. Used to draw the history of an event;
- * ordinary runs have no tape.
+ * plus process events, published states, gauge values, timers, disk uses and log lines. Used to
+ * draw the history of an event; ordinary runs have no tape.
  */
 public final class Tape {
   /** Number of recent items kept per kind: a few minutes of a small scenario. */
@@ -25,6 +30,10 @@ public final class Tape {
 
   /** Characters that are kept of a value: 20 MB for all messages. */
   private static final int TEXT_MAX = 400;
+
+  /** Finds an identity hash or an actor's uid, which differ between JVMs. */
+  private static final Pattern UNSTABLE =
+      Pattern.compile("[.$\\[][\\w$/;]+@\\p{XDigit}{5,}|Actor\\[");
 
   /** Marks a time that is unknown or has not occurred yet. */
   public static final long NEVER = -1;
@@ -57,6 +66,7 @@ public final class Tape {
     private long handledNanos = NEVER;
     private @Nullable Turn handled;
     private @Nullable String loss;
+    private boolean isDuplicate;
 
     private Taped(
         Message message, Address from, @Nullable Caption caption, long nowNanos, Turn cause) {
@@ -99,6 +109,11 @@ public final class Tape {
       return loss;
     }
 
+    /** Whether a fault has made it, as a copy of another message. */
+    public boolean isDuplicate() {
+      return isDuplicate;
+    }
+
     /** When it was sent, in nanoseconds since the start. */
     public long sentNanos() {
       return sentNanos;
@@ -129,7 +144,13 @@ public final class Tape {
   public enum Kind {
     EVENT,
     STATE,
-    GAUGE
+    GAUGE,
+    /** A timer that its actor has handled. */
+    TIMER,
+    /** A message that an actor got from its own host. */
+    LOCAL,
+    LOG,
+    DISK
   }
 
   /**
@@ -147,6 +168,13 @@ public final class Tape {
   private final Deque<Taped> folded = new ArrayDeque<>();
   private final Map<Object, Taped> originals = bounded();
   private final Deque<Shown> shown = new ArrayDeque<>();
+  private final Deque<Shown> inputs = new ArrayDeque<>();
+  private final Deque<Shown> diskUses = new ArrayDeque<>();
+  private final Deque<Shown> log = new ArrayDeque<>();
+
+  /** Hosts that run programs: their local messages and files are the emulator's own. */
+  private final Set<Long> programHosts = new TreeSet<>();
+
   private final Map<Message, Taped> underWay = bounded();
   private final Map<Turn, Taped> replies = bounded();
   private final Map<Turn, Taped> byHandled = bounded();
@@ -171,10 +199,20 @@ public final class Tape {
   public static String text(Object value) {
     try {
       String text = value.toString();
-      return text.length() <= TEXT_MAX ? text : text.substring(0, TEXT_MAX) + "…";
+      return text.length() <= TEXT_MAX
+          ? text
+          : text.substring(0, TEXT_MAX * 3 / 4)
+              + "…"
+              + text.substring(text.length() - TEXT_MAX / 4);
     } catch (RuntimeException | StackOverflowError faulty) {
       return MessageType.nameOf(value);
     }
+  }
+
+  /** The same, but only the type if the text would differ between JVMs. */
+  static String stableText(Object value) {
+    String text = text(value);
+    return UNSTABLE.matcher(text).find() ? MessageType.nameOf(value) : text;
   }
 
   static <K, V> Map<K, V> bounded() {
@@ -210,6 +248,7 @@ public final class Tape {
     local.put(turn, isMixed ? Turn.UNKNOWN : cause);
     lastTask = new Turn(turn.host(), turn.number(), lastTask.task() + 1);
     local.put(lastTask, cause);
+    programHosts.add(turn.host());
     isInTask = true;
     try {
       task.run();
@@ -277,6 +316,9 @@ public final class Tape {
     }
     if (taped == null) {
       local.put(turn, cause);
+      if (message.kind == Message.Kind.TELL && !programHosts.contains(turn.host())) {
+        addInput(process, message.payload, turn, nowNanos);
+      }
       return;
     }
     if (taped.handled == null) {
@@ -288,6 +330,38 @@ public final class Tape {
       byHandled.put(turn, taped);
     } else if (DecodedBytes.cueOf(message.payload) != null) {
       local.put(turn, taped.cause); // replication lies between a write and its confirmation
+    }
+  }
+
+  private void addInput(String process, Object payload, Turn turn, long nowNanos) {
+    Kind kind = payload instanceof TimerSchedulerImpl.TimerMsg ? Kind.TIMER : Kind.LOCAL;
+    Object input =
+        payload instanceof TimerSchedulerImpl.TimerMsg fired
+            ? TimerNames.deliveredBy(fired)
+            : MessageType.unwrap(payload);
+    if (input != null) {
+      String name = TimerNames.of(input);
+      String what = (kind == Kind.TIMER ? "timer " : "local ") + stableText(input);
+      keep(inputs, new Shown(nowNanos, process, what, kind, name, turn));
+    }
+  }
+
+  void noted(long nowNanos, String process, Kind kind, String line, Turn turn) {
+    keep(
+        kind == Kind.LOG ? log : diskUses,
+        new Shown(nowNanos, process, text(line), kind, "", turn));
+  }
+
+  void copied(Message original, Message copy, long nowNanos) {
+    Taped first = underWay.get(original);
+    if (first != null && copy.kind == Message.Kind.ORDERED) {
+      underWay.put(copy, first); // only one of them is delivered
+      return;
+    }
+    addMessage(copy, nowNanos);
+    Taped second = underWay.get(copy);
+    if (second != null && !second.equals(first)) {
+      second.isDuplicate = true;
     }
   }
 
@@ -353,6 +427,31 @@ public final class Tape {
   /** Returns the retained events and gauge values, in order. */
   public List<Shown> shown() {
     return new ArrayList<>(shown);
+  }
+
+  /** Returns the retained timers and local messages, in order. */
+  public List<Shown> inputs() {
+    return ofActors(inputs);
+  }
+
+  private List<Shown> ofActors(Deque<Shown> all) {
+    return all.stream().filter(one -> !programHosts.contains(one.turn().host())).toList();
+  }
+
+  /** Returns the retained lines of programs, in order. */
+  public List<Shown> log() {
+    return new ArrayList<>(log);
+  }
+
+  /** Returns the retained reads, writes and syncs of actors, in order. */
+  public List<Shown> diskUses() {
+    return ofActors(diskUses);
+  }
+
+  /** Whether the earliest items of some kind are no longer kept. */
+  public boolean isFull() {
+    return Stream.of(messages, folded, shown, inputs, log, diskUses)
+        .anyMatch(all -> all.size() == KEPT_MAX);
   }
 
   /**

@@ -39,6 +39,23 @@ final class TimerNames {
     }
   }
 
+  /** The message that an actor is about to get; null if it has cancelled or replaced the timer. */
+  static @Nullable Object deliveredBy(TimerSchedulerImpl.TimerMsg fired) {
+    try {
+      Field field = TimerSchedulerImpl.class.getDeclaredField("timers");
+      field.setAccessible(true);
+      @SuppressWarnings("unchecked") // the field's declared type
+      var timers =
+          (scala.collection.Map<Object, TimerSchedulerImpl.Timer<?>>) field.get(fired.owner());
+      var timer = timers.get(fired.key());
+      return timer.isDefined() && timer.get().generation() == fired.generation()
+          ? timer.get().msg()
+          : null;
+    } catch (ReflectiveOperationException otherPekko) {
+      return null;
+    }
+  }
+
   static String of(Object message) {
     Object key = MessageType.unwrap(message);
     if (key instanceof Enum<?> constant) {

@@ -287,7 +287,9 @@ final class Transport {
           shard.ledger().duplicated();
           shard.inspection().met(FaultKind.Type.DUPLICATE);
           Object second = shard.inspection().handedOver(message.payload);
-          shard.carry(host, message.copy(second), fate.duplicateDelayNanos());
+          Message copy = message.copy(second);
+          shard.copied(message, copy);
+          shard.carry(host, copy, fate.duplicateDelayNanos());
         }
       }
       case LOST -> {

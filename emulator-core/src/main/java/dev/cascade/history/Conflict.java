@@ -102,12 +102,7 @@ final class Conflict {
       return false;
     }
     budget.spendWords(calls.size());
-    ObjectSearch search = new ObjectSearch(relaxedExcept(core), budget);
-    Outcome outcome = Outcome.UNKNOWN;
-    while (outcome == Outcome.UNKNOWN && !budget.isSpent()) {
-      outcome = search.advance();
-    }
-    return outcome == Outcome.VIOLATED;
+    return new ObjectSearch(relaxedExcept(core), budget).decide() == Outcome.VIOLATED;
   }
 
   /** Drops the other reads, and makes the other completed writes optional and unconditional. */

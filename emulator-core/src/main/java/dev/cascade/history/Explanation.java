@@ -2,6 +2,7 @@ package dev.cascade.history;
 
 import dev.cascade.history.RecordedOperation.Point;
 import dev.cascade.history.RecordedOperation.Status;
+import dev.cascade.text.Wrapping;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -19,9 +20,15 @@ final class Explanation {
 
   private static final int CLIENT_WIDTH = 20;
 
+  /** Characters of an operation or a result: two lines. */
+  private static final int VALUE_WIDTH = 120;
+
+  private static final String BELOW = "      ";
+
   private Explanation() {}
 
-  static String violated(RecordedOperation culprit, Conflict.Selection selection) {
+  static String violated(
+      RecordedOperation culprit, Conflict.Selection selection, ExpectedResults expected) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "No order explains these operations on " + cut(culprit.operation().object(), 32) + ":");
@@ -35,10 +42,17 @@ final class Explanation {
           (each.equals(culprit) ? "> " : "  ")
               + pad(span(each, digits), spans)
               + pad(cut(each.client(), CLIENT_WIDTH), clients);
-      int room = WIDTH - head.length();
-      String operation = each.operation().toString();
-      String outcome = cut(outcome(each), Math.max(room / 2, room - operation.length()));
-      lines.add(head + cut(operation, room - outcome.length()) + outcome);
+      String text =
+          cut(each.operation(), VALUE_WIDTH)
+              + outcome(each)
+              + (each.equals(culprit) ? words(expected) : "");
+      if (head.length() + text.length() <= WIDTH) {
+        lines.add(head + text);
+      } else {
+        lines.add(head.stripTrailing());
+        Wrapping.of(BELOW + text, BELOW.length(), WIDTH)
+            .forEach(line -> lines.add(cut(line, WIDTH)));
+      }
     }
     Object initial = culprit.operation().initial();
     if (initial != null) {
@@ -49,6 +63,18 @@ final class Explanation {
             ? "No other operation resolves the conflict."
             : "Further operations, not shown, may be part of the conflict.");
     return String.join("\n", lines);
+  }
+
+  private static String words(ExpectedResults expected) {
+    List<String> results = new ArrayList<>();
+    for (Object result : expected.results()) {
+      results.add(cut(result, VALUE_WIDTH));
+    }
+    return results.isEmpty()
+        ? ""
+        : ", expected "
+            + (expected.complete() ? "" : "for example ")
+            + String.join(" or ", results);
   }
 
   static String unknown(List<RecordedOperation> history, long stepLimit) {
@@ -68,7 +94,7 @@ final class Explanation {
     boolean reads = Effect.of(recorded).isReadOnly();
     return switch (recorded.status()) {
       case OK ->
-          reads || recorded.result() != null ? " -> " + cut(recorded.result(), WIDTH) : " ok";
+          reads || recorded.result() != null ? " -> " + cut(recorded.result(), VALUE_WIDTH) : " ok";
       case FAILED -> " failed";
       case UNKNOWN -> " unknown";
     };

@@ -64,7 +64,7 @@ public final class Linearizability {
   /**
    * Judges a history. Its objects take turns, so that a hard one does not hide a violated one.
    *
-   * @param stepLimit for all objects together; explaining a violation may take a tenth more
+   * @param stepLimit for all objects together; explaining a violation may take 30 % more
    * @throws IllegalArgumentException if a model is misused, so that a verdict could be false
    */
   public static Judgement check(List<RecordedOperation> history, long stepLimit) {
@@ -108,7 +108,7 @@ public final class Linearizability {
       }
     }
     if (violated != null) {
-      return violation(violated, new Budget(stepLimit / 10));
+      return violation(violated, stepLimit / 10);
     }
     return undecided.isEmpty()
         ? new Judgement(Outcome.LINEARIZABLE, -1, null, List.of(), "The history is linearizable.")
@@ -120,16 +120,16 @@ public final class Linearizability {
             Explanation.unknown(undecided.getLast().history(), stepLimit));
   }
 
-  private static Judgement violation(Part part, Budget budget) {
+  private static Judgement violation(Part part, long steps) {
     Call call = part.search().firstUnexplained();
-    Conflict.Selection selection = new Conflict(part.history(), call, budget).select();
+    Conflict.Selection selection = new Conflict(part.history(), call, new Budget(steps)).select();
     RecordedOperation culprit = call.recorded();
     return new Judgement(
         Outcome.VIOLATED,
         Objects.requireNonNull(culprit.ended()).timeNanos(),
         culprit,
         selection.operations(),
-        Explanation.violated(culprit, selection));
+        Explanation.violated(culprit, selection, ExpectedResults.of(part.history(), call, steps)));
   }
 
   private static Timeline timeline(List<RecordedOperation> history) {

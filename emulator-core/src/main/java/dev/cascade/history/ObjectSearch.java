@@ -19,6 +19,15 @@ final class ObjectSearch {
     pass = new Pass(timeline, budget, Pass.Bound.LOWER, width, obstacle);
   }
 
+  /** Searches until the outcome is known or the budget is spent. */
+  Outcome decide() {
+    Outcome outcome = Outcome.UNKNOWN;
+    while (outcome == Outcome.UNKNOWN && !budget.isSpent()) {
+      outcome = advance();
+    }
+    return outcome;
+  }
+
   /** Searches for one turn, and returns what is known then. */
   Outcome advance() {
     for (int i = 0; i < TURN && !pass.isFinished() && !budget.isSpent(); i++) {

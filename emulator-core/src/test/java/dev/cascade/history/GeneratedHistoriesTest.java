@@ -6,6 +6,8 @@ import dev.cascade.history.Histories.Workload;
 import dev.cascade.history.Linearizability.Judgement;
 import dev.cascade.history.Linearizability.Outcome;
 import dev.cascade.history.RecordedOperation.Status;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,6 +45,9 @@ class GeneratedHistoriesTest {
           .as(repeat(seed))
           .isEqualTo(expected < 0 ? Outcome.LINEARIZABLE : Outcome.VIOLATED);
       assertThat(judgement.violationNanos()).as(repeat(seed)).isEqualTo(expected);
+      if (judgement.culprit() != null) {
+        assertExpectedResults(history, judgement.culprit(), seed);
+      }
       if (judgement.explanation().endsWith("No other operation resolves the conflict.")) {
         assertThat(hasOrder(history, judgement.unexplained(), expected)).as(repeat(seed)).isFalse();
       }
@@ -70,6 +75,36 @@ class GeneratedHistoriesTest {
               .check();
       assertThat(judgement.outcome()).as(repeat(seed)).isEqualTo(Outcome.VIOLATED);
       assertThat(judgement.unexplained()).contains(judgement.culprit()).hasSizeBetween(2, 8);
+    }
+  }
+
+  /** Tries the expected results, and if they are complete, those of the other operations. */
+  private static void assertExpectedResults(
+      List<RecordedOperation> history, RecordedOperation culprit, int seed) {
+    List<RecordedOperation> own =
+        history.stream()
+            .filter(each -> each.operation().object().equals(culprit.operation().object()))
+            .sorted(Comparator.comparingLong(each -> each.invoked().order()))
+            .toList();
+    ExpectedResults expected = ExpectedResults.of(own, Call.of(culprit), 100_000);
+    Set<Object> tried = new LinkedHashSet<>(expected.results());
+    if (expected.complete()) {
+      own.forEach(each -> tried.add(each.result()));
+    }
+    for (Object result : tried) {
+      List<RecordedOperation> changed = new ArrayList<>(own);
+      changed.set(
+          own.indexOf(culprit),
+          new RecordedOperation(
+              culprit.client(),
+              culprit.operation(),
+              culprit.invoked(),
+              culprit.ended(),
+              Status.OK,
+              result));
+      assertThat(hasOrder(changed, changed, endNanos(culprit)))
+          .as(repeat(seed))
+          .isEqualTo(expected.results().contains(result));
     }
   }
 

@@ -31,9 +31,19 @@ class LinearizabilityTest {
         No order explains these operations on the register:
           0.037s..0.038s  writer  write(19) ok
           0.039s..0.040s  writer  write(20) ok
-        > 0.042s..0.043s  reader  read() -> 19
+        > 0.042s..0.043s  reader  read() -> 19, expected 20 or 99
         The initial value is 0.
         No other operation resolves the conflict.""");
+  }
+
+  @Test
+  void longOperationStaysWholeBesideItsExpectedResult() {
+    String label = "deposit of 92 into the savings account of alice";
+    recording.ok("a", X.write(757), null);
+    recording.ok("a", X.updateAndGet(label, balance -> balance + 92), 941);
+
+    assertThat(recording.check().explanation())
+        .containsIgnoringWhitespaces(label + " -> 941, expected 849 The initial");
   }
 
   @Test

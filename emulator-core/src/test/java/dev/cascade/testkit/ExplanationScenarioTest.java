@@ -44,7 +44,7 @@ class ExplanationScenarioTest {
             message.lines().filter(line -> !line.matches(" *(\\.holdsWith|run:|repeat:|page:).*")))
         .allMatch(line -> line.length() <= 80);
     assertThat(message.lines().filter(line -> line.matches(" *[\\d.]+s  \\S+ -> .*")))
-        .hasSizeLessThanOrEqualTo(10);
+        .hasSizeLessThanOrEqualTo(28);
     return message;
   }
 
@@ -70,7 +70,8 @@ class ExplanationScenarioTest {
 
     assertThat(message)
         .containsOnlyOnce("The invariant is false")
-        .containsSubsequence("-> node-3  Vote[term=1]", "-> node-2  Vote[term=1]")
+        .containsSubsequence(
+            "-> node-3  Vote[term=1]", "reads vote: no such file", "-> node-2  Vote[term=1]")
         .doesNotContain("Beat");
     assertThat(diagram(message))
         .contains(

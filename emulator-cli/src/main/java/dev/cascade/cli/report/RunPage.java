@@ -144,6 +144,7 @@ public final class RunPage {
           "Message diagram");
       html.element("p", MessagesSvg.legend(around), "class", "quiet");
       html.open("div", "class", "wide").trusted(MessagesSvg.inline(around)).close("div");
+      html.trusted(around.transcript().html());
       html.close("section");
     }
   }

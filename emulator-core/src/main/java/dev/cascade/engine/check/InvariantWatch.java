@@ -5,11 +5,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Follows one invariant through a run. */
 public final class InvariantWatch {
+  /** Past lapses that keep all that was read, some 100 bytes and 4 for each current state. */
+  private static final int REDUCIBLE_MAX = 10_000;
+
   private final Invariant invariant;
 
   /** At most one for each of the states, which are bounded. */
@@ -26,25 +29,33 @@ public final class InvariantWatch {
    *
    * @param untilNanos {@link Long#MAX_VALUE} if it has not ended
    * @param evidence the states that the condition read last in it
+   * @param reduced finds the guilty states, which tests the condition many times
    */
-  public record Lapse(long fromNanos, long untilNanos, List<PublishedState> evidence) {
+  public record Lapse(
+      long fromNanos,
+      long untilNanos,
+      List<PublishedState> evidence,
+      Supplier<Optional<Evidence>> reduced) {
+    /** Returns the states to show; only for a lapse that is a violation. */
+    public Evidence shown() {
+      return reduced.get().orElse(new Evidence(evidence, 0, List.of()));
+    }
+
     /** A sentence, followed by a line for each state. */
     public String words(String sentence) {
-      return evidence.stream()
-          .map(state -> "\n  " + state.words())
-          .collect(Collectors.joining("", sentence, ""));
+      return shown().words(sentence);
     }
   }
 
   InvariantWatch(Invariant invariant) {
     this.invariant = invariant;
     if (invariant.mode() == Invariant.Mode.EVENTUALLY) { // false until something is published
-      lapses.add(new Lapse(0, Long.MAX_VALUE, List.of()));
+      lapses.add(new Lapse(0, Long.MAX_VALUE, List.of(), Optional::empty));
     }
   }
 
   /** Tests the condition; false if that ends the run. */
-  boolean test(PublishedStates states, long nowNanos) {
+  boolean test(PublishedStates states, long nowNanos, @Nullable PublishedState trigger) {
     if (wasTrue && invariant.mode() == Invariant.Mode.SOMETIMES) {
       return true;
     }
@@ -65,11 +76,35 @@ public final class InvariantWatch {
         last >= 0 && lapses.get(last).untilNanos() == Long.MAX_VALUE ? lapses.remove(last) : null;
     if (!isTrue) {
       lapses.add(
-          new Lapse(open == null ? nowNanos : open.fromNanos(), Long.MAX_VALUE, states.evidence()));
+          new Lapse(
+              open == null ? nowNanos : open.fromNanos(),
+              Long.MAX_VALUE,
+              states.evidence(),
+              reduction(states, trigger)));
     } else if (open != null) {
-      lapses.add(new Lapse(open.fromNanos(), nowNanos, open.evidence()));
+      lapses.add(
+          new Lapse(
+              open.fromNanos(),
+              nowNanos,
+              open.evidence(),
+              last < REDUCIBLE_MAX ? open.reduced() : Optional::empty));
     }
     return isTrue || (thrown == null && invariant.mode() != Invariant.Mode.ALWAYS);
+  }
+
+  private Supplier<Optional<Evidence>> reduction(
+      PublishedStates states, @Nullable PublishedState trigger) {
+    // A bundled condition's sentence names one of its violations, and the states must match it.
+    Reading reading =
+        invariant.mode() == Invariant.Mode.SOMETIMES
+                || invariant.condition() instanceof ExplainedCondition
+            ? null
+            : states.reading();
+    return reading == null
+        ? Optional::empty
+        : () ->
+            new StateReduction(invariant.condition(), reading)
+                .evidence(invariant.mode() == Invariant.Mode.ALWAYS ? trigger : null);
   }
 
   public Invariant invariant() {

@@ -30,7 +30,7 @@ public final class Invariants {
   /** Takes a state that nobody changes any more; false for a repeat that violates nothing. */
   public boolean publish(PublishedState state, BooleanSupplier alive) {
     boolean isNew = states.add(state, alive);
-    test(state.timeNanos());
+    test(state.timeNanos(), state);
     return isNew || violated != null;
   }
 
@@ -59,7 +59,7 @@ public final class Invariants {
   /** A process has ended, and its states with it. */
   public void ended(Address process, long nowNanos) {
     if (states.remove(process)) {
-      test(nowNanos);
+      test(nowNanos, null);
     }
   }
 
@@ -68,14 +68,15 @@ public final class Invariants {
     for (InvariantWatch watch : watches) {
       Invariant.Mode mode = watch.invariant().mode();
       if (mode == Invariant.Mode.AT_END || (mode == Invariant.Mode.ALWAYS && states.isEmpty())) {
-        watch.test(states, nowNanos);
+        watch.test(states, nowNanos, null);
       }
     }
   }
 
-  private void test(long nowNanos) {
+  private void test(long nowNanos, @Nullable PublishedState trigger) {
     for (InvariantWatch watch : watches) {
-      if (watch.invariant().mode() != Invariant.Mode.AT_END && !watch.test(states, nowNanos)) {
+      if (watch.invariant().mode() != Invariant.Mode.AT_END
+          && !watch.test(states, nowNanos, trigger)) {
         violated = watch;
         onViolation.accept(watch);
         return;

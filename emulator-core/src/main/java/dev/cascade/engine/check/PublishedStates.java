@@ -8,8 +8,10 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,7 +28,7 @@ final class PublishedStates implements World {
   static final int KEPT_MAX = 1_000_000;
 
   /** States in an explanation: the latest of those that were read. */
-  private static final int SHOWN_MAX = 8;
+  static final int SHOWN_MAX = 8;
 
   /** Keys of {@link #agree} whose work is kept. A capturing lambda is a new key at each call. */
   private static final int AGREEMENTS_MAX = 32;
@@ -55,6 +57,9 @@ final class PublishedStates implements World {
   private final SortedMap<Address, Map<Class<?>, PublishedState>> lost =
       new TreeMap<>(); // in crashes
   private final Set<Address> withdrawn = new TreeSet<>();
+  private final Map<Reading.Query, List<PublishedState>> answers = new LinkedHashMap<>();
+  private final Set<Class<?>> agreed = new LinkedHashSet<>();
+  private boolean hasConflict;
   private ReadTypes asked = new ReadTypes();
   private long hash;
   private boolean hasReadAny;
@@ -149,6 +154,9 @@ final class PublishedStates implements World {
     nowNanos = timeNanos;
     read.clear();
     blamed.clear();
+    answers.clear();
+    agreed.clear();
+    hasConflict = false;
     hasReadAny = false;
   }
 
@@ -169,6 +177,32 @@ final class PublishedStates implements World {
         .limit(2L * SHOWN_MAX)
         .sorted(Comparator.comparingLong(PublishedState::timeNanos))
         .toList();
+  }
+
+  /** All that the condition got; null if it has named its evidence, by a blame or a conflict. */
+  @Nullable Reading reading() {
+    if (hasConflict || !blamed.isEmpty()) {
+      return null;
+    }
+    Map<Reading.Query, List<PublishedState>> present = new LinkedHashMap<>();
+    answers.forEach((query, states) -> present.put(query, view(states, state -> state)));
+    return new Reading(now(), present, List.copyOf(agreed));
+  }
+
+  /** Maps the present part of a list that only grows, without a copy. */
+  static <T> List<T> view(List<PublishedState> states, Function<PublishedState, T> mapping) {
+    int size = states.size();
+    return new AbstractList<>() {
+      @Override
+      public T get(int index) {
+        return mapping.apply(states.get(Objects.checkIndex(index, size)));
+      }
+
+      @Override
+      public int size() {
+        return size;
+      }
+    };
   }
 
   private void noteRead(List<PublishedState> states) {
@@ -203,6 +237,7 @@ final class PublishedStates implements World {
     }
     states.sort(Comparator.comparingLong(PublishedState::timeNanos));
     noteRead(states);
+    answers.put(new Reading.Query(type, true), states);
     return values;
   }
 
@@ -212,23 +247,15 @@ final class PublishedStates implements World {
     asked.all().add(type);
     List<PublishedState> states = of(type);
     noteRead(states);
-    return new AbstractList<>() {
-      @Override
-      public T get(int index) {
-        return type.cast(states.get(index).value());
-      }
-
-      @Override
-      public int size() {
-        return states.size();
-      }
-    };
+    answers.put(new Reading.Query(type, false), states);
+    return view(states, state -> type.cast(state.value()));
   }
 
   @Override
   public boolean neverHad(Class<?> type) {
     hasReadAny = true;
     noteRead(of(type));
+    answers.put(new Reading.Query(type, false), of(type));
     return of(type).isEmpty();
   }
 
@@ -286,6 +313,8 @@ final class PublishedStates implements World {
     }
     hasReadAny |= !states.isEmpty();
     noteRead(agreement.conflict);
+    agreed.add(type);
+    hasConflict |= !agreement.conflict.isEmpty();
     return agreement.conflict.isEmpty();
   }
 }

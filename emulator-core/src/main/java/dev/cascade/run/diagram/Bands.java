@@ -58,6 +58,7 @@ final class Bands {
           from,
           from + drawn.length().toNanos(),
           processes.stream().filter(one -> drawn.hosts().contains(Labels.host(one))).toList(),
+          false,
           false);
     }
     String at = "at " + DurationText.instant(Duration.ofNanos(from));
@@ -67,6 +68,7 @@ final class Bands {
           from,
           from,
           List.of(),
+          false,
           false);
     }
     Fault fault = inject.fault();
@@ -94,7 +96,8 @@ final class Bands {
         from,
         start + length.toNanos(),
         affected,
-        fault instanceof Fault.OnLinks);
+        fault instanceof Fault.OnLinks,
+        fault instanceof Fault.Crash);
   }
 
   /**

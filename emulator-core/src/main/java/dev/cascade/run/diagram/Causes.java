@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the evidence of a violation on a tape, and the chains of messages that led to it. */
@@ -33,8 +34,8 @@ final class Causes {
   /** Messages that are traced in each chain. */
   private static final int CHAIN_MAX = 12;
 
-  /** Clients whose unsuccessful operation is shown for a standstill. */
-  private static final int WAITING_MAX = 3;
+  /** Operations whose messages are traced: a read, its write and a later one. */
+  private static final int TRACED_MAX = 3;
 
   /** Up to this many messages, a diagram has room for more than the two sides of an overlap. */
   private static final int FEW_MESSAGES = 200;
@@ -62,6 +63,14 @@ final class Causes {
 
   List<Shown> evidence() {
     return evidence;
+  }
+
+  /** Returns the texts of the evidence and of the traced operations. */
+  List<String> texts() {
+    return Stream.concat(
+            evidence.stream().map(Shown::what),
+            operations.stream().limit(TRACED_MAX).map(Bar::label))
+        .toList();
   }
 
   List<Bar> operations() {
@@ -162,7 +171,12 @@ final class Causes {
     } else if (name.equals(Checks.LINEARIZABLE)) {
       Linearizability.Judgement judgement =
           Linearizability.check(inspection.operations().modelled(), Linearizability.STEP_LIMIT);
-      judgement.unexplained().forEach(one -> ofOperation(one, one.equals(judgement.culprit())));
+      // A slow or unanswered operation is the likeliest to have met a fault.
+      judgement.unexplained().stream()
+          .sorted(
+              Comparator.comparing((RecordedOperation one) -> !one.equals(judgement.culprit()))
+                  .thenComparingLong(one -> one.invoked().timeNanos() - endNanos(one)))
+          .forEach(one -> ofOperation(one, one.equals(judgement.culprit())));
     } else if (name.equals(Checks.PROGRESS)) {
       RecordedOperation stalled = inspection.operations().stalled();
       ofStandstill(stalled == null ? inspection.operations().history() : List.of(stalled));
@@ -188,7 +202,7 @@ final class Causes {
         watch.lapses().stream()
             .filter(lapse -> lapse.fromNanos() <= timeNanos)
             .reduce((earlier, later) -> later)
-            .map(InvariantWatch.Lapse::evidence)
+            .map(lapse -> lapse.shown().guilty())
             .orElse(List.of());
     read.stream()
         .filter(state -> state.timeNanos() <= timeNanos)
@@ -235,7 +249,7 @@ final class Causes {
                 one.timeNanos() == state.timeNanos()
                     && one.who().equals(who)
                     && one.what().equals(what))
-        .findFirst()
+        .min(Comparator.comparing(evidence::contains)) // equal states may come in one instant
         .orElse(new Shown(state.timeNanos(), who, what, Tape.Kind.STATE, "", Tape.Turn.UNKNOWN));
   }
 
@@ -250,7 +264,7 @@ final class Causes {
         waiting.putIfAbsent(one.client(), one);
       }
     }
-    waiting.values().stream().limit(WAITING_MAX).forEach(one -> ofOperation(one, true));
+    waiting.values().stream().limit(TRACED_MAX).forEach(one -> ofOperation(one, true));
   }
 
   private static long endNanos(RecordedOperation operation) {
@@ -280,6 +294,9 @@ final class Causes {
             from,
             endNanos(operation),
             isCulprit));
+    if (operations.size() > TRACED_MAX) {
+      return;
+    }
     // After a pause, several answers come in one instant: take the one that leads back furthest.
     List<Taped> chain =
         tape.turnsOf(operation.client(), endNanos(operation)).stream()

@@ -11,6 +11,7 @@ public final class FailurePage {
       """
       body { margin: 1.5rem; font: 15px/1.45 system-ui, sans-serif; }
       h1 { font-size: 1.4rem; }
+      h2 { font-size: 1.1rem; }
       p, pre { max-width: 62rem; }
       pre { font-size: 13px; white-space: pre-wrap; overflow-wrap: anywhere; }
       div { overflow-x: auto; }
@@ -34,6 +35,7 @@ public final class FailurePage {
     page.element("title", title).open("style").trusted(STYLE + MessagesSvg.STYLE).close("style");
     page.close("head").open("body").element("h1", title).element("pre", message);
     page.open("div").trusted(MessagesSvg.inline(diagram)).close("div");
-    return page.element("p", MessagesSvg.legend(diagram)).close("body").close("html").toString();
+    page.element("p", MessagesSvg.legend(diagram)).element("h2", "Messages, timers and log lines");
+    return page.trusted(diagram.transcript().html()).close("body").close("html").toString();
   }
 }

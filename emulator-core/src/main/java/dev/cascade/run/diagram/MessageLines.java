@@ -1,55 +1,97 @@
 package dev.cascade.run.diagram;
 
+import static dev.cascade.run.diagram.Labels.seconds;
+
 import dev.cascade.engine.Tape;
+import dev.cascade.engine.Tape.Shown;
+import dev.cascade.engine.Tape.Taped;
 import dev.cascade.run.diagram.SpaceTime.Arrow;
 import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
+import java.util.stream.Stream;
 
 /** Lists the decisive messages of a diagram as text. */
 public final class MessageLines {
   /** Characters of a message's values; the page has more. */
-  private static final int VALUES_MAX = 100;
+  private static final int VALUES_MAX = 110;
 
-  /** A guess: a message that a fault has held up takes longer than this, and a usual one less. */
-  private static final long LATE_NANOS = 5_000_000;
+  /** Characters that fit beside a usual time and two hosts. */
+  static final int FIRST_ROW = 46;
+
+  private static final int HANG = 13;
 
   /** Events that are listed in place of messages. */
   private static final int EVENTS_MAX = 6;
 
   private MessageLines() {}
 
-  /** Returns a heading and the messages, or else the last events; nothing if there are neither. */
+  private record Entry(long timeNanos, Tape.Turn turn, String head, String text) {}
+
+  /** Returns a heading and the messages; first the last events, if no message is a cause. */
   public static List<String> of(SpaceTime seen) {
-    if (seen.decisive().isEmpty()) {
-      return lastEvents(seen);
+    List<String> lines =
+        new ArrayList<>(
+            seen.decisive().stream().anyMatch(Arrow::led) ? List.of() : lastEvents(seen));
+    List<Entry> entries =
+        Stream.concat(
+                seen.notes().stream()
+                    .filter(one -> lines.isEmpty() || one.kind() != Tape.Kind.EVENT)
+                    .map(one -> entry(seen, one)),
+                seen.decisive().stream().map(one -> entry(seen, one)))
+            .sorted(
+                Comparator.comparingLong(Entry::timeNanos)
+                    .thenComparingLong(one -> one.turn().number()))
+            .toList();
+    if (!entries.isEmpty()) {
+      lines.add(lines.isEmpty() ? "Messages:" : "Other messages:");
     }
-    List<String> lines = new ArrayList<>(List.of("Messages:"));
-    int width = seen.decisive().stream().mapToInt(one -> head(seen, one).length()).max().orElse(0);
-    int indent = Math.min(width, Wrapping.COLUMNS / 2);
-    for (Arrow arrow : seen.decisive()) {
-      String head = head(seen, arrow);
-      long handled = arrow.first().handledNanos();
-      boolean spansFault =
-          handled - arrow.first().sentNanos() > LATE_NANOS
-              && seen.faults().stream()
-                  .anyMatch(
-                      fault ->
-                          arrow.first().sentNanos() < fault.untilNanos()
-                              && fault.fromNanos() <= handled);
+    int width = entries.stream().mapToInt(one -> one.head().length()).max().orElse(0);
+    for (Entry one : entries) {
       lines.addAll(
           Wrapping.of(
-              head
-                  + " ".repeat(width - head.length())
-                  + Labels.withShortPaths(
-                      arrow.label(VALUES_MAX)
-                          + (spansFault ? ", handled at " + seconds(handled) : ""),
-                      Wrapping.COLUMNS - indent),
-              indent));
+              one.head()
+                  + " ".repeat(width - one.head().length())
+                  + Labels.withShortPaths(one.text(), Wrapping.COLUMNS / 2),
+              HANG));
+    }
+    long others = seen.messageCount() - seen.decisive().stream().mapToInt(Arrow::count).sum();
+    if (!entries.isEmpty() && others > 0) {
+      lines.add("  (messages not listed: " + others + ")");
     }
     return lines;
+  }
+
+  /** Estimates the rows of a message and its repeats. */
+  static int rows(List<Taped> group) {
+    int length = new Arrow(group.get(0), group.size(), false, 0, false).label(VALUES_MAX).length();
+    return 1 + (int) Math.ceil((length - FIRST_ROW) / (double) (Wrapping.COLUMNS - HANG));
+  }
+
+  private static Entry entry(SpaceTime seen, Shown note) {
+    return new Entry(
+        note.timeNanos(),
+        note.turn(),
+        "  %s  %s  ".formatted(seconds(note.timeNanos()), nameOf(seen, Labels.process(note.who()))),
+        (note.kind() == Tape.Kind.STATE ? "publishes " : "")
+            + Labels.shortened(note.what(), VALUES_MAX));
+  }
+
+  private static Entry entry(SpaceTime seen, Arrow arrow) {
+    Taped first = arrow.first();
+    String text = arrow.label(VALUES_MAX);
+    if (arrow.lastNanos() > first.sentNanos()) {
+      text += ", until " + seconds(arrow.lastNanos());
+    }
+    if (seen.faults().stream().anyMatch(fault -> fault.held(first, seen.violation()))) {
+      text +=
+          (arrow.count() > 1 ? ", the first " : ", ")
+              + (first.handled() == null
+                  ? "not yet handled"
+                  : "handled at " + seconds(first.handledNanos()));
+    }
+    return new Entry(first.sentNanos(), first.cause(), head(seen, arrow), text);
   }
 
   /** The events of the process with the latest evidence; they explain what a timeout has caused. */
@@ -89,10 +131,6 @@ public final class MessageLines {
             seconds(arrow.first().sentNanos()),
             nameOf(seen, arrow.from()),
             nameOf(seen, arrow.to()));
-  }
-
-  private static String seconds(long nanos) {
-    return String.format(Locale.ROOT, "%.4fs", nanos / 1e9);
   }
 
   /** Returns the host's name for its only process in the diagram, else the full name. */

@@ -27,7 +27,7 @@ public final class MessagesSvg {
 
   /** Explains the diagram on a page. */
   public static final String LEGEND =
-      "Time runs downwards, not to scale. Red text is the evidence. Blue arrows led to it, or to the messages that its process handled before; for a check of messages, they followed the blamed send. A cross is a dropped message. Bands are faults: orange on hosts, violet on their links. Boxes are operations; green text is a selection of states, events and gauges. An arrow with a count also stands for its later repeats. Hover for full values and times.";
+      "Time runs downwards, not to scale. Red text is the evidence. Blue arrows led to it, or to the messages that its process handled before; for a check of messages, they followed the blamed send. A cross is a dropped message. Bands are faults: orange on hosts, violet on their links. Boxes are operations; green text is a selection of states, events, gauges, timers and log lines. An arrow with a count also stands for its later repeats. Hover for full values and times.";
 
   private static final int CLOCKS = 90;
   private static final int LEFT = 160;

@@ -32,7 +32,7 @@ final class Selection {
   /** More processes than this do not fit beside each other. */
   private static final int PROCESSES_MAX = 8;
 
-  /** Arrows that fill about one screen. Only causes may exceed it. */
+  /** Arrows that fill about one screen. Only causes and the messages of the text may exceed it. */
   private static final int ARROWS_MAX = 24;
 
   private static final int CAUSES_MAX = 40;
@@ -40,9 +40,6 @@ final class Selection {
 
   /** Marks of one name that {@link #thinned} keeps: two changes, as three nodes see them. */
   private static final int ALIKE_MAX = 6;
-
-  /** Messages in a failure's text. */
-  private static final int DECISIVE_MAX = 10;
 
   /** Fewer messages than this, of one type on one link, are no routine. */
   private static final int ROUTINE_MIN = 3;
@@ -64,14 +61,6 @@ final class Selection {
   private final List<Band> faults;
   private final TreeSet<Long> faultEdges = new TreeSet<>();
   private final Map<Route, Integer> counts = new LinkedHashMap<>();
-
-  /** Messages that repeat each other, whatever their values. */
-  private record Route(String from, String to, String type, @Nullable String loss) {
-    static Route of(Taped one) {
-      return new Route(
-          Labels.process(one.from()), Labels.process(one.to()), one.type(), one.loss());
-    }
-  }
 
   /** The reasons to draw messages that are no cause, strongest first. */
   private enum Interest {
@@ -123,24 +112,23 @@ final class Selection {
   }
 
   SpaceTime diagram(String name) {
+    List<Taped> led = causes.nearestFirst().stream().filter(this::fits).limit(CAUSES_MAX).toList();
     Map<Taped, Arrow> arrows = new LinkedHashMap<>(); // the most important first
-    causes.nearestFirst().stream()
-        .filter(this::fits)
-        .limit(CAUSES_MAX)
-        .forEach(one -> arrows.put(one, arrow(List.of(one), true)));
     Set<Taped> left = new LinkedHashSet<>(messages);
-    left.removeAll(arrows.keySet());
+    Story story = new Story(tape, causes, faults, messages.stream().filter(this::fits).toList());
+    for (List<Taped> group : story.choose(led, processes)) {
+      arrows.put(group.get(0), arrow(group, led.contains(group.get(0))));
+      group.forEach(left::remove);
+    }
+    List<Arrow> decisive = List.copyOf(arrows.values());
+    led.forEach(one -> arrows.putIfAbsent(one, arrow(List.of(one), true)));
+    led.forEach(left::remove);
     for (List<Taped> group :
         chosen(folded(left), Math.max(ROUTINE_MIN, ARROWS_MAX - arrows.size()))) {
       arrows.put(group.get(0), arrow(group, false));
       group.forEach(left::remove);
     }
-    List<Arrow> decisive =
-        arrows.values().stream()
-            .filter(one -> one.led() || one.first().loss() != null || causes.isStandstill())
-            .filter(one -> one.led() || !causes.followsOperations())
-            .limit(causes.followsOperations() ? CAUSES_MAX : DECISIVE_MAX)
-            .toList();
+    List<Shown> notes = Notes.of(tape, causes, decisive, processes, faults);
     List<Arrow> drawn =
         messages.stream().flatMap(one -> Stream.ofNullable(arrows.get(one))).toList();
     return new SpaceTime(
@@ -149,10 +137,21 @@ final class Selection {
         processes,
         drawn,
         drawn.stream().filter(decisive::contains).toList(),
-        marks(drawn),
+        messages.size()
+            + tape.folded().stream().filter(one -> one.sentNanos() <= causes.timeNanos()).count()
+            + tape.forgotten(),
+        notes,
+        Stream.concat(
+                Stream.concat(notes.stream(), Notes.logged(tape, causes, decisive).stream())
+                    .map(one -> new Mark(Labels.process(one.who()), one, false))
+                    .filter(mark -> processes.contains(mark.process())),
+                marks(drawn).stream())
+            .distinct()
+            .toList(),
         faults,
         causes.operations().stream().filter(bar -> processes.contains(bar.process())).toList(),
-        gaps(left, drawn));
+        gaps(left, drawn),
+        Transcript.of(tape, causes, decisive, faults));
   }
 
   private boolean fits(Taped one) {

@@ -19,6 +19,8 @@ import java.util.Objects;
  * @param processes the processes involved, sorted by name
  * @param messages ordered by send time
  * @param decisive the few of them that a text should list
+ * @param messageCount all messages before the violation, drawn or not
+ * @param notes the timers, states and events that a text lists between them
  */
 public record SpaceTime(
     String property,
@@ -26,10 +28,13 @@ public record SpaceTime(
     List<String> processes,
     List<Arrow> messages,
     List<Arrow> decisive,
+    long messageCount,
+    List<Shown> notes,
     List<Mark> shown,
     List<Band> faults,
     List<Bar> operations,
-    List<Gap> gaps) {
+    List<Gap> gaps,
+    Transcript transcript) {
 
   /**
    * A message and its repeats.
@@ -59,16 +64,17 @@ public record SpaceTime(
     public String label(int width) {
       String repeats =
           count == 1 ? "" : isUniform ? " x" + count : " +%d similar".formatted(count - 1);
-      return Labels.cut(Labels.values(first), width)
+      return Labels.shortened(Labels.values(first), width)
           + repeats
+          + (first.isDuplicate() ? ", a duplicate" : "")
           + (first.loss() == null ? "" : ", dropped (" + first.loss() + ")");
     }
   }
 
   /**
-   * An event, published state or gauge change.
+   * An event, published state, gauge change, timer or log line.
    *
-   * @param isEvidence whether it is the violation, or a state that the invariant read
+   * @param isEvidence whether it is the violation, or a state that makes the invariant false
    */
   public record Mark(String process, Shown value, boolean isEvidence) {}
 
@@ -79,7 +85,26 @@ public record SpaceTime(
    * @param processes the affected ones among those that are drawn
    */
   public record Band(
-      String label, long fromNanos, long untilNanos, List<String> processes, boolean isOnLinks) {}
+      String label,
+      long fromNanos,
+      long untilNanos,
+      List<String> processes,
+      boolean isOnLinks,
+      boolean isCrash) {
+    /** A guess: a message that a fault has held up takes longer than this, and a usual one less. */
+    private static final long LATE_NANOS = 5_000_000;
+
+    /** Whether a message to or from its processes was long under way while it lasted. */
+    boolean held(Taped message, long endNanos) {
+      long handled = message.handled() == null ? endNanos : message.handledNanos();
+      return message.loss() == null
+          && handled - message.sentNanos() > LATE_NANOS
+          && message.sentNanos() < untilNanos
+          && fromNanos <= handled
+          && (processes.contains(Labels.process(message.to()))
+              || processes.contains(Labels.process(message.from())));
+    }
+  }
 
   /**
    * A client's operation.

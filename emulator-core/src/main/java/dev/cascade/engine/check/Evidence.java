@@ -1,0 +1,26 @@
+package dev.cascade.engine.check;
+
+import java.util.List;
+
+/**
+ * The states that explain why a condition is false, oldest first.
+ *
+ * @param guilty those that make it false; if they cannot be told, the latest that it read
+ * @param omitted the number of earlier ones that belong to them
+ * @param context the latest ones of the types that it is also false without: it may miss one there
+ */
+public record Evidence(List<PublishedState> guilty, int omitted, List<PublishedState> context) {
+  /** A sentence, followed by a line for each state. */
+  String words(String sentence) {
+    StringBuilder text = new StringBuilder(sentence);
+    if (omitted > 0) {
+      text.append("\n  (earlier states not shown: ").append(omitted).append(')');
+    }
+    guilty.forEach(state -> text.append("\n  ").append(state.words()));
+    if (!context.isEmpty()) {
+      text.append("\nThe latest of the other states that it read:");
+    }
+    context.forEach(state -> text.append("\n  ").append(state.words()));
+    return text.toString();
+  }
+}
