@@ -91,6 +91,7 @@ final class Orders {
     EXCEPTIONS.put(
         "dev.cascade.engine.agent.RealThreads", "answers whether a thread reaches an object");
     EXCEPTIONS.put("dev.cascade.engine.agent.ChangeWatch", "remembers what was visited");
+    EXCEPTIONS.put("dev.cascade.engine.agent.SharedState", "remembers what was visited");
     EXCEPTIONS.put(
         "dev.cascade.engine.agent.UnisolatedNodes", "answers for the last reading of a call");
     EXCEPTIONS.put("dev.cascade.engine.agent.CallTable", "remembers what was looked up");

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,6 +62,25 @@ class LauncherIT {
   private static Ended ended(Process process) throws IOException, InterruptedException {
     String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new Ended(process.waitFor(), out);
+  }
+
+  @Test
+  void twoJvmsPlanTheSameBranches() throws IOException, InterruptedException {
+    String file =
+        cli.file("bank.yaml", ViolatedCheckTest.DRAWING.replace("replicas: 3", "replicas: 1"));
+    List<String> kept = new ArrayList<>();
+    for (String jvms : List.of("1", "2")) {
+      Path own = folder.resolve("kept-" + jvms);
+      assertThat(
+              run("explore", file, "--runs", "80", "--jvms", jvms, "--keep", own.toString(), "-q")
+                  .out())
+          .contains("in 0 of 80 runs", "branches     in 32 runs");
+      try (Stream<Path> files = Files.list(own)) {
+        kept.add(Files.readString(files.findFirst().orElseThrow()));
+      }
+    }
+
+    assertThat(kept.get(1)).isEqualTo(kept.get(0));
   }
 
   @Test

@@ -123,7 +123,11 @@ public final class Emulation implements AutoCloseable {
       return plain;
     }
     Map<String, Scenario> controls = new LinkedHashMap<>();
-    plain.controls.forEach((name, control) -> controls.put(name, control.schedule(schedule)));
+    plain.controls.forEach(
+        (name, control) ->
+            controls.put(
+                name,
+                control.schedule(control.drawsFaults() ? schedule : schedule.branches(List.of()))));
     return new Emulation(plain.scenario.schedule(schedule), () -> file, false, controls);
   }
 

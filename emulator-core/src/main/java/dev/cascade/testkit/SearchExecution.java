@@ -63,7 +63,7 @@ final class SearchExecution implements AutoCloseable {
   private final Budget budget;
   private final Budget shrinking;
   private final @Nullable Path folder;
-  private final Runner runner;
+  private Runner runner;
   private final boolean ownsRunner;
 
   /** The time for repeats with other clocks, which begins when the runs end. */
@@ -83,11 +83,15 @@ final class SearchExecution implements AutoCloseable {
     this.budget = budget;
     this.shrinking = shrinking;
     this.folder = folder;
-    this.ownsRunner = given == null;
-    this.runner =
-        given != null
-            ? given
-            : budget.time() == null ? Runner.inCallingThread() : onFreeCores(plain.scenario());
+    this.ownsRunner = given == null && budget.time() != null;
+    this.runner = given != null ? given : Runner.inCallingThread();
+  }
+
+  /** The first run has initialized the test's classes, whose fields can now be read. */
+  private Runner afterFirstRun() {
+    runner.close();
+    runner = onFreeCores(scenario).listener(warnings);
+    return runner;
   }
 
   private static Runner onFreeCores(Scenario scenario) {
@@ -96,7 +100,7 @@ final class SearchExecution implements AutoCloseable {
             && Design.runsPrograms(scenario)
             && scenario.topology().stream()
                 .allMatch(entry -> Design.runsProgram(entry) || !entry.model().hasCostlyRuns());
-    Optional<String> shared = SharedState.of(scenario.topology(), !isIsolated);
+    Optional<String> shared = new SharedState(scenario.topology()).find(isIsolated);
     if (shared.isPresent()) {
       Wrapping.ofLines(
               "The search uses one thread, as its runs share %s. If no run changes that, put .on(Runner.onAllCores()) before under()."
@@ -176,7 +180,13 @@ final class SearchExecution implements AutoCloseable {
             folder == null ? null : new SearchFile(folder, name, this::warn));
     Search.Outcome outcome =
         runner.followedBy(
-            new Warnings(), on -> one.run(on, terms, tally -> progress.searched(tally.runs())));
+            warnings,
+            on ->
+                one.run(
+                    on,
+                    ownsRunner ? this::afterFirstRun : null,
+                    terms,
+                    tally -> progress.searched(tally.runs())));
     if (outcome.end() == Search.End.FOUND) {
       progress.found(outcome, expectsViolation);
     }

@@ -63,22 +63,22 @@ class TimedSearchScenarioTest {
               threads.add(Thread.currentThread());
               return world.agree(Election.Leader.class, Election.Leader::term);
             })
-        .holdsFor(INSTANT);
+        .holdsFor(ofSeconds(1));
 
     assertThat(threads).containsExactly(Thread.currentThread());
   }
 
   private static Optional<String> shared(Object captured) {
-    return SharedState.of(
-        List.of(
-            Processes.<Object>process(
-                "node",
-                1,
-                env -> {
-                  env.publish(captured);
-                  return Behaviors.ignore();
-                })),
-        true);
+    return new SharedState(
+            List.of(
+                Processes.<Object>process(
+                    "node",
+                    1,
+                    env -> {
+                      env.publish(captured);
+                      return Behaviors.ignore();
+                    })))
+        .find(true);
   }
 
   @Test

@@ -97,6 +97,7 @@ public record SearchAnswer(
     Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
     if (hit != null) {
       json.put("firstSeed", hit.seed());
+      hit.plan().branches().stream().map(Object::toString).forEach(json.putArray("branches")::add);
       json.put("command", command);
     }
     json.put("runFolder", first == null ? null : first.folder());
@@ -169,7 +170,10 @@ public record SearchAnswer(
     }
     Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
     if (hit != null) {
-      out.println("    first seed   " + hit.seed());
+      out.println(
+          "    first seed   "
+              + hit.seed()
+              + (hit.plan().branches().isEmpty() ? "" : ", with branches"));
       out.println("    repeat       " + command);
     }
     out.flush();

@@ -16,6 +16,7 @@ import dev.cascade.cli.option.SearchOptions;
 import dev.cascade.cli.option.ShrinkOptions;
 import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.process.Models;
+import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.CheckText;
 import dev.cascade.cli.text.FailureReport;
 import dev.cascade.cli.text.Figures;
@@ -98,6 +99,9 @@ public final class ExploreCommand implements Callable<Integer> {
       ShrunkFile.check(shrink, shrinking);
     }
     asked.check();
+    if (keep != null && resume.isGiven) {
+      throw new UsageException("A search with --keep goes on by itself. Maybe leave out --resume?");
+    }
     ScenarioFile file = which.read(output);
     which.warnOfOverridden(mitigations.names, output);
     Scenario scenario = file.scenario(mitigations.names);
@@ -224,8 +228,10 @@ public final class ExploreCommand implements Callable<Integer> {
     try (batch) {
       String question =
           List.of(which.typed(), mitigations.names, search.schedule(), asked.from).toString();
-      batch.saveIfPossibleIn(
-          runs.folder(search.scenario()), "./cascade explore " + question, resume);
+      if (keep == null) {
+        batch.saveIfPossibleIn(
+            runs.folder(search.scenario()), "./cascade explore " + question, resume);
+      }
       String name = search.scenario().metadata().name() + mitigations.typed();
       SearchFile kept = keep == null ? null : new SearchFile(keep, name, this::warn);
       SlowProgress progress = new SlowProgress(output.screen(), output.quiet);

@@ -139,7 +139,7 @@ final class ObjectGraph {
         fieldsOf(type, true).filter(field -> isInitialized(field.getDeclaringClass())), null);
   }
 
-  private static boolean isInitialized(Class<?> type) {
+  static boolean isInitialized(Class<?> type) {
     try {
       Class<?> unsafe = Class.forName(INTERNALS + ".Unsafe");
       Method instance = unsafe.getMethod("getUnsafe");

@@ -1,5 +1,6 @@
 package dev.cascade.engine.agent;
 
+import dev.cascade.random.Hash64;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.ProtectionDomain;
@@ -65,9 +66,22 @@ final class OwnCode {
     return reached;
   }
 
+  /** A hash of the own classes' files. */
+  long hash() {
+    return classes()
+        .filter(this::isOwn)
+        .flatMap(type -> fileOf(type).stream())
+        .mapToLong(Hash64::of)
+        .sum();
+  }
+
   private static List<String> namedBy(Class<?> type) {
+    return fileOf(type).map(OwnCode::namedIn).orElse(List.of());
+  }
+
+  private static Optional<byte[]> fileOf(Class<?> type) {
     try {
-      return ClassFiles.of(type).map(OwnCode::namedIn).orElse(List.of());
+      return ClassFiles.of(type);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }

@@ -47,42 +47,68 @@ public final class SharedState {
   private final Deque<Held> open = new ArrayDeque<>();
   private final Set<Class<?>> classes = new LinkedHashSet<>();
 
-  private SharedState() {}
+  private @Nullable String first;
+
+  /** Follows the objects that hold a test's code. */
+  public SharedState(List<?> models) {
+    add(models, null);
+    walk();
+  }
+
+  /** A hash of that code, without its libraries. */
+  public long codeHash() {
+    return new OwnCode(List.copyOf(classes)).hash();
+  }
 
   /**
-   * Names one piece of shared state; empty if there is none.
+   * Names one piece of shared state; empty if there is none. It initializes no class, so call it
+   * after a run.
    *
-   * @param models the objects that hold the test's code
-   * @param followsClasses whether the classes that this code names run in the test's class loader
+   * @param isIsolated whether all processes have their own classes, so that unused ones do not
+   *     count
    */
-  public static Optional<String> of(List<?> models, boolean followsClasses) {
-    SharedState walk = new SharedState();
-    walk.add(models, null);
-    return walk.inObjects().or(() -> walk.inStatics(followsClasses));
-  }
-
-  private Optional<String> inStatics(boolean followsClasses) {
+  public Optional<String> find(boolean isIsolated) {
     OwnCode code = new OwnCode(List.copyOf(classes));
-    Stream<Class<?>> own = followsClasses ? code.classes().filter(code::isOwn) : classes.stream();
-    return own.flatMap(ObjectGraph::declaredIn)
-        .filter(field -> Modifier.isStatic(field.getModifiers()) && !field.isSynthetic())
-        .flatMap(field -> follow(field, null).stream())
-        .findFirst()
-        .or(this::inObjects);
-  }
-
-  private Optional<String> inObjects() {
-    Optional<String> found = Optional.empty();
-    while (found.isEmpty() && !open.isEmpty()) {
-      found =
-          seen.size() < OBJECTS_MAX
-              ? visit(open.remove())
-              : Optional.of("more objects than can be checked");
+    for (Class<?> type : code.classes().filter(code::isOwn).toList()) {
+      boolean isInitialized = isInitialized(type);
+      for (Field field : ObjectGraph.declaredIn(type).toList()) {
+        if (!Modifier.isStatic(field.getModifiers()) || field.isSynthetic()) {
+          continue;
+        }
+        if (isInitialized) {
+          follow(field, null);
+        } else if (!isIsolated
+            && !(Modifier.isFinal(field.getModifiers()) && isConstant(field.getType()))) {
+          note("the field " + nameOf(field));
+        }
+      }
     }
-    return found;
+    walk();
+    return Optional.ofNullable(first);
   }
 
-  private Optional<String> visit(Held held) {
+  private static boolean isInitialized(Class<?> type) {
+    try {
+      return ObjectGraph.isInitialized(type);
+    } catch (LinkageError withoutAgent) {
+      return false;
+    }
+  }
+
+  private void note(String shared) {
+    first = first == null ? shared : first;
+  }
+
+  private void walk() {
+    while (!open.isEmpty() && seen.size() < OBJECTS_MAX) {
+      visit(open.remove());
+    }
+    if (!open.isEmpty()) {
+      note("more objects than can be checked");
+    }
+  }
+
+  private void visit(Held held) {
     Object one = held.object();
     Class<?> type = one.getClass();
     if (Origins.isCascades(type.getName(), type.getProtectionDomain())
@@ -91,13 +117,16 @@ public final class SharedState {
     } else if (Origins.isUsers(type)
         && !type.isArray()
         && !(one instanceof Collection || one instanceof Map)) {
-      classes.add(type.getNestHost());
-      return ObjectGraph.fieldsOf(type, false)
+      if (held.holder() == null
+          || type.isHidden()
+          || Origins.isInFolder(type.getProtectionDomain())) {
+        classes.add(type.getNestHost());
+      }
+      ObjectGraph.fieldsOf(type, false)
           .filter(field -> field.getDeclaringClass() != Enum.class)
-          .flatMap(field -> follow(field, one).stream())
-          .findFirst();
+          .forEach(field -> follow(field, one));
     } else if (held.holder() != null && !FIXED_CONTAINER.matcher(type.getName()).lookingAt()) {
-      return Optional.of(
+      note(
           "the %s in %s"
               .formatted(type.isHidden() ? "function" : type.getSimpleName(), held.holder()));
     } else if (one instanceof Collection<?> all) {
@@ -107,35 +136,37 @@ public final class SharedState {
     } else if (one instanceof Optional<?> optional) {
       add(optional.orElse(null), held.holder());
     } else if (type.isHidden() && type.getName().startsWith("java.util.function.")) {
-      return Optional.of("the parts of a composed function");
+      note("the parts of a composed function");
     }
-    return Optional.empty();
   }
 
-  private Optional<String> follow(Field field, @Nullable Object owner) {
-    Class<?> type = field.getDeclaringClass();
-    String name =
-        type.isHidden()
-            ? "a lambda of " + type.getNestHost().getSimpleName()
-            : type.getSimpleName() + "." + field.getName();
+  private void follow(Field field, @Nullable Object owner) {
     if (!Modifier.isFinal(field.getModifiers()) || !field.trySetAccessible()) {
-      return Optional.of("the field " + name);
+      note("the field " + nameOf(field));
+    } else {
+      add(ChangeWatch.read(field, owner), nameOf(field));
     }
-    add(ChangeWatch.read(field, owner), name);
-    return Optional.empty();
+  }
+
+  private static String nameOf(Field field) {
+    Class<?> type = field.getDeclaringClass();
+    return type.isHidden()
+        ? "a lambda of " + type.getNestHost().getSimpleName()
+        : type.getSimpleName() + "." + field.getName();
   }
 
   private void add(@Nullable Object one, @Nullable String holder) {
-    if (one != null && !isHarmless(one) && seen.add(one)) {
+    if (one != null
+        && (!isConstant(one.getClass()) || (one instanceof Enum && Origins.isUsers(one.getClass())))
+        && seen.add(one)) {
       open.add(new Held(one, holder));
     }
   }
 
-  private static boolean isHarmless(Object one) {
-    return (one instanceof Constable && !Origins.isUsers(one.getClass()))
-        || one instanceof ClassLoader
-        || one instanceof Logger
-        || one instanceof PrintStream
-        || IMMUTABLE.matcher(one.getClass().getName()).lookingAt();
+  private static boolean isConstant(Class<?> type) {
+    return type.isPrimitive()
+        || Stream.of(Constable.class, ClassLoader.class, Logger.class, PrintStream.class)
+            .anyMatch(kind -> kind.isAssignableFrom(type))
+        || IMMUTABLE.matcher(type.getName()).lookingAt();
   }
 }

@@ -64,7 +64,7 @@ final class HostComparison {
     long hashAt(int index) {
       if (hashedIndex != index) {
         hashedIndex = index;
-        hash = ValueHash.of(elements.get(index));
+        hash = ValueHash.ofBeginning(elements.get(index));
       }
       return hash;
     }

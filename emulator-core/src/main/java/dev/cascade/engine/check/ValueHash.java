@@ -25,6 +25,8 @@ final class ValueHash {
   /** Levels of nesting that count; the limit ends a cycle. */
   private static final int DEPTH_MAX = 8;
 
+  private static final int FIRST_PARTS = 16;
+
   /** The readable fields of a record, in the order of its components. */
   private static final ClassValue<List<Field>> FIELDS =
       new ClassValue<>() {
@@ -43,10 +45,15 @@ final class ValueHash {
   private ValueHash() {}
 
   static long of(@Nullable Object value) {
-    return of(value, DEPTH_MAX);
+    return of(value, DEPTH_MAX, Integer.MAX_VALUE);
   }
 
-  private static long of(@Nullable Object value, int depth) {
+  /** Hashes only the first parts of each list and array, so that a large payload costs little. */
+  static long ofBeginning(@Nullable Object value) {
+    return of(value, DEPTH_MAX, FIRST_PARTS);
+  }
+
+  private static long of(@Nullable Object value, int depth, int width) {
     if (value == null || depth == 0) {
       return 0;
     } else if (value instanceof Enum<?> constant) {
@@ -64,8 +71,8 @@ final class ValueHash {
         value instanceof Record
             || (value instanceof scala.Product && !(value instanceof scala.collection.Iterable));
     long hash = isTagged ? Hash64.of(value.getClass().getName()) : 1;
-    for (Object part : parts(value)) {
-      long own = of(part, depth - 1);
+    for (Object part : parts(value, width)) {
+      long own = of(part, depth - 1, width);
       hash = isOrdered ? Hash64.combine(hash, own) : hash + Hash64.mix(own);
     }
     return hash;
@@ -83,11 +90,15 @@ final class ValueHash {
             && value.getClass().getName().startsWith("java."));
   }
 
-  private static Iterable<?> parts(Object value) {
-    if (value instanceof Collection<?> elements) {
+  private static Iterable<?> parts(Object value, int width) {
+    if (value instanceof List<?> list && list.size() > width) {
+      return list.subList(0, width);
+    } else if (value instanceof Collection<?> elements) {
       return elements;
     } else if (value.getClass().isArray()) {
-      return IntStream.range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList();
+      return IntStream.range(0, Math.min(width, Array.getLength(value)))
+          .mapToObj(i -> Array.get(value, i))
+          .toList();
     } else if (value instanceof Map<?, ?> map) {
       return map.entrySet();
     } else if (value instanceof Map.Entry<?, ?> entry) {

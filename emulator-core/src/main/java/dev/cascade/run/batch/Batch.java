@@ -4,6 +4,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.Ending;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.remote.RunPool;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
@@ -140,6 +141,20 @@ public final class Batch<T> implements Iterable<Finished<T>>, AutoCloseable {
       return turn.run(emulation.inStudy());
     } finally {
       underWay.remove(emulation);
+    }
+  }
+
+  /**
+   * Waits, for at most this long each, until the runs of a closed batch have left their threads.
+   */
+  public void awaitAbandoned(Duration most) {
+    for (Future<?> run : ahead) {
+      try {
+        run.get(most.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (ExecutionException | TimeoutException unwanted) { // nobody asks for its result
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 

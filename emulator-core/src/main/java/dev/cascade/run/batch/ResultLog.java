@@ -220,7 +220,8 @@ public final class ResultLog implements AutoCloseable {
         List.of(options.clock(), options.checked(), options.failFast()).toString());
   }
 
-  private static <C> String codeOf(TopologyEntry<C> entry) {
+  /** Identifies the jars of an entry's program; empty if it has none. */
+  public static <C> String codeOf(TopologyEntry<C> entry) {
     return entry.model() instanceof ProgramModel<C> model ? model.fingerprint(entry.config()) : "";
   }
 

@@ -34,6 +34,7 @@ public final class Coverage {
 
   private final List<Line> notes = new ArrayList<>();
   private final List<String> further = new ArrayList<>(); // warnings
+  private final List<String> furtherGaps = new ArrayList<>();
   private final List<Look> clockReaders = new ArrayList<>();
   private final Scenario scenario;
   private final List<String> sought;
@@ -182,6 +183,10 @@ public final class Coverage {
     return OutsideCheck.ofUnisolated(this::subjects);
   }
 
+  void addGap(String gap) {
+    furtherGaps.add(gap);
+  }
+
   void warn(String warning) {
     further.add(warning);
   }
@@ -228,6 +233,7 @@ public final class Coverage {
   /** Why the search must not pass although it found nothing; empty if it may. */
   public List<String> gaps() {
     List<String> gaps = new ArrayList<>(costs.problems());
+    gaps.addAll(furtherGaps);
     if (scenario.drawsFaults() && drawn() == 0) {
       gaps.add(
           "No fault could be drawn. Maybe the targets have no hosts or no links, or the run is too short?");

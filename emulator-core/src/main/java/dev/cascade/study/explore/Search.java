@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,6 +138,12 @@ public record Search(
    * @param progress receives the tally after each run
    */
   public Outcome run(Runner runner, Terms terms, Consumer<Tally> progress) {
-    return new Searching(this, runner, terms, progress).run();
+    return run(runner, null, terms, progress);
+  }
+
+  /** The same, with another runner after the first run, unless that is null. */
+  public Outcome run(
+      Runner runner, @Nullable Supplier<Runner> later, Terms terms, Consumer<Tally> progress) {
+    return new Searching(this, runner, later, terms, progress).run();
   }
 }

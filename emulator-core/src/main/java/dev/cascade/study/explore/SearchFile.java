@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,20 +28,53 @@ public final class SearchFile {
   /** Begins a file, and the digest of its content follows. */
   private static final String FORMAT = "cascade-search/1 ";
 
-  /** Above what the planner's limits allow. */
+  /** A search with all its patterns takes about 5 MB. */
   private static final int BYTES_MAX = 64 << 20;
 
-  /**
-   * The content of a file.
-   *
-   * @param failures the runs that had a violation, the latest first
-   * @param witness a run whose repeat shows whether the system has changed
-   * @param history a digest of the search and of that run
-   */
-  record Content(
-      List<Plan> failures, Plan witness, String history, long firstSeed, Planner.State state) {
+  /** The failures that are kept; each costs every later search a run. */
+  private static final int FAILURES_MAX = 16;
+
+  /** The searches of one name that are kept, as those of a parameterized test. */
+  private static final int SEARCHES_MAX = 8;
+
+  /** The runs that had a violation, and what each search has reached; the latest come first. */
+  record Content(List<Plan> failures, List<Reached> searches) {
+    static final Content EMPTY = new Content(List.of(), List.of());
+
     Content {
-      failures = List.copyOf(failures);
+      failures = List.copyOf(failures).stream().distinct().limit(FAILURES_MAX).toList();
+      searches = List.copyOf(searches).stream().limit(SEARCHES_MAX).toList();
+    }
+
+    Content with(Stream<Plan> newFailures, @Nullable Reached reached) {
+      return new Content(
+          Stream.concat(newFailures, failures.stream()).toList(),
+          reached == null
+              ? searches
+              : Stream.concat(
+                      Stream.of(reached),
+                      searches.stream().filter(one -> !reached.key().equals(one.key())))
+                  .toList());
+    }
+  }
+
+  /**
+   * The state of one search.
+   *
+   * @param key a digest of its scenario, checks and code
+   * @param witness a run whose repeat shows other changes, as of a library
+   * @param history a digest of that run
+   * @param examples the runs without which it would have been inconclusive
+   */
+  record Reached(
+      String key,
+      Plan witness,
+      String history,
+      List<Plan> examples,
+      long firstSeed,
+      Planner.State state) {
+    Reached {
+      examples = List.copyOf(examples);
       Objects.requireNonNull(witness);
       Objects.requireNonNull(state);
     }
@@ -62,10 +96,10 @@ public final class SearchFile {
     this.warnings = warnings;
   }
 
-  /** Returns null if there is no usable file. */
-  @Nullable Content read() {
+  /** Returns an empty content if there is no usable file. */
+  Content read() {
     if (!Files.isRegularFile(path)) {
-      return null;
+      return Content.EMPTY;
     }
     String problem = "it is damaged, or of another version";
     try (InputStream in = Files.newInputStream(path)) {
@@ -81,7 +115,7 @@ public final class SearchFile {
     warnings.accept(
         "The kept search (%s) cannot be read: %s. The search begins anew."
             .formatted(path, problem));
-    return null;
+    return Content.EMPTY;
   }
 
   void write(Content content) {

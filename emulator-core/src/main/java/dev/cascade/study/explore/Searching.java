@@ -1,9 +1,11 @@
 package dev.cascade.study.explore;
 
+import dev.cascade.engine.agent.SharedState;
 import dev.cascade.node.Invariant;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
+import dev.cascade.run.Version;
 import dev.cascade.run.WallClock;
 import dev.cascade.run.batch.Batch;
 import dev.cascade.run.batch.Evaluation;
@@ -17,9 +19,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +32,14 @@ import org.jspecify.annotations.Nullable;
  * One execution of a search: the runs that a kept one asks for, and then generations of new ones.
  */
 final class Searching {
-  /** The failures that are kept; each costs every later search a run. */
-  private static final int FAILURES_MAX = 16;
+  /** The wait for abandoned runs, which stop when their engine next pauses. */
+  private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
 
   /** The work that a killed search loses. */
   private static final Duration SAVE_EVERY = Duration.ofSeconds(30);
 
   private final Search search;
-  private final Runner runner;
+
   private final Search.Terms terms;
   private final Consumer<Tally> progress;
   private final Tally tally;
@@ -43,7 +48,13 @@ final class Searching {
   /** Variants of one emulation share the text that other JVMs get. */
   private final Emulation base;
 
-  private final SearchFile.@Nullable Content kept;
+  private final SearchFile.Content kept;
+  private final String key;
+  private final List<Plan> examples = new ArrayList<>();
+  private final Set<Plan> hits = new LinkedHashSet<>();
+  private int fewestGaps = Integer.MAX_VALUE;
+  private Runner runner;
+  private @Nullable Supplier<Runner> later;
   private WallClock sinceSave = new WallClock();
   private @Nullable Planner planner;
   private @Nullable Look witness;
@@ -52,7 +63,12 @@ final class Searching {
   private int newRuns;
   private int branched;
 
-  Searching(Search search, Runner runner, Search.Terms terms, Consumer<Tally> progress) {
+  Searching(
+      Search search,
+      Runner runner,
+      @Nullable Supplier<Runner> later,
+      Search.Terms terms,
+      Consumer<Tally> progress) {
     this.search = search;
     this.runner = runner;
     this.terms = terms;
@@ -61,11 +77,13 @@ final class Searching {
     this.coverage = new Coverage(search.scenario(), search.properties());
     this.base =
         Emulation.of(search.scenario().schedule(search.schedule())).options(search.options());
-    this.kept = terms.file() == null ? null : terms.file().read();
+    this.later = later;
+    this.kept = terms.file() == null ? SearchFile.Content.EMPTY : terms.file().read();
+    this.key = terms.file() == null ? "" : keyOf(search);
   }
 
   Search.Outcome run() {
-    Planner.State state = kept == null ? anew() : resume(kept);
+    Planner.State state = kept.equals(SearchFile.Content.EMPTY) ? anew() : resume();
     if (end == null) {
       Planner plans = new Planner(state, branchesUntilNanos());
       planner = plans;
@@ -84,14 +102,11 @@ final class Searching {
                             ? ""
                             : ", and %d sightings of others ignored".formatted(plans.ignored()))));
       }
-      save();
-    } else if (kept != null && terms.file() != null) {
-      terms
-          .file()
-          .write(
-              new SearchFile.Content(
-                  failures(), kept.witness(), kept.history(), kept.firstSeed(), kept.state()));
     }
+    if (newRuns == 0 && end == Search.End.TIME && tally.runs() > 0) {
+      coverage.addGap("The repeats of the kept search took all the time. Maybe allow more?");
+    }
+    save();
     return new Search.Outcome(
         tally, Objects.requireNonNullElse(end, Search.End.RUNS), coverage, firstHit);
   }
@@ -118,51 +133,65 @@ final class Searching {
   }
 
   /** Repeats the earlier failures, and finds out whether the rest still holds. */
-  private Planner.State resume(SearchFile.Content earlier) {
-    List<Plan> failures =
-        earlier.failures().stream().filter(this::canRun).limit(FAILURES_MAX).toList();
-    runAll(failures);
-    if (end == null && canRun(earlier.witness())) {
-      runAll(List.of(earlier.witness()));
-    }
+  private Planner.State resume() {
+    repeat(kept.failures());
+    String failures =
+        tally.runs() == 0 ? "" : "; repeated %d of the earlier failures".formatted(tally.runs());
+    SearchFile.Reached earlier =
+        kept.searches().stream().filter(one -> key.equals(one.key())).findFirst().orElse(null);
+    repeat(earlier == null ? List.of() : List.of(earlier.witness()));
+    Look last = tally.last();
     if (end != null) {
       return anew();
+    } else if (earlier == null || last == null || !historyOf(last).equals(earlier.history())) {
+      coverage.note(new Coverage.Line("kept", "began anew, as the system has changed" + failures));
+      return anew();
     }
-    Look last = tally.last();
-    boolean isCurrent = last != null && historyOf(last).equals(earlier.history());
+    for (Plan example : earlier.examples()) {
+      repeat(fewestGaps == 0 ? List.of() : List.of(example));
+    }
     Planner.State state = earlier.state();
     coverage.note(
-        new Coverage.Line(
-            "kept",
-            (isCurrent
-                    ? "went on after %d runs".formatted(state.runs())
-                    : "began anew, as the system has changed")
-                + (failures.isEmpty()
-                    ? ""
-                    : "; repeated %d of the earlier failures".formatted(failures.size()))));
-    return isCurrent
-        ? new Planner.State(
-            state.runs(),
-            earlier.firstSeed() == terms.firstSeed() ? state.nextSeed() : terms.firstSeed(),
-            state.ways())
-        : anew();
+        new Coverage.Line("kept", "went on after %d runs%s".formatted(state.runs(), failures)));
+    return earlier.firstSeed() == terms.firstSeed()
+        ? state
+        : new Planner.State(state.runs(), terms.firstSeed(), state.ways());
   }
 
-  private boolean canRun(Plan plan) {
-    return plan.branches().isEmpty() || takesBranches();
+  private void repeat(List<Plan> plans) {
+    runAll(plans.stream().filter(plan -> plan.branches().isEmpty() || takesBranches()).toList());
   }
 
-  private String historyOf(Look run) {
+  private static String keyOf(Search search) {
+    Scenario scenario = search.variant(new Plan(1, List.of()));
     return ResultLog.digest(
-        search.variant(run.plan()).hash(),
+        String.valueOf(Version.of()),
+        scenario.hash(),
         search.properties().toString(),
-        search.scenario().invariants().stream().map(Invariant::name).toList().toString(),
-        run.traceHash(),
-        run.contents().statesHash() + " " + run.contents().resultsHash());
+        scenario.invariants().stream().map(Invariant::name).toList().toString(),
+        scenario.topology().stream().map(ResultLog::codeOf).toList().toString(),
+        Long.toString(new SharedState(scenario.topology()).codeHash()));
+  }
+
+  private static String historyOf(Look run) {
+    return run.traceHash() + " " + run.contents().statesHash() + " " + run.contents().resultsHash();
+  }
+
+  private void runAll(List<Plan> plans) {
+    int alone = later == null ? 0 : Math.min(1, plans.size());
+    runAtOnce(plans.subList(0, alone));
+    if (later != null && alone > 0 && end == null) {
+      runner = later.get();
+      later = null;
+    }
+    runAtOnce(plans.subList(alone, plans.size()));
   }
 
   /** Begins all runs at once, and counts them in their order. */
-  private void runAll(List<Plan> plans) {
+  private void runAtOnce(List<Plan> plans) {
+    if (end != null) {
+      return;
+    }
     List<Batch<Verdict>> batches = new ArrayList<>();
     try {
       for (Plan plan : plans) {
@@ -183,12 +212,16 @@ final class Searching {
     } finally {
       Collections.reverse(batches); // or a thread that comes free would begin the next
       batches.forEach(Batch::close);
+      WallClock wait = new WallClock();
+      if (!runner.isStopped() && !runner.isOutOfTime()) {
+        batches.forEach(batch -> batch.awaitAbandoned(STOP_WITHIN.minus(wait.elapsed())));
+      }
     }
   }
 
   private void count(Plan plan, RunResult result) {
     Look look = Look.of(result, plan, search.properties());
-    coverage.add(result, look);
+
     firstHit = firstHit == null && look.isHit() ? result : firstHit;
     if (planner != null) {
       // A cure changes a run with a violation, so another is the better witness.
@@ -196,6 +229,14 @@ final class Searching {
       newRuns++;
       branched += plan.branches().isEmpty() ? 0 : 1;
       planner.add(plan, result.findings().checks().sightings());
+    }
+    if (look.isHit() && !hits.add(plan)) {
+      return; // a kept failure that a new search has reached again
+    }
+    coverage.add(result, look);
+    if (terms.file() != null && fewestGaps > 0 && coverage.gaps().size() < fewestGaps) {
+      fewestGaps = coverage.gaps().size();
+      examples.add(plan);
     }
     if (!tally.add(look, planner != null && plan.branches().isEmpty())) {
       end = tally.failed() == null ? Search.End.FOUND : Search.End.FAILED;
@@ -209,26 +250,22 @@ final class Searching {
     }
   }
 
-  private List<Plan> failures() {
-    return Stream.concat(
-            Stream.concat(tally.hits().stream(), Stream.ofNullable(tally.failed())).map(Look::plan),
-            kept == null ? Stream.empty() : kept.failures().stream())
-        .distinct()
-        .limit(FAILURES_MAX)
-        .toList();
-  }
-
   private void save() {
-    if (terms.file() != null && planner != null && witness != null) {
+    if (terms.file() != null) {
       terms
           .file()
           .write(
-              new SearchFile.Content(
-                  failures(),
-                  witness.plan(),
-                  historyOf(witness),
-                  terms.firstSeed(),
-                  planner.state()));
+              kept.with(
+                  Stream.concat(hits.stream(), Stream.ofNullable(tally.failed()).map(Look::plan)),
+                  planner == null || witness == null
+                      ? null
+                      : new SearchFile.Reached(
+                          key,
+                          witness.plan(),
+                          historyOf(witness),
+                          examples,
+                          terms.firstSeed(),
+                          planner.state())));
     }
     sinceSave = new WallClock();
   }

@@ -16,9 +16,21 @@ class SharedStateTest {
   }
 
   @Test
+  void hashesTheCodeBehindALambda() {
+    Supplier<Integer> code = Counter::next;
+
+    assertThat(new SharedState(List.of(code)).codeHash())
+        .isNotEqualTo(new SharedState(List.of()).codeHash());
+  }
+
+  @Test
   void findsAStaticFieldOfAClassThatTheCodeNames() {
     Supplier<Integer> code = Counter::next;
 
-    assertThat(SharedState.of(List.of(code), true)).contains("the field Counter.count");
+    assertThat(new SharedState(List.of(code)).find(false)).contains("the field Counter.count");
+    assertThat(ObjectGraph.isInitialized(Counter.class)).isFalse();
+    assertThat(new SharedState(List.of(code)).find(true)).as("a class of a program").isEmpty();
+    assertThat(code.get()).isOne();
+    assertThat(new SharedState(List.of(code)).find(true)).as("a class of an invariant").isPresent();
   }
 }

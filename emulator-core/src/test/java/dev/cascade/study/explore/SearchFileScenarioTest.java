@@ -1,11 +1,18 @@
 package dev.cascade.study.explore;
 
+import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.fault.FaultKind;
 import dev.cascade.random.RandomStream;
+import dev.cascade.run.Emulation;
 import dev.cascade.run.batch.ResultLog;
 import dev.cascade.run.batch.Runner;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.testkit.EmulationAssertions;
+import dev.cascade.testkit.FaultSearchAssert;
+import dev.cascade.testkit.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +20,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -73,8 +82,54 @@ class SearchFileScenarioTest {
 
     assertThat(plans(Ladder.search(30, FaultKind.pauses()), 2, folder))
         .map(Plan::seed)
-        .hasSize(3)
-        .endsWith(1L, 2L);
+        .containsExactly(1L, 2L);
+    assertThat(plans(SOUND, 1, folder))
+        .as("the first search is still there")
+        .map(Plan::seed)
+        .hasSize(2);
+  }
+
+  private record Rare(boolean isMet) {}
+
+  /** Meets a sometimes with the first seed alone. */
+  @Test
+  void repeatsTheRunThatMetARareCondition() {
+    AtomicLong ofFirstSeed = new AtomicLong();
+    TopologyEntry<?> node =
+        Processes.<Object>process(
+            "node",
+            1,
+            env -> {
+              long drawn = env.random("coin").nextLong();
+              ofFirstSeed.compareAndSet(0, drawn);
+              env.publish(new Rare(drawn == ofFirstSeed.get()));
+              return Behaviors.ignore();
+            });
+    FaultSearchAssert search =
+        EmulationAssertions.assertThat(
+                Emulation.of(Scenario.named("rare").duration(ofSeconds(1)).entry(node)))
+            .under()
+            .sometimes("rare", world -> world.ever(Rare.class).contains(new Rare(true)))
+            .keptIn(folder);
+
+    for (int i = 0; i < 3; i++) {
+      search.holdsIn(3);
+    }
+  }
+
+  @Test
+  void countsAKeptFailureOnce() {
+    plans(Ladder.search(0, FaultKind.crashes()), 1, folder);
+    Search.Terms two =
+        new Search.Terms(1, 9, 2, () -> false, new SearchFile(folder, "a/../test", warnings::add));
+
+    assertThat(
+            Ladder.search(0, FaultKind.kills())
+                .run(Runner.inCallingThread(), two, tally -> {})
+                .tally()
+                .hits())
+        .map(Look::seed)
+        .containsExactly(1L, 2L);
   }
 
   @Test
