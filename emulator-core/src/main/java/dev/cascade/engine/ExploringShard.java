@@ -69,16 +69,14 @@ class ExploringShard extends Shard {
   }
 
   @Override
-  final Runnable traced(Runnable task) {
+  final Runnable presentCause() {
     if (tape == null && nowNanos() > 0) { // hosts boot before a tape starts
-      return task;
+      return LowLevel.UNTRACED;
     }
     Tape.Turn cause = tapedTurn();
     return () -> {
-      if (tape == null) {
-        task.run();
-      } else {
-        tape.runTask(tapedTurn().whole(), cause, task);
+      if (tape != null) {
+        tape.beginTask(tapedTurn().whole(), cause);
       }
     };
   }
@@ -196,6 +194,8 @@ class ExploringShard extends Shard {
   final void arrived(Event event, long timeNanos) {
     if (tape != null && !tape.isOn(timeNanos)) {
       tape = null;
+    } else if (tape != null) {
+      tape.endTask();
     }
     if (tape != null && event instanceof Message message) {
       tape.arrived(message, timeNanos);

@@ -7,14 +7,20 @@ import java.util.function.Supplier;
 
 /** The engine's {@code Env} as an emulated operating system needs it; no API. */
 public interface LowLevel {
+  /** The {@link #presentCause} of a run that is not drawn. */
+  Runnable UNTRACED = () -> {};
+
   /** Whether a crash has fallen inside this turn, so that the process has no further effect. */
   boolean isHalted();
 
   /** Adds a line to the run's log of programs. That changes no run. */
   void print(String line);
 
-  /** Returns a task for a later turn, whose effects diagrams trace back to the present work. */
-  Runnable traced(Runnable task);
+  /**
+   * Returns an action for a later turn, after which diagrams trace that turn's effects back to the
+   * present work. That changes no run.
+   */
+  Runnable presentCause();
 
   /** Returns the record of this address's program, which this process runs from now on. */
   ProgramLife life();

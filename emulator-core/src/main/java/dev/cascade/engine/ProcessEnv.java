@@ -736,8 +736,8 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   }
 
   @Override
-  public Runnable traced(Runnable task) {
-    return shard.traced(task);
+  public Runnable presentCause() {
+    return shard.presentCause();
   }
 
   @Override

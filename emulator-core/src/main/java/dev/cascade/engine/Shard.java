@@ -323,9 +323,9 @@ public class Shard {
   /** A process has printed a line or used its disk in the current turn. */
   void noted(ProcessQueue process, Tape.Kind kind, Supplier<String> text) {}
 
-  /** See {@link LowLevel#traced}. */
-  Runnable traced(Runnable task) {
-    return task;
+  /** See {@link LowLevel#presentCause}. */
+  Runnable presentCause() {
+    return LowLevel.UNTRACED;
   }
 
   /** A message was dropped before it left its host. */

@@ -31,6 +31,9 @@ public final class Tape {
   /** Characters that are kept of a value: 20 MB for all messages. */
   private static final int TEXT_MAX = 400;
 
+  /** Turns and tasks that are followed back to a message; a guess. */
+  private static final int LOCAL_STEPS_MAX = 200;
+
   /** Finds an identity hash or an actor's uid, which differ between JVMs. */
   private static final Pattern UNSTABLE =
       Pattern.compile("[.$\\[][\\w$/;]+@\\p{XDigit}{5,}|Actor\\[");
@@ -41,7 +44,7 @@ public final class Tape {
   /**
    * A turn of a host.
    *
-   * @param task tells apart the timers that share the turn, each with its own cause; else 0
+   * @param task tells apart the parts of the turn, each with its own cause; else 0
    */
   public record Turn(long host, long number, long task) {
     /** Stands for a turn that is not on the tape, such as the start of a process. */
@@ -184,6 +187,7 @@ public final class Tape {
   private long endNanos = Long.MAX_VALUE;
   private long sent;
   private Turn lastTask = Turn.UNKNOWN;
+  private List<Turn> activeTurns = new ArrayList<>();
   private boolean isInTask;
 
   /** Ignores all that happens after a time, so that it does not displace what happened before. */
@@ -240,21 +244,23 @@ public final class Tape {
   }
 
   /**
-   * Runs one of the timers that share an alarm. Its cause is the turn that started it, not the one
-   * that last moved the alarm. A turn whose tasks have different causes has none as a whole.
+   * Begins a part of a turn that has its own cause: one of the timers that share an alarm, or the
+   * work after a read. A turn whose tasks have different causes has none as a whole.
    */
-  void runTask(Turn turn, Turn cause, Runnable task) {
+  void beginTask(Turn turn, Turn cause) {
     boolean isMixed = lastTask.whole().equals(turn) && !Objects.equals(behind(turn), behind(cause));
     local.put(turn, isMixed ? Turn.UNKNOWN : cause);
     lastTask = new Turn(turn.host(), turn.number(), lastTask.task() + 1);
     local.put(lastTask, cause);
     programHosts.add(turn.host());
     isInTask = true;
-    try {
-      task.run();
-    } finally {
-      isInTask = false;
+    if (activeTurns.contains(turn)) {
+      activeTurns.add(lastTask);
     }
+  }
+
+  void endTask() {
+    isInTask = false;
   }
 
   void sent(Message message, long nowNanos) {
@@ -308,7 +314,8 @@ public final class Tape {
   }
 
   void handled(String process, Message message, Turn turn, long nowNanos) {
-    turns.computeIfAbsent(new Activity(process, nowNanos), any -> new ArrayList<>(1)).add(turn);
+    activeTurns = turns.computeIfAbsent(new Activity(process, nowNanos), any -> new ArrayList<>(1));
+    activeTurns.add(turn);
     Turn cause = new Turn(message.causeHost, message.causeTurn, 0);
     Taped taped = underWay.remove(message);
     if (taped == null && message.kind == Message.Kind.OUTCOME) {
@@ -460,7 +467,7 @@ public final class Tape {
    */
   public @Nullable Taped behind(Turn turn) {
     Turn at = turn;
-    for (int i = 0; i < 100 && at != null; i++) {
+    for (int i = 0; i < LOCAL_STEPS_MAX && at != null; i++) {
       Taped taped = byHandled.get(at);
       if (taped != null) {
         return taped;

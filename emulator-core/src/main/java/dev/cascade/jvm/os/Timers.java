@@ -19,6 +19,7 @@ public final class Timers {
   public final class Timer implements Comparable<Timer> {
     private final long dueNanos;
     private final long number = started++;
+    private final Runnable cause = ((LowLevel) env).presentCause();
     private final Runnable task;
 
     private Timer(long dueNanos, Runnable task) {
@@ -52,7 +53,7 @@ public final class Timers {
   }
 
   public Timer after(long nanos, Runnable task) {
-    Timer timer = new Timer(env.monotonicNanos() + nanos, ((LowLevel) env).traced(task));
+    Timer timer = new Timer(env.monotonicNanos() + nanos, task);
     pending.add(timer);
     if (timer.dueNanos < alarmNanos) {
       ringAt(timer.dueNanos);
@@ -81,6 +82,7 @@ public final class Timers {
         && pending.first().number < before) {
       Timer first = pending.first();
       first.cancel();
+      first.cause.run();
       each.execute(first.task);
     }
     ringAt(pending.isEmpty() ? Long.MAX_VALUE : pending.first().dueNanos);

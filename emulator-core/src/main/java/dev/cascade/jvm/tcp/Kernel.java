@@ -1,5 +1,6 @@
 package dev.cascade.jvm.tcp;
 
+import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.TcpTimers;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
@@ -200,6 +201,10 @@ public final class Kernel {
       arrived(paired.element()); // it stays meanwhile, so that answers start no further timer
       paired.remove();
     }
+  }
+
+  Runnable presentCause() {
+    return ((LowLevel) env).presentCause();
   }
 
   public Address self() {

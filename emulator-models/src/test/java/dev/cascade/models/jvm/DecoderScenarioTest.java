@@ -8,9 +8,11 @@ import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.history.Invocation;
 import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.run.Checks;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.diagram.SpaceTime;
 import dev.cascade.testkit.EmulationAssertions;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -188,6 +190,37 @@ class DecoderScenarioTest {
             "app-3 -> app-2 put order-1",
             "app-2 -> app-1 bill order-1",
             "app-2 -> app-1 bill order-1");
+  }
+
+  /** The first host is woken by one word, but answers another that came earlier. */
+  static void twoLines() throws Exception {
+    if (Driver.number() == 1) {
+      ServerSocket listener = new ServerSocket(7000);
+      Socket asking = listener.accept();
+      var unused = new DataInputStream(listener.accept().getInputStream()).readUTF();
+      String word = new DataInputStream(asking.getInputStream()).readUTF();
+      new DataOutputStream(asking.getOutputStream()).writeUTF("got " + word);
+      Thread.sleep(Long.MAX_VALUE);
+    }
+    Thread.sleep(2000);
+    Socket asking = new Socket("app-1", 7000);
+    new DataOutputStream(asking.getOutputStream()).writeUTF("question");
+    new DataOutputStream(new Socket("app-1", 7000).getOutputStream()).writeUTF("neighbour");
+    throw new AssertionError(new DataInputStream(asking.getInputStream()).readUTF());
+  }
+
+  @Test
+  void answerIsTracedToTheMessageThatWasRead() {
+    RunResult run =
+        Programs.emulation(
+                Programs.of(2, DecoderScenarioTest.class, "twoLines").decoding(Words.class))
+            .run();
+
+    assertThat(SpaceTime.of(run, Checks.ASSERTIONS).messages())
+        .filteredOn(SpaceTime.Arrow::led)
+        .map(arrow -> arrow.first().content())
+        .contains("question", "got question")
+        .doesNotContain("neighbour");
   }
 
   private static JvmProgram program() {
