@@ -35,6 +35,7 @@ class ChangelogTest {
           "progress is demanded of each client",
           "invariants and `ever` see a state",
           "a message that a Pekko node cannot serialize",
+          "a failure shows the states",
           "`ONE_INSTANCE` covers",
 
           // fewer faults

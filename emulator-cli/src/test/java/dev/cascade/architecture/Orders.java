@@ -69,6 +69,7 @@ final class Orders {
   static {
     EXCEPTIONS.put("dev.cascade.models.pekko.jvm.Threads", "answers for the carrier of a thread");
     EXCEPTIONS.put("dev.cascade.engine.copy.DeepCopy", "answers for the copy of an object");
+    EXCEPTIONS.put("dev.cascade.engine.check.StateReduction", "answers whether a state is kept");
     EXCEPTIONS.put("dev.cascade.engine.host.Directory", "answers for hosts by name");
     EXCEPTIONS.put("dev.cascade.engine.Ledger", "drops are sorted when they are read");
     EXCEPTIONS.put(
