@@ -1,6 +1,5 @@
 package dev.cascade.testkit;
 
-
 import dev.cascade.history.Invocation;
 import dev.cascade.node.Address;
 import dev.cascade.node.WireMessage;
