@@ -172,12 +172,17 @@ final class RealSystems {
   static String[] classPath(String name) throws Exception {
     Path folder = folderOf(name);
     Path lib = folder.resolve("lib");
-    Path classes = folder.resolve("classes");
     if (!Files.exists(lib)) {
       fetch(
           Files.readAllLines(SOURCES.resolve(name).resolve("jars.txt")),
           Files.createDirectories(folder));
     }
+    return new String[] {compiled(name, lib), lib + "/*"};
+  }
+
+  /** Compiles drivers against a folder of jars, unless that is done, and returns their folder. */
+  static String compiled(String name, Path lib) throws IOException {
+    Path classes = lib.resolveSibling("classes");
     List<String> sources = filesIn(SOURCES.resolve(name), ".java");
     if (sources.stream()
         .anyMatch(source -> new File(source).lastModified() > classes.toFile().lastModified())) {
@@ -190,7 +195,9 @@ final class RealSystems {
                   "-d",
                   classes.toString(),
                   "-cp",
-                  String.join(File.pathSeparator, filesIn(lib, ".jar"))));
+                  String.join(File.pathSeparator, filesIn(lib, ".jar"))
+                      + File.pathSeparator
+                      + System.getProperty("java.class.path")));
       arguments.addAll(sources);
       assertThat(
               ToolProvider.getSystemJavaCompiler()
@@ -198,16 +205,20 @@ final class RealSystems {
           .isZero();
       classes.toFile().setLastModified(System.currentTimeMillis());
     }
-    return new String[] {classes.toString(), lib + "/*"};
+    return classes.toString();
   }
 
   /** Fetches one artifact with its dependencies, unless that is done. */
   static String jarsOf(String coordinates) throws Exception {
+    return libOf(coordinates) + "/*";
+  }
+
+  static Path libOf(String coordinates) throws Exception {
     Path folder = folderOf(coordinates.replace(':', '-'));
     if (!Files.exists(folder.resolve("lib"))) {
       fetch(List.of(coordinates), Files.createDirectories(folder));
     }
-    return folder + "/lib/*";
+    return folder.resolve("lib");
   }
 
   private static List<String> filesIn(Path folder, String ending) throws IOException {

@@ -21,7 +21,7 @@ class RealSystemsIT {
   /** The JDK's caches of reflection and handles still fill; a guess. */
   private static final long GROWTH_BYTES_MAX = 8 << 20;
 
-  private static final String OPTIONS = "-XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmn300m";
+  static final String OPTIONS = "-XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xmn300m";
 
   /** Gives the JDK's constants other identity hashes than they have in this JVM. */
   private static final String OTHER_HASHES =
