@@ -160,10 +160,10 @@ final class SearchExecution implements AutoCloseable {
           .note(
               new Coverage.Line(
                   "time",
-                  "%s, with %s at once"
+                  "%s, on %s"
                       .formatted(
                           DurationText.format(budget.time()),
-                          runner.size() == 1 ? "one run" : runner.size() + " runs")));
+                          runner.size() == 1 ? "one thread" : runner.size() + " threads")));
     }
     return outcome;
   }

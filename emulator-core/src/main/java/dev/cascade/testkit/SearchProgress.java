@@ -41,7 +41,12 @@ final class SearchProgress {
     Duration now = elapsed.get();
     if (now.compareTo(nextLine) >= 0) {
       out.accept(
-          "%s %d runs so far (%s).".formatted(before, runs, DurationText.format(now.withNanos(0))));
+          "%s %d run%s so far (%s)."
+              .formatted(
+                  before,
+                  runs,
+                  runs == 1 ? "" : "s",
+                  DurationText.format(Duration.ofSeconds(now.toSeconds()))));
       nextLine = now.plus(Collections.max(List.of(LINE_EVERY, now.dividedBy(10))));
     }
   }

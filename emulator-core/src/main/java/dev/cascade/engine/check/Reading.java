@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  * The states that one test of a condition got. As a world it repeats that test, and throws at a
  * question that the test did not ask.
  *
- * @param agreed the types in which {@code agree} or {@code unique} found no conflict
+ * @param agreed the types in which {@code world.agree} or {@code unique} found no conflict
  */
 record Reading(Duration now, Map<Query, List<PublishedState>> answers, List<Class<?>> agreed)
     implements World {

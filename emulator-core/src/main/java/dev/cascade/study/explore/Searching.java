@@ -83,7 +83,7 @@ final class Searching {
   }
 
   Search.Outcome run() {
-    Planner.State state = kept.equals(SearchFile.Content.EMPTY) ? anew() : resume();
+    Planner.State state = terms.file() == null ? anew() : resume();
     if (end == null) {
       Planner plans = new Planner(state, branchesUntilNanos());
       planner = plans;
@@ -144,7 +144,9 @@ final class Searching {
     if (end != null) {
       return anew();
     } else if (earlier == null || last == null || !historyOf(last).equals(earlier.history())) {
-      coverage.note(new Coverage.Line("kept", "began anew, as the system has changed" + failures));
+      String reason =
+          kept.searches().isEmpty() ? "no earlier search was kept" : "the system has changed";
+      coverage.note(new Coverage.Line("kept", "began anew, as " + reason + failures));
       return anew();
     }
     for (Plan example : earlier.examples()) {

@@ -122,7 +122,20 @@ class PublicBugsScenarioTest {
     searchFindsTheBug(name, check);
   }
 
-  /** The search misses this one in 2,000 runs. */
+  /** Its faulty twin can also stall, which would end the search first. */
+  @Tag("long")
+  @Test
+  void branchesCommitAnOldTerm() {
+    assertThat(
+            named("canonical/raft 220")
+                .search(true)
+                .withoutProgress()
+                .shrinkingIn(0)
+                .failsIn(3000)
+                .violated())
+        .isEqualTo("one entry an index");
+  }
+
   @Test
   void fiveScriptedFaultsCommitAnOldTerm() {
     String[] faults = {
