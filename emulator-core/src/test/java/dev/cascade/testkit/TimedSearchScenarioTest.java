@@ -9,6 +9,9 @@ import dev.cascade.engine.agent.SharedState;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.node.World;
 import dev.cascade.random.RandomStream;
+import dev.cascade.run.Emulation;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.testkit.protocols.Election;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -58,12 +61,23 @@ class TimedSearchScenarioTest {
   void staysInTheTestsThreadIfRunsShareState() {
     Set<Thread> threads = new LinkedHashSet<>();
 
-    election(
-            world -> {
+    AtomicLong ofFirstSeed = new AtomicLong();
+    TopologyEntry<?> node =
+        Processes.<Object>process(
+            "node",
+            1,
+            env -> {
               threads.add(Thread.currentThread());
-              return world.agree(Election.Leader.class, Election.Leader::term);
-            })
-        .holdsFor(ofSeconds(1));
+              long drawn = env.random("coin").nextLong();
+              ofFirstSeed.compareAndSet(0, drawn);
+              assertThat(drawn).isEqualTo(ofFirstSeed.get());
+              return Behaviors.ignore();
+            });
+    Emulation coins = Emulation.of(Scenario.named("coins").duration(ofSeconds(1)).entry(node));
+
+    assertThat(
+            EmulationAssertions.assertThat(coins).under().failsWithin(Duration.ofHours(1)).runs())
+        .isEqualTo(2);
 
     assertThat(threads).containsExactly(Thread.currentThread());
   }
