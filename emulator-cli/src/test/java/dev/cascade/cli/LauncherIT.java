@@ -80,7 +80,7 @@ class LauncherIT {
       }
     }
 
-    assertThat(kept.get(1)).isEqualTo(kept.get(0));
+    assertThat(kept.get(1)).contains("sighting").isEqualTo(kept.get(0));
   }
 
   @Test

@@ -145,7 +145,9 @@ final class Searching {
       return anew();
     } else if (earlier == null || last == null || !historyOf(last).equals(earlier.history())) {
       String reason =
-          kept.searches().isEmpty() ? "no earlier search was kept" : "the system has changed";
+          kept.searches().isEmpty()
+              ? "no earlier search was kept"
+              : "the kept one has other code or settings";
       coverage.note(new Coverage.Line("kept", "began anew, as " + reason + failures));
       return anew();
     }
@@ -232,7 +234,11 @@ final class Searching {
       branched += plan.branches().isEmpty() ? 0 : 1;
       planner.add(plan, result.findings().checks().sightings());
     }
+    boolean isSample = planner != null && plan.branches().isEmpty();
     if (look.isHit() && !hits.add(plan)) {
+      if (isSample) {
+        tally.addToRate(look);
+      }
       return; // a kept failure that a new search has reached again
     }
     coverage.add(result, look);
@@ -240,7 +246,7 @@ final class Searching {
       fewestGaps = coverage.gaps().size();
       examples.add(plan);
     }
-    if (!tally.add(look, planner != null && plan.branches().isEmpty())) {
+    if (!tally.add(look, isSample)) {
       end = tally.failed() == null ? Search.End.FOUND : Search.End.FAILED;
       return;
     }
@@ -254,12 +260,14 @@ final class Searching {
 
   private void save() {
     if (terms.file() != null) {
+      // The next search must not pass by going on behind the run that left a gap.
+      boolean isInconclusive = hits.isEmpty() && !coverage.gaps().isEmpty();
       terms
           .file()
           .write(
               kept.with(
                   Stream.concat(hits.stream(), Stream.ofNullable(tally.failed()).map(Look::plan)),
-                  planner == null || witness == null
+                  planner == null || witness == null || isInconclusive
                       ? null
                       : new SearchFile.Reached(
                           key,

@@ -51,8 +51,9 @@ public final class Tally {
    * @param isSample whether it is independent of the others, and so counts for the rate
    */
   boolean add(Look look, boolean isSample) {
-    samples += isSample ? 1 : 0;
-    sampleHits += isSample && look.isHit() ? 1 : 0;
+    if (isSample) {
+      addToRate(look);
+    }
     endsWithSample = isSample;
     first = first == null ? look : first;
     last = look;
@@ -69,6 +70,12 @@ public final class Tally {
     }
     failed = look.failed() != null && failed == null ? look : failed;
     return failed == null && !hasEnough();
+  }
+
+  /** Counts an independent run for the rate alone. */
+  void addToRate(Look look) {
+    samples++;
+    sampleHits += look.isHit() ? 1 : 0;
   }
 
   @Nullable Look last() {

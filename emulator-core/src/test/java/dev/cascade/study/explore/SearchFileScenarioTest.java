@@ -123,13 +123,19 @@ class SearchFileScenarioTest {
     Search.Terms two =
         new Search.Terms(1, 9, 2, () -> false, new SearchFile(folder, "a/../test", warnings::add));
 
-    assertThat(
-            Ladder.search(0, FaultKind.kills())
-                .run(Runner.inCallingThread(), two, tally -> {})
-                .tally()
-                .hits())
-        .map(Look::seed)
-        .containsExactly(1L, 2L);
+    Tally counted =
+        Ladder.search(0, FaultKind.kills()).run(Runner.inCallingThread(), two, tally -> {}).tally();
+
+    assertThat(counted.hits()).map(Look::seed).containsExactly(1L, 2L);
+    assertThat(counted.samples()).isEqualTo(2);
+  }
+
+  @Test
+  void inconclusiveSearchRepeatsItsRuns() {
+    Search withoutLinks = Ladder.search(30, FaultKind.partitions());
+    List<Plan> first = plans(withoutLinks, 3, folder);
+
+    assertThat(plans(withoutLinks, 3, folder)).hasSize(3).isEqualTo(first);
   }
 
   @Test
