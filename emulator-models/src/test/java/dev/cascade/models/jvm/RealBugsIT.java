@@ -6,11 +6,14 @@ import dev.cascade.models.jvm.JvmConfig.Classes;
 import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.schedule.Schedule;
 import dev.cascade.testkit.Counterexample;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -103,8 +106,8 @@ class RealBugsIT {
   }
 
   /**
-   * Takes a workload, a release, a CPU time, and optionally a bug whose symptom ends the search.
-   * After any other violation, a new search begins with the next seed.
+   * Takes a workload, a release, a CPU time, and optionally a bug. Its symptom ends the search
+   * before its fix. After any other violation, a new search begins with the next seed.
    */
   public static void main(String[] arguments) throws Exception {
     Workload workload = Workload.valueOf(arguments[0]);
@@ -113,6 +116,7 @@ class RealBugsIT {
     String name = (wanted == null ? workload.name() : wanted.name()) + "-" + arguments[1];
     Path logs = Files.createDirectories(RealSystems.folderOf("violations"));
     Budget budget = new Budget(Duration.parse(arguments[2]));
+    Map<String, Integer> violations = new TreeMap<>();
     long runs = 0;
     while (!budget.runner.isStopped()) {
       budget.finished = 0;
@@ -135,19 +139,19 @@ class RealBugsIT {
       String log = found + "\n" + String.join("\n", found.run().recording().log());
       Path file = Files.writeString(logs.resolve(name + "-" + runs + ".log"), log);
       boolean isWanted = wanted != null && wanted.hasSymptom(found.violated(), log);
+      String check = '"' + found.violated() + '"' + (isWanted ? " with the bug's symptom" : "");
+      violations.merge(check, 1, Integer::sum);
       System.out.printf(
-          "%s: run %d violates \"%s\" after %d CPU s%s%n  %s%n",
-          name,
-          runs,
-          found.violated(),
-          budget.used().toSeconds(),
-          isWanted ? ", with the bug's symptom" : "",
-          file);
-      if (isWanted) {
+          "%s: run %d violates %s after %d CPU s%n  %s%n",
+          name, runs, check, budget.used().toSeconds(), file);
+      if (isWanted && wanted.before.equals(arguments[1])) {
         break;
       }
     }
-    System.out.printf("%s: %d runs in %d CPU s%n", name, runs, budget.used().toSeconds());
+    System.out.printf(
+        "%s: %d runs in %d CPU s, %d of them branches%n",
+        name, runs, budget.used().toSeconds(), budget.branches);
+    violations.forEach((check, count) -> System.out.printf("  %d violate %s%n", count, check));
   }
 
   /** Stops its runner once this JVM has used a CPU time, however busy the machine is. */
@@ -155,6 +159,7 @@ class RealBugsIT {
     private final Runner runner = Runner.inCallingThread().listener(this);
     private final Duration limit;
     private int finished;
+    private int branches;
 
     Budget(Duration limit) {
       this.limit = limit;
@@ -167,6 +172,10 @@ class RealBugsIT {
     @Override
     public void onFinished(Finished<?> run) {
       finished++;
+      Schedule schedule = run.result().scenario().timing().schedule();
+      if (schedule != null && !schedule.branches().isEmpty()) {
+        branches++;
+      }
       if (used().compareTo(limit) >= 0) {
         runner.stop();
       }
