@@ -85,6 +85,10 @@ enum Workload {
     return product.newest;
   }
 
+  String[] newestClassPath() throws Exception {
+    return product.classPath(product.newest);
+  }
+
   /** Fetches the release and compiles the drivers, unless that is done. */
   Scenario scenario(String release, Classes classes) throws Exception {
     ScenarioBuilder builder =

@@ -8,10 +8,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.schedule.Schedule;
 import java.io.File;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,10 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -143,7 +138,7 @@ class ZooKeeperRealityIT {
   }
 
   private static List<String> real(String signal, Path folder) throws Exception {
-    Iterator<Integer> ports = freePorts(3 * SERVERS).iterator();
+    Iterator<Integer> ports = RealJvm.freePorts(3 * SERVERS).iterator();
     String settings =
         Pattern.compile("zk-\\d:2888:3888")
             .matcher(RealSystems.ZOOKEEPER)
@@ -170,11 +165,7 @@ class ZooKeeperRealityIT {
       assertThat(first).startsWith(LEADS);
       Process leader = processes.get(Integer.parseInt(first.substring(LEADS.length())) - 1);
       TimeUnit.SECONDS.sleep(WARM_SECONDS);
-      assertThat(
-              new ProcessBuilder("kill", "-" + signal, Long.toString(leader.pid()))
-                  .start()
-                  .waitFor())
-          .isZero();
+      RealJvm.signal(leader, signal);
       return RealJvm.outputOf(client);
     } finally {
       processes.forEach(process -> process.destroyForcibly().onExit().join());
@@ -192,15 +183,5 @@ class ZooKeeperRealityIT {
         .directory(home.toFile())
         .redirectError(home.resolve("log").toFile())
         .start();
-  }
-
-  private static Set<Integer> freePorts(int count) throws IOException {
-    Set<Integer> ports = new LinkedHashSet<>();
-    while (ports.size() < count) {
-      try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-        ports.add(socket.getLocalPort());
-      }
-    }
-    return ports;
   }
 }
