@@ -334,10 +334,13 @@ final class Checking {
           case AT_END -> atEnd(watch);
         };
     check = unlessBlind(watch, check);
+    // Faults may have prevented it; a search gives this advice if none of its runs published.
+    String advice =
+        scenario.faults() == null
+            ? " Maybe env.publish(…) is missing? To forbid a state, use world.neverHad."
+            : "";
     return check.outcome() == Checks.Outcome.HOLDS && !(watch.hasReadState() && watch.wasTrue())
-        ? Check.untested(
-            name,
-            "No process published a state that it reads. Maybe env.publish(…) is missing? To forbid a state, use world.neverHad.")
+        ? Check.untested(name, "No process published a state that it reads." + advice)
         : check;
   }
 

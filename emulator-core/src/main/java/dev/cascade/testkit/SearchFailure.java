@@ -49,7 +49,7 @@ final class SearchFailure {
     Explanation explanation = new Explanation(run, name);
     lines.addAll(explanation.lines());
     lines.add("To repeat it, end the assertion with:");
-    lines.add("  " + regression(found));
+    lines.add("  " + regression(found, " "));
     lines.add("Files:");
     return new FailedRun(run).saved(lines, explanation, false);
   }
@@ -65,7 +65,8 @@ final class SearchFailure {
         .orElseGet(() -> FailedRun.line(run.property(name)));
   }
 
-  static String regression(Counterexample found) {
+  /** Returns the call that repeats a run, with a separator before each fault. */
+  static String regression(Counterexample found, String separator) {
     Schedule schedule = found.run().scenario().timing().schedule();
     long seed = found.seed();
     return "%s.holdsWith(%d%s%s);"
@@ -76,15 +77,16 @@ final class SearchFailure {
             seed,
             seed == (int) seed ? "" : "L",
             found.faults().stream()
-                .map(fault -> ", \"" + fault.replace("\"", "\\\"") + '"')
+                .map(fault -> "," + separator + '"' + fault.replace("\"", "\\\"") + '"')
                 .collect(Collectors.joining()));
   }
 
   /** A headline, and what the search has covered. */
   static String covered(String headline, Search.Outcome outcome) {
+    long runs = outcome.tally().runs();
     List<String> lines =
         new ArrayList<>(
-            Wrapping.ofLines("%s in %d runs.".formatted(headline, outcome.tally().runs())));
+            Wrapping.ofLines("%s in %d run%s.".formatted(headline, runs, runs == 1 ? "" : "s")));
     Stream.concat(
             outcome.coverage().lines().stream(),
             outcome.coverage().warnings().stream().map(text -> new Coverage.Line("warning", text)))

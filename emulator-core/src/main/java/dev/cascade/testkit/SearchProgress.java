@@ -69,10 +69,8 @@ final class SearchProgress {
           .named(name)
           .ifPresent(check -> Wrapping.ofLines(check.reason().indent(2)).forEach(out));
       List<String> faults = run.findings().checks().drawn().stream().map(DrawnFault::yaml).toList();
-      out.accept(
-          "  "
-              + SearchFailure.regression(
-                  new Counterexample(name, tally.runs(), faults, run.withDrawnSteps())));
+      Counterexample found = new Counterexample(name, tally.runs(), faults, run.withDrawnSteps());
+      SearchFailure.regression(found, "\n  ").indent(2).lines().forEach(out);
     }
   }
 }

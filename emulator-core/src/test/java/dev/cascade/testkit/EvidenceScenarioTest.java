@@ -16,6 +16,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A failure shows what happened to the guilty parcel, and its page has the others (issue 86). */
@@ -74,6 +76,74 @@ class EvidenceScenarioTest {
                     world.ever(Shipped.class).stream().distinct().count()
                         == world.ever(Shipped.class).size());
     return assertThrows(AssertionError.class, () -> search.holdsWith(1, faults)).getMessage();
+  }
+
+  record Stock(List<String> ids) {}
+
+  record Spoil(String id) {}
+
+  /** Sends a parcel to both shelves every 100 ms, without retries. */
+  static final class Supplier extends ProtocolProcess {
+    private int count;
+
+    @Override
+    protected void onStart() {
+      every(ofMillis(100), "next");
+    }
+
+    @Override
+    protected void onMessage(Object message) {
+      if (++count <= 60) {
+        env().send(Address.of("shelf-1", "shelf"), new Ship("parcel-" + count));
+        env().send(Address.of("shelf-2", "shelf"), new Ship("parcel-" + count));
+      }
+    }
+  }
+
+  /** Keeps parcels, but drops one that no other follows within 250 ms. */
+  static final class Shelf extends ProtocolProcess {
+    private final List<String> ids = new ArrayList<>();
+
+    @Override
+    protected void onMessage(Object message) {
+      if (message instanceof Ship ship) {
+        ids.forEach(id -> cancel(new Spoil(id)));
+        ids.add(ship.id());
+        after(ofMillis(250), new Spoil(ship.id()));
+      } else {
+        ids.remove(((Spoil) message).id());
+      }
+      env().publish(new Stock(List.copyOf(ids)));
+    }
+  }
+
+  @Test
+  void followsTheElementsInWhichLongStatesDiffer() {
+    var scenario =
+        Scenario.named("shelves")
+            .duration(Duration.ofSeconds(10))
+            .entry(Processes.of("supplier", 1, Supplier::new))
+            .entry(Processes.of("shelf", 2, Shelf::new));
+    FaultSearchAssert search =
+        assertThat(Emulation.of(scenario))
+            .under(pauses())
+            .atEnd("equal", world -> world.current(Stock.class).stream().distinct().count() == 1);
+    String cut = "{at: 950ms, action: partition, target: shelf-2, duration: 200ms}";
+
+    String message =
+        assertThrows(AssertionError.class, () -> search.holdsWith(1, cut)).getMessage();
+
+    assertThat(message.replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "Stock[ids=[(8 same), parcel-9, parcel-10, parcel-11, (48 same)]]",
+            "Differing elements: parcel-9, parcel-10, parcel-11",
+            "Ship[id=parcel-10]; also to shelf-2",
+            "dropped (cut)",
+            "shelf-2 timer Spoil[id=parcel-9]",
+            "shelf-2 publishes Stock[ids=[removed parcel-9, (8 same)]]")
+        .doesNotContain("Ship[id=parcel-40]");
+    assertThat(message.substring(0, message.indexOf("To repeat")).lines())
+        .allMatch(line -> line.length() <= 80);
   }
 
   private static String page(String message) throws IOException {

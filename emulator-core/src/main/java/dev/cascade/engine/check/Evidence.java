@@ -1,5 +1,6 @@
 package dev.cascade.engine.check;
 
+import dev.cascade.text.ValueText;
 import java.util.List;
 
 /**
@@ -16,11 +17,19 @@ public record Evidence(List<PublishedState> guilty, int omitted, List<PublishedS
     if (omitted > 0) {
       text.append("\n  (earlier states not shown: ").append(omitted).append(')');
     }
-    guilty.forEach(state -> text.append("\n  ").append(state.words()));
+    guilty.forEach(state -> text.append("\n  ").append(state.words(guilty)));
+    if (guilty.size() > 1) {
+      ValueText.Elements elements =
+          ValueText.elements(guilty.stream().map(state -> state.value().toString()).toList());
+      if (!elements.common().isEmpty() && !elements.differing().isEmpty()) {
+        text.append("\nDiffering elements: ")
+            .append(PublishedState.cut(String.join(", ", elements.differing())));
+      }
+    }
     if (!context.isEmpty()) {
       text.append("\nThe latest of the other states that it read:");
     }
-    context.forEach(state -> text.append("\n  ").append(state.words()));
+    context.forEach(state -> text.append("\n  ").append(state.words(context)));
     return text.toString();
   }
 }

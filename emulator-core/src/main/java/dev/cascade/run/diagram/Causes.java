@@ -47,6 +47,11 @@ final class Causes {
   private final List<Bar> operations = new ArrayList<>();
   private final Set<String> gauges = new TreeSet<>();
   private final List<Taped> consequences = new ArrayList<>();
+  private final Set<String> clients = new TreeSet<>();
+
+  /** The guilty states in full, as the tape cuts long texts. */
+  private final List<String> states = new ArrayList<>();
+
   private long timeNanos;
   private boolean isStandstill;
   private @Nullable Overlap overlap;
@@ -68,8 +73,30 @@ final class Causes {
   /** Returns the texts of the evidence and of the traced operations. */
   List<String> texts() {
     return Stream.concat(
-            evidence.stream().map(Shown::what),
+            states.isEmpty() ? evidence.stream().map(Shown::what) : states.stream(),
             operations.stream().limit(TRACED_MAX).map(Bar::label))
+        .toList();
+  }
+
+  /** Returns the chains of messages, each from the evidence backwards. */
+  List<List<Taped>> chains() {
+    return chains;
+  }
+
+  boolean isClient(String process) {
+    return clients.contains(process);
+  }
+
+  /** Returns the processes of the evidence; where some of their states are equal, the others. */
+  List<String> suspects() {
+    List<Shown> odd =
+        Story.grouped(evidence.stream(), Shown::what).stream()
+            .filter(equal -> equal.size() == 1)
+            .flatMap(List::stream)
+            .toList();
+    return Stream.concat(
+            (odd.isEmpty() ? evidence : odd).stream().map(one -> Labels.process(one.who())),
+            operations.stream().filter(one -> one.isCulprit() && !isStandstill).map(Bar::process))
         .toList();
   }
 
@@ -160,6 +187,7 @@ final class Causes {
   }
 
   void ofCheck(String name, Inspection inspection, RunFailure failure) {
+    inspection.operations().history().forEach(one -> clients.add(Labels.process(one.client())));
     List<InvariantWatch> watches =
         inspection.invariants().watches().stream()
             .filter(watch -> watch.invariant().name().equals(name))
@@ -207,6 +235,7 @@ final class Causes {
     read.stream()
         .filter(state -> state.timeNanos() <= timeNanos)
         .forEach(state -> evidence.add(0, shown(state)));
+    read.forEach(state -> states.add(state.value().toString()));
     if (watch.invariant().condition() instanceof ExplainedCondition) {
       // The messages before a last check's report are only its own queries.
       List<String> ids =

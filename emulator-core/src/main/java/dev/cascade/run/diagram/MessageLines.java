@@ -3,13 +3,14 @@ package dev.cascade.run.diagram;
 import static dev.cascade.run.diagram.Labels.seconds;
 
 import dev.cascade.engine.Tape;
-import dev.cascade.engine.Tape.Shown;
 import dev.cascade.engine.Tape.Taped;
 import dev.cascade.run.diagram.SpaceTime.Arrow;
+import dev.cascade.run.diagram.SpaceTime.Band;
 import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists the decisive messages of a diagram as text. */
@@ -18,80 +19,150 @@ public final class MessageLines {
   private static final int VALUES_MAX = 110;
 
   /** Characters that fit beside a usual time and two hosts. */
-  static final int FIRST_ROW = 46;
+  private static final int FIRST_ROW = 46;
 
   private static final int HANG = 13;
 
   /** Events that are listed in place of messages. */
   private static final int EVENTS_MAX = 6;
 
-  private MessageLines() {}
+  /** Uses of a disk that one row lists. */
+  static final int USES_MAX = 4;
 
-  private record Entry(long timeNanos, Tape.Turn turn, String head, String text) {}
+  private final List<String> processes;
+  private final List<Band> faults;
+  private final long endNanos;
+  private final Clues clues;
+
+  MessageLines(List<String> processes, List<Band> faults, long endNanos, Clues clues) {
+    this.processes = processes;
+    this.faults = faults;
+    this.endNanos = endNanos;
+    this.clues = clues;
+  }
+
+  private record Entry(String head, String text) {}
 
   /** Returns a heading and the messages; first the last events, if no message is a cause. */
   public static List<String> of(SpaceTime seen) {
     List<String> lines =
         new ArrayList<>(
-            seen.decisive().stream().anyMatch(Arrow::led) ? List.of() : lastEvents(seen));
-    List<Entry> entries =
-        Stream.concat(
-                seen.notes().stream()
-                    .filter(one -> lines.isEmpty() || one.kind() != Tape.Kind.EVENT)
-                    .map(one -> entry(seen, one)),
-                seen.decisive().stream().map(one -> entry(seen, one)))
-            .sorted(
-                Comparator.comparingLong(Entry::timeNanos)
-                    .thenComparingLong(one -> one.turn().number()))
-            .toList();
-    if (!entries.isEmpty()) {
-      lines.add(lines.isEmpty() ? "Messages:" : "Other messages:");
+            seen.messages().stream().anyMatch(Arrow::led) ? List.of() : lastEvents(seen));
+    if (seen.rows().isEmpty()) {
+      return lines;
     }
-    int width = entries.stream().mapToInt(one -> one.head().length()).max().orElse(0);
-    for (Entry one : entries) {
-      lines.addAll(
-          Wrapping.of(
-              one.head()
-                  + " ".repeat(width - one.head().length())
-                  + Labels.withShortPaths(one.text(), Wrapping.COLUMNS / 2),
-              HANG));
-    }
+    lines.add(lines.isEmpty() ? "Messages:" : "Other messages:");
+    lines.addAll(seen.rows());
     long others = seen.messageCount() - seen.decisive().stream().mapToInt(Arrow::count).sum();
-    if (!entries.isEmpty() && others > 0) {
+    if (others > 0) {
       lines.add("  (messages not listed: " + others + ")");
     }
     return lines;
   }
 
-  /** Estimates the rows of a message and its repeats. */
-  static int rows(List<Taped> group) {
-    int length = new Arrow(group.get(0), group.size(), false, 0, false).label(VALUES_MAX).length();
-    return 1 + (int) Math.ceil((length - FIRST_ROW) / (double) (Wrapping.COLUMNS - HANG));
+  static int estimatedRows(String text) {
+    int rest = Math.min(VALUES_MAX, text.length()) - FIRST_ROW;
+    return 1 + (int) Math.ceil(rest / (double) (Wrapping.COLUMNS - HANG));
   }
 
-  private static Entry entry(SpaceTime seen, Shown note) {
+  /** Returns the wrapped rows of facts, given an arrow for each of their messages. */
+  List<String> rows(List<Fact> facts, List<Arrow> arrows) {
+    List<Entry> entries =
+        facts.stream()
+            .map(one -> one.messages.isEmpty() ? note(one) : message(one, arrows))
+            .toList();
+    int width = entries.stream().mapToInt(one -> one.head().length()).max().orElse(0);
+    return entries.stream()
+        .map(
+            one ->
+                one.head()
+                    + " ".repeat(width - one.head().length())
+                    + Labels.withShortPaths(one.text(), Wrapping.COLUMNS / 2))
+        .flatMap(line -> Wrapping.of(line, HANG).stream())
+        .toList();
+  }
+
+  private Entry note(Fact fact) {
+    String head = "  %s  %s  ".formatted(seconds(fact.timeNanos), nameOf(processes, fact.process));
+    if (fact.is(Tape.Kind.STATE)) {
+      String change = fact.change();
+      return new Entry(
+          head,
+          "publishes "
+              + clues.shortened(change.length() <= VALUES_MAX ? change : fact.text, VALUES_MAX)
+              + lateInput(fact));
+    }
+    List<String> uses = new ArrayList<>();
+    fact.notes.forEach(one -> uses.add(clues.shortened(one.what(), VALUES_MAX)));
+    if (uses.size() > USES_MAX) {
+      List<String> middle = uses.subList(1, uses.size() - 2);
+      String count = "(" + middle.size() + " more)";
+      middle.clear();
+      middle.add(count);
+    }
+    return new Entry(head, String.join("; ", uses) + lateInput(fact));
+  }
+
+  /** A message that was held up stands far above its effect. */
+  private String lateInput(Fact fact) {
+    return Stream.ofNullable(fact.input())
+        .flatMap(input -> input.messages.stream())
+        .filter(one -> fact.turn.equals(one.handled()) && isHeld(one))
+        .map(one -> " (on %s of %s)".formatted(one.type(), seconds(one.sentNanos())))
+        .findFirst()
+        .orElse("");
+  }
+
+  private boolean isHeld(Taped message) {
+    return faults.stream().anyMatch(fault -> fault.held(message, endNanos));
+  }
+
+  /**
+   * The row begins with a receiver that handled the message, and names the others by their fate.
+   */
+  private Entry message(Fact fact, List<Arrow> arrows) {
+    List<Arrow> copies =
+        arrows.stream()
+            .filter(one -> fact.messages.contains(one.first()))
+            .sorted(
+                Comparator.comparing((Arrow one) -> !one.led())
+                    .thenComparing(one -> one.first().handled() == null))
+            .toList();
+    Arrow main = copies.get(0);
+    StringBuilder text =
+        new StringBuilder(clues.shortened(Labels.values(main.first()), VALUES_MAX));
+    text.append(main.fate());
+    if (main.lastNanos() > fact.timeNanos) {
+      text.append(", until ").append(seconds(main.lastNanos()));
+    }
+    text.append(delay(main));
+    for (List<Arrow> alike :
+        Story.grouped(copies.stream().skip(1), one -> one.fate() + delay(one))) {
+      String names =
+          alike.stream().map(one -> nameOf(processes, one.to())).collect(Collectors.joining(", "));
+      text.append("; also to ")
+          .append(alike.size() == 1 ? names : "{" + names + "}")
+          .append(alike.get(0).fate())
+          .append(delay(alike.get(0)));
+    }
     return new Entry(
-        note.timeNanos(),
-        note.turn(),
-        "  %s  %s  ".formatted(seconds(note.timeNanos()), nameOf(seen, Labels.process(note.who()))),
-        (note.kind() == Tape.Kind.STATE ? "publishes " : "")
-            + Labels.shortened(note.what(), VALUES_MAX));
+        "  %s  %s -> %s  "
+            .formatted(
+                seconds(fact.timeNanos),
+                nameOf(processes, main.from()),
+                nameOf(processes, main.to())),
+        text.toString());
   }
 
-  private static Entry entry(SpaceTime seen, Arrow arrow) {
+  private String delay(Arrow arrow) {
     Taped first = arrow.first();
-    String text = arrow.label(VALUES_MAX);
-    if (arrow.lastNanos() > first.sentNanos()) {
-      text += ", until " + seconds(arrow.lastNanos());
+    if (!isHeld(first)) {
+      return "";
     }
-    if (seen.faults().stream().anyMatch(fault -> fault.held(first, seen.violation()))) {
-      text +=
-          (arrow.count() > 1 ? ", the first " : ", ")
-              + (first.handled() == null
-                  ? "not yet handled"
-                  : "handled at " + seconds(first.handledNanos()));
-    }
-    return new Entry(first.sentNanos(), first.cause(), head(seen, arrow), text);
+    return (arrow.count() > 1 ? ", the first " : ", ")
+        + (first.handled() == null
+            ? "not yet handled"
+            : "handled at " + seconds(first.handledNanos()));
   }
 
   /** The events of the process with the latest evidence; they explain what a timeout has caused. */
@@ -116,7 +187,7 @@ public final class MessageLines {
         new ArrayList<>(
             Wrapping.ofLines(
                 "Messages: none is a direct cause. Earlier events on %s:"
-                    .formatted(nameOf(seen, process))));
+                    .formatted(nameOf(seen.processes(), process))));
     events.stream()
         .skip(Math.max(0, events.size() - EVENTS_MAX))
         .forEach(
@@ -125,18 +196,10 @@ public final class MessageLines {
     return lines;
   }
 
-  private static String head(SpaceTime seen, Arrow arrow) {
-    return "  %s  %s -> %s  "
-        .formatted(
-            seconds(arrow.first().sentNanos()),
-            nameOf(seen, arrow.from()),
-            nameOf(seen, arrow.to()));
-  }
-
   /** Returns the host's name for its only process in the diagram, else the full name. */
-  private static String nameOf(SpaceTime seen, String process) {
+  private static String nameOf(List<String> processes, String process) {
     String host = Labels.host(process);
-    return seen.processes().stream().filter(one -> Labels.host(one).equals(host)).count() == 1
+    return processes.stream().filter(one -> Labels.host(one).equals(host)).count() == 1
         ? host
         : process;
   }

@@ -37,6 +37,7 @@ final class Selection {
 
   private static final int CAUSES_MAX = 40;
   private static final int MARKS_MAX = 20;
+  private static final int LOG_LINES_MAX = 3;
 
   /** Marks of one name that {@link #thinned} keeps: two changes, as three nodes see them. */
   private static final int ALIKE_MAX = 6;
@@ -115,8 +116,10 @@ final class Selection {
     List<Taped> led = causes.nearestFirst().stream().filter(this::fits).limit(CAUSES_MAX).toList();
     Map<Taped, Arrow> arrows = new LinkedHashMap<>(); // the most important first
     Set<Taped> left = new LinkedHashSet<>(messages);
-    Story story = new Story(tape, causes, faults, messages.stream().filter(this::fits).toList());
-    for (List<Taped> group : story.choose(led, processes)) {
+    Story story =
+        new Story(
+            tape, causes, faults, processes, messages.stream().filter(this::fits).toList(), led);
+    for (List<Taped> group : story.messages()) {
       arrows.put(group.get(0), arrow(group, led.contains(group.get(0))));
       group.forEach(left::remove);
     }
@@ -128,7 +131,6 @@ final class Selection {
       arrows.put(group.get(0), arrow(group, false));
       group.forEach(left::remove);
     }
-    List<Shown> notes = Notes.of(tape, causes, decisive, processes, faults);
     List<Arrow> drawn =
         messages.stream().flatMap(one -> Stream.ofNullable(arrows.get(one))).toList();
     return new SpaceTime(
@@ -140,9 +142,9 @@ final class Selection {
         messages.size()
             + tape.folded().stream().filter(one -> one.sentNanos() <= causes.timeNanos()).count()
             + tape.forgotten(),
-        notes,
+        story.rows(),
         Stream.concat(
-                Stream.concat(notes.stream(), Notes.logged(tape, causes, decisive).stream())
+                Stream.concat(story.notes().stream(), logged(decisive))
                     .map(one -> new Mark(Labels.process(one.who()), one, false))
                     .filter(mark -> processes.contains(mark.process())),
                 marks(drawn).stream())
@@ -152,6 +154,17 @@ final class Selection {
         causes.operations().stream().filter(bar -> processes.contains(bar.process())).toList(),
         gaps(left, drawn),
         Transcript.of(tape, causes, decisive, faults));
+  }
+
+  /** Returns the latest log lines from the turns of the evidence and of the listed messages. */
+  private Stream<Shown> logged(List<Arrow> listed) {
+    Set<Tape.Turn> turns = new LinkedHashSet<>();
+    causes.evidence().forEach(one -> turns.add(one.turn()));
+    listed.forEach(arrow -> turns.add(arrow.first().cause()));
+    return tape.log().stream()
+        .filter(one -> turns.contains(one.turn()))
+        .sorted(Comparator.comparingLong(Shown::timeNanos).reversed())
+        .limit(LOG_LINES_MAX);
   }
 
   private boolean fits(Taped one) {
@@ -219,18 +232,12 @@ final class Selection {
     return group.size() >= ROUTINE_MIN && isUniform(group) ? Interest.HEARTBEAT : Interest.ROUTINE;
   }
 
-  private static boolean isUniform(List<Taped> group) {
+  static boolean isUniform(List<Taped> group) {
     return group.stream().allMatch(one -> one.content().equals(group.get(0).content()));
   }
 
   private Arrow arrow(List<Taped> group, boolean led) {
-    return new Arrow(
-        group.get(0),
-        group.size(),
-        isUniform(group),
-        group.get(group.size() - 1).sentNanos(),
-        led,
-        led && causes.isRival(group.get(0)));
+    return Arrow.of(group, led, led && causes.isRival(group.get(0)));
   }
 
   private List<Gap> gaps(Set<Taped> left, List<Arrow> drawn) {

@@ -20,7 +20,7 @@ import java.util.Objects;
  * @param messages ordered by send time
  * @param decisive the few of them that a text should list
  * @param messageCount all messages before the violation, drawn or not
- * @param notes the timers, states and events that a text lists between them
+ * @param rows those few as text, with the timers, states and disk uses between them
  */
 public record SpaceTime(
     String property,
@@ -29,7 +29,7 @@ public record SpaceTime(
     List<Arrow> messages,
     List<Arrow> decisive,
     long messageCount,
-    List<Shown> notes,
+    List<String> rows,
     List<Mark> shown,
     List<Band> faults,
     List<Bar> operations,
@@ -52,6 +52,16 @@ public record SpaceTime(
       this(first, count, isUniform, lastNanos, led, false);
     }
 
+    static Arrow of(List<Taped> group, boolean led, boolean isRival) {
+      return new Arrow(
+          group.get(0),
+          group.size(),
+          Selection.isUniform(group),
+          group.get(group.size() - 1).sentNanos(),
+          led,
+          isRival);
+    }
+
     public String from() {
       return Labels.process(first.from());
     }
@@ -62,10 +72,13 @@ public record SpaceTime(
 
     /** Returns its values, cut to a width, followed by its repeats and its loss. */
     public String label(int width) {
+      return Labels.shortened(Labels.values(first), width) + fate();
+    }
+
+    String fate() {
       String repeats =
           count == 1 ? "" : isUniform ? " x" + count : " +%d similar".formatted(count - 1);
-      return Labels.shortened(Labels.values(first), width)
-          + repeats
+      return repeats
           + (first.isDuplicate() ? ", a duplicate" : "")
           + (first.loss() == null ? "" : ", dropped (" + first.loss() + ")");
     }

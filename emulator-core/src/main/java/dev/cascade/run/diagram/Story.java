@@ -1,301 +1,203 @@
 package dev.cascade.run.diagram;
 
 import dev.cascade.engine.Tape;
+import dev.cascade.engine.Tape.Shown;
 import dev.cascade.engine.Tape.Taped;
 import dev.cascade.node.Caption;
+import dev.cascade.run.diagram.SpaceTime.Arrow;
 import dev.cascade.run.diagram.SpaceTime.Band;
-import dev.cascade.run.diagram.SpaceTime.Bar;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Chooses the messages for a failure's text. Each rule ranks groups of repeats, and the rules take
- * turns until a screen is full, so that none displaces the others.
+ * Chooses the rows of a failure's text. It takes the fact with the most {@link Weights weight} for
+ * its length, with the input of its turn, until a screen is full. Each choice devalues the facts
+ * that are like it.
  */
 final class Story {
-  /** Rows for messages: with evidence, faults and notes, about one screen. */
-  private static final int ROWS_MAX = 28;
+  /** Rows for messages and notes: about one screen. */
+  private static final int ROWS_MAX = 44;
 
-  /** Groups that one rule may add; a guess, as are the next two. */
-  private static final int GROUPS_MAX = 10;
+  /** Facts that are too long for the remaining rows, before the choice ends. */
+  private static final int MISFITS_MAX = 3;
 
-  /** Messages before a piece of evidence: the answers of a quorum. */
-  private static final int PRECEDING_MAX = 3;
+  /** Causes that are listed for the two sides of a race; a guess. */
+  private static final int RACE_MAX = 10;
 
-  /** A type is rare if it has less than this share of the commonest one's messages. */
-  private static final double RARE_RATIO = 0.15;
+  /** A fact that is worth less than this is left out even if there is room; a guess. */
+  private static final double WORTH_MIN = 0.3;
 
-  private final Tape tape;
   private final Causes causes;
   private final List<Band> faults;
-  private final List<Taped> messages;
-  private final Map<String, Integer> typeCounts = new TreeMap<>();
-  private final long firstFaultNanos;
+  private final List<Taped> led;
+  private final MessageLines lines;
+  private final List<Fact> facts;
+  private final List<List<Taped>> repeats;
+  private final Set<Fact> chosen = new LinkedHashSet<>();
 
-  /** Takes the messages that can be drawn, in the order of their sending. */
-  Story(Tape tape, Causes causes, List<Band> faults, List<Taped> drawable) {
-    this.tape = tape;
+  /**
+   * Takes the messages that can be drawn, in the order of their sending, and the causes in them.
+   */
+  Story(
+      Tape tape,
+      Causes causes,
+      List<Band> faults,
+      List<String> processes,
+      List<Taped> drawable,
+      List<Taped> led) {
     this.causes = causes;
     this.faults = faults;
-    this.messages = drawable.stream().filter(one -> one.role() == Caption.Role.DRAWN).toList();
-    messages.forEach(one -> typeCounts.merge(one.type(), 1, Integer::sum));
-    this.firstFaultNanos = faults.isEmpty() ? Long.MAX_VALUE : faults.get(0).fromNanos();
+    this.led = led;
+    List<Taped> messages =
+        drawable.stream()
+            .filter(one -> one.role() == Caption.Role.DRAWN || led.contains(one))
+            .toList();
+    Clues own = new Clues(causes.texts(), processes);
+    Clues clues =
+        messages.stream().anyMatch(one -> !own.in(one.content()).isEmpty())
+            ? own // else the ids are in the messages behind the evidence
+            : new Clues(
+                led.stream().limit(causes.isStandstill() ? 0 : 2).map(Taped::content).toList(),
+                processes);
+    this.lines = new MessageLines(processes, faults, causes.timeNanos(), clues);
+    this.repeats = grouped(messages.stream().filter(one -> !led.contains(one)), this::repeatOf);
+    boolean isChain = causes.followsOperations() || causes.overlap() != null;
+    this.facts = Fact.of(tape, messages, isChain ? List.of() : notesOn(tape, processes));
+    List<Taped> fixed =
+        led.stream()
+            .limit(causes.followsOperations() ? led.size() : isChain ? RACE_MAX : 0)
+            .toList();
+    facts.stream().filter(one -> !Collections.disjoint(one.messages, fixed)).forEach(chosen::add);
+    if (!causes.followsOperations()) {
+      choose(new Weights(facts, causes, faults, clues));
+    }
   }
 
-  /** Returns groups of repeats. No message is in two, and each cause is alone in its own. */
-  List<List<Taped>> choose(List<Taped> led, List<String> processes) {
-    List<List<Taped>> chain = led.stream().map(one -> List.of(one)).toList();
-    if (causes.followsOperations()) {
-      return chain;
-    }
-    if (causes.overlap() != null) {
-      return inTurns(List.of(chain, varied(metByFaults())), led);
-    }
-    List<List<Taped>> met = varied(metByFaults());
-    List<List<Taped>> loop = varied(loop());
-    if (causes.isStandstill() && !causes.operations().isEmpty()) {
-      // The loop says most about a lack of progress, so it has two turns.
-      return inTurns(
-          List.of(
-              loop, loop, firstOfRoutes(led, 1), met, around(met), varied(rare()), beforeFaults()),
-          led);
-    }
-    SharedValues values = new SharedValues(causes.texts(), processes);
-    List<List<Taped>> sharing = values.carriers(messages);
-    if (sharing.isEmpty()) { // then the ids are in the messages behind the evidence
-      sharing =
-          new SharedValues(led.stream().limit(2).map(Taped::content).toList(), processes)
-              .carriers(messages);
-    }
-    Stream<List<List<Taped>>> context =
-        Stream.of(around(met), beforeEvidence(), varied(rare()), beforeFaults(), loop)
-            .map(
-                rule ->
-                    rule.stream()
-                        .filter(group -> !values.isAboutOthers(group.get(0).content()))
-                        .toList());
-    List<List<Taped>> near = firstOfRoutes(led, PRECEDING_MAX);
-    return inTurns(
-        Stream.concat(Stream.of(near, near, met, varied(sharing), varied(ofCulprit())), context)
-            .toList(),
-        led);
-  }
-
-  /** A client's loop makes a chain of all its earlier requests. */
-  private static List<List<Taped>> firstOfRoutes(List<Taped> led, int count) {
-    Map<Route, Integer> seen = new LinkedHashMap<>();
-    return led.stream()
-        .filter(one -> seen.merge(Route.of(one), 1, Integer::sum) <= count)
-        .limit(GROUPS_MAX)
-        .map(one -> List.of(one))
+  private List<Shown> notesOn(Tape tape, List<String> processes) {
+    // Where gossip is folded, each node reports each change.
+    return Stream.of(
+            tape.inputs(),
+            tape.diskUses(),
+            tape.folded().isEmpty() ? tape.shown() : causes.evidence())
+        .flatMap(List::stream)
+        // Without a cause, the last events are listed apart.
+        .filter(
+            one ->
+                one.kind() != Tape.Kind.EVENT
+                    || !led.isEmpty()
+                    || causes.evidence().isEmpty()
+                    || causes.evidence().contains(one))
+        .filter(
+            one ->
+                one.kind() != Tape.Kind.GAUGE
+                    && one.timeNanos() <= causes.timeNanos()
+                    && processes.contains(Labels.process(one.who())))
         .toList();
   }
 
-  /** The originals of duplicates, and the first reactions to them and to held messages. */
-  private List<List<Taped>> around(List<List<Taped>> met) {
-    return met.stream()
-        .limit(PRECEDING_MAX)
-        .map(group -> group.get(0))
-        .flatMap(
-            hit ->
-                Stream.concat(
-                    messages.stream()
-                        .filter(
-                            one ->
-                                hit.isDuplicate()
-                                    && !one.isDuplicate()
-                                    && one.cause().equals(hit.cause())
-                                    && one.to().equals(hit.to())
-                                    && one.content().equals(hit.content())),
-                    messages.stream().filter(one -> one.cause().equals(hit.handled())).limit(1)))
-        .map(one -> List.of(one))
-        .toList();
+  /** Lost messages repeat each other whatever their values, until the next fault. */
+  private Object repeatOf(Taped one) {
+    return one.loss() == null
+        ? List.of(Route.of(one), one.content())
+        : List.of(
+            Route.of(one),
+            faults.stream().filter(fault -> fault.fromNanos() <= one.sentNanos()).count());
   }
 
-  private static List<List<Taped>> inTurns(List<List<List<Taped>>> rules, List<Taped> led) {
-    List<List<Taped>> chosen = new ArrayList<>();
-    Set<Taped> used = new LinkedHashSet<>();
+  private void choose(Weights weights) {
+    List<Fact> open = new ArrayList<>(weights.heaviestFirst());
+    int misfits = 0;
+    while (!open.isEmpty() && misfits < MISFITS_MAX) {
+      Fact best = Collections.max(open, Comparator.comparingDouble(one -> worth(one, weights)));
+      if (worth(best, weights) < WORTH_MIN) {
+        return;
+      }
+      List<Fact> added = withInput(best);
+      chosen.addAll(added);
+      if (rows().size() > ROWS_MAX) {
+        added.forEach(chosen::remove);
+        misfits++;
+      } else {
+        added.forEach(weights::devalue);
+      }
+      open.remove(best);
+    }
+  }
+
+  /** A fact that was chosen as an input passes a part of its weight on to its own input. */
+  private double worth(Fact fact, Weights weights) {
+    double weight = chosen.contains(fact) ? weights.of(fact) : 0;
     int rows = 0;
-    for (int rank = 0; rank < GROUPS_MAX; rank++) {
-      for (List<List<Taped>> rule : rules) {
-        Stream<Taped> fresh =
-            rule.stream()
-                .filter(group -> !used.containsAll(group))
-                .limit(1)
-                .flatMap(List::stream)
-                .filter(one -> !used.contains(one));
-        for (List<Taped> group : grouped(fresh, led::indexOf)) {
-          if (rows < ROWS_MAX) {
-            chosen.add(group);
-            used.addAll(group);
-            rows += MessageLines.rows(group);
-          }
+    for (Fact one : withInput(fact)) {
+      weight += weights.of(one);
+      rows += MessageLines.estimatedRows(one.text);
+    }
+    return rows == 0 ? 0 : weight / Math.sqrt(rows);
+  }
+
+  private List<Fact> withInput(Fact fact) {
+    return Stream.concat(
+            Stream.of(fact),
+            Stream.ofNullable(fact.input())
+                .filter(input -> fact.messages.isEmpty() || !isRoutine(input)))
+        .filter(one -> !chosen.contains(one))
+        .toList();
+  }
+
+  /** A heartbeat, or a timer without values, adds nothing to the message that it causes. */
+  private static boolean isRoutine(Fact input) {
+    return input.isRepeat() || (input.is(Tape.Kind.TIMER) && input.text.matches("[\\p{L}_ ]*"));
+  }
+
+  /** Returns the chosen messages with their later repeats. Each cause is alone in its group. */
+  List<List<Taped>> messages() {
+    Map<Taped, List<Taped>> groups = new LinkedHashMap<>();
+    inOrder()
+        .flatMap(
+            fact ->
+                grouped(fact.messages.stream(), one -> List.of(Route.of(one), led.indexOf(one)))
+                    .stream())
+        .map(equal -> equal.get(0))
+        .forEach(one -> groups.put(one, new ArrayList<>(List.of(one))));
+    for (List<Taped> alike : repeats) {
+      List<Taped> group = new ArrayList<>();
+      for (Taped one : alike) {
+        List<Taped> own = groups.get(one);
+        if (own == null) {
+          group.add(one);
+        } else {
+          group = own;
         }
       }
     }
-    return chosen;
+    return List.copyOf(groups.values());
   }
 
-  /** The lost, held and duplicated messages of each fault, the rarest types first. */
-  private List<List<Taped>> metByFaults() {
-    return sorted(
-        grouped(
-            messages.stream()
-                .filter(
-                    one ->
-                        one.loss() != null
-                            || one.isDuplicate()
-                            || faults.stream()
-                                .anyMatch(fault -> fault.held(one, causes.timeNanos()))),
-            one ->
-                List.of(
-                    Route.of(one),
-                    faults.stream().filter(fault -> fault.fromNanos() <= one.sentNanos()).count())),
-        rarestAndLatest());
-  }
-
-  /** The messages of the failing operation's client, and their effects, until its end. */
-  private List<List<Taped>> ofCulprit() {
-    if (causes.operations().isEmpty()) {
-      return List.of();
-    }
-    Bar culprit = causes.operations().get(0);
-    Set<Taped> own = new LinkedHashSet<>();
-    for (Taped one : tape.messages()) {
-      if (culprit.fromNanos() <= one.sentNanos()
-          && one.sentNanos() < culprit.untilNanos()
-          && (Labels.process(one.from()).equals(culprit.process())
-              || own.contains(tape.behind(one.cause())))) {
-        own.add(one);
-      }
-    }
-    return grouped(messages.stream().filter(own::contains), Route::of);
-  }
-
-  /** The messages that still go round in a standstill: the last of each route, with its repeats. */
-  private List<List<Taped>> loop() {
-    if (!causes.isStandstill()) {
-      return List.of();
-    }
-    long fromNanos =
-        faults.stream()
-            .mapToLong(
-                fault ->
-                    fault.untilNanos() < causes.timeNanos()
-                        ? fault.untilNanos()
-                        : fault.fromNanos())
-            .max()
-            .orElse(0);
-    return sorted(
-        grouped(
-                messages.stream()
-                    .filter(one -> one.sentNanos() >= fromNanos && one.handled() != null),
-                Route::of)
-            .stream()
-            .map(
-                all ->
-                    all.stream()
-                        .filter(one -> one.content().equals(all.get(all.size() - 1).content()))
-                        .toList())
-            .toList(),
-        rarestAndLatest());
-  }
-
-  /** The last message that a process handled before a fault hit it; the latest faults first. */
-  private List<List<Taped>> beforeFaults() {
-    return faults.stream()
-        .filter(fault -> !fault.isOnLinks())
-        .sorted(Comparator.comparingLong(Band::fromNanos).reversed())
-        .flatMap(
-            fault ->
-                fault.processes().stream()
-                    .map(process -> lastHandled(process, 0, fault.fromNanos(), 1)))
-        .filter(group -> !group.isEmpty() && !isHeartbeat(group.get(0)))
-        .limit(2)
+  List<Shown> notes() {
+    return inOrder()
+        .flatMap(fact -> fact.notes.stream().limit(MessageLines.USES_MAX))
+        .filter(one -> !causes.evidence().contains(one))
         .toList();
   }
 
-  private boolean isHeartbeat(Taped message) {
-    return messages.stream()
-            .filter(one -> one.to().equals(message.to()) && one.content().equals(message.content()))
-            .count()
-        > SharedValues.ALIKE_MAX;
+  List<String> rows() {
+    return lines.rows(
+        inOrder().toList(),
+        messages().stream()
+            .map(group -> Arrow.of(group, led.contains(group.get(0)), false))
+            .toList());
   }
 
-  /** The last messages that a process handled between the first fault and its evidence. */
-  private List<List<Taped>> beforeEvidence() {
-    List<List<Taped>> each =
-        causes.evidence().stream()
-            .map(
-                one ->
-                    lastHandled(
-                        Labels.process(one.who()), firstFaultNanos, one.timeNanos(), PRECEDING_MAX))
-            .toList();
-    return IntStream.range(0, PRECEDING_MAX)
-        .boxed()
-        .flatMap(depth -> each.stream().flatMap(all -> all.stream().skip(depth).limit(1)))
-        .map(one -> List.of(one))
-        .toList();
-  }
-
-  private List<Taped> lastHandled(String process, long fromNanos, long untilNanos, int count) {
-    return messages.stream()
-        .filter(
-            one ->
-                fromNanos <= one.handledNanos()
-                    && one.handledNanos() <= untilNanos
-                    && Labels.process(one.to()).equals(process))
-        .sorted(
-            Comparator.comparingLong(Taped::handledNanos)
-                .thenComparingLong(Causes::turnOf)
-                .reversed())
-        .limit(count)
-        .toList();
-  }
-
-  /** The unusual messages that followed the faults, as those of a failover; the latest first. */
-  private List<List<Taped>> rare() {
-    int most = typeCounts.values().stream().mapToInt(count -> count).max().orElse(0);
-    return sorted(
-        grouped(
-            messages.stream()
-                .filter(
-                    one ->
-                        one.sentNanos() >= firstFaultNanos
-                            && one.handled() != null
-                            && typeCount(one) < RARE_RATIO * most),
-            one -> List.of(Route.of(one), one.content())),
-        rarestAndLatest());
-  }
-
-  private Comparator<Taped> rarestAndLatest() {
-    return Comparator.comparing(this::typeCount).thenComparingLong(one -> -one.sentNanos());
-  }
-
-  private int typeCount(Taped one) {
-    return typeCounts.getOrDefault(one.type(), 0);
-  }
-
-  /** Puts the first group of each type before the second of any. */
-  private static List<List<Taped>> varied(List<List<Taped>> groups) {
-    Map<String, Integer> seen = new TreeMap<>();
-    return grouped(groups.stream(), group -> seen.merge(group.get(0).type(), 1, Integer::sum))
-        .stream()
-        .flatMap(List::stream)
-        .toList();
-  }
-
-  private static List<List<Taped>> sorted(List<List<Taped>> groups, Comparator<Taped> byFirst) {
-    return groups.stream().sorted(Comparator.comparing(group -> group.get(0), byFirst)).toList();
+  private Stream<Fact> inOrder() {
+    return facts.stream().filter(chosen::contains);
   }
 
   /** Returns the items with equal keys, in the order of their first. */
