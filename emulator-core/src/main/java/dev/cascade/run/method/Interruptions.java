@@ -9,7 +9,6 @@ import dev.cascade.node.Address;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
-import dev.cascade.study.audit.experiment.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
