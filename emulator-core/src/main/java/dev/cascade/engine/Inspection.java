@@ -229,6 +229,7 @@ public final class Inspection {
 
   void started(Address process) {
     if (isStrict) {
+      beginTurn(process.host(), 0, null);
       activity.started(process);
       voidStates.started(shard.nowNanos(), process);
     }
@@ -272,9 +273,19 @@ public final class Inspection {
   }
 
   /** An actor is about to handle a message. */
-  void handling(ProcessQueue process) {
+  void handling(HostRuntime host, ProcessQueue process, MessageType type, Message message) {
     if (isStrict) {
       Supervisors.letErrorsPass(process);
+      beginTurn(host.name(), type.hash(), MessageType.unwrap(message.payload));
+    }
+  }
+
+  /** The turns of a whole program are slices of its threads, and tell nothing of its code. */
+  private void beginTurn(String host, long type, @Nullable Object message) {
+    if (programs.isEmpty()) {
+      patterns.handling(shard.nowNanos(), host, type, message);
+    } else {
+      patterns.ignoreTurn();
     }
   }
 
@@ -321,6 +332,7 @@ public final class Inspection {
     if (cues != null && message.from != null && message.payload instanceof WireMessage wire) {
       String label = labelOf(wire);
       if (label != null) {
+        patterns.sent(label, wire);
         cue(Cues.Kind.SEND, label, message.from, message.to());
       }
     }

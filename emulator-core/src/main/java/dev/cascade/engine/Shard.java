@@ -370,7 +370,7 @@ public class Shard {
       causes.handled(this, process, message, causeTurn, nowNanos);
     }
     guard.turn(process, type, message);
-    inspection.handling(process);
+    inspection.handling(host, process, type, message);
   }
 
   /**

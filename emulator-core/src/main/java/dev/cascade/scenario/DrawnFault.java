@@ -247,7 +247,8 @@ public record DrawnFault(
     String links =
         switch (direction) {
           case BOTH -> "between %s and %s".formatted(own, others);
-          case FROM -> "from %s to %s".formatted(own, others);
+          case FROM ->
+              hosts.equals(against) ? "among " + own : "from %s to %s".formatted(own, others);
           case TO -> "from %s to %s".formatted(others, own);
         };
     String time = DurationText.brief(Duration.ofNanos(Math.abs(amount) + jitterNanos));

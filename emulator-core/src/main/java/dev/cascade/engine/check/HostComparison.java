@@ -6,6 +6,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -54,19 +56,14 @@ final class HostComparison {
   /** A list, whose elements are hashed when they are compared. */
   private static final class Log {
     private final List<?> elements;
-    private int hashedIndex = -1;
-    private long hash;
+    private final Map<Integer, Long> hashes = new TreeMap<>();
 
     Log(List<?> elements) {
       this.elements = elements;
     }
 
     long hashAt(int index) {
-      if (hashedIndex != index) {
-        hashedIndex = index;
-        hash = ValueHash.ofBeginning(elements.get(index));
-      }
-      return hash;
+      return hashes.computeIfAbsent(index, any -> ValueHash.ofBeginning(elements.get(index)));
     }
   }
 
@@ -98,7 +95,7 @@ final class HostComparison {
             ? columns.computeIfAbsent(name, Column::new)
             : columns.get(name);
     int index = hosts.indexOf(host);
-    if (column != null && index >= 0) {
+    if (column != null && index >= 0 && !Objects.equals(compared, column.values[index])) {
       column.values[index] = compared;
       column.isStale = true;
     }

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Notes the patterns that a run reaches, so that a search can branch from the rare ones: how the
- * states of its hosts compare, and its kinds of message, event and log line. It only reads, so
- * passing one of its limits makes a search less directed, and changes no run.
+ * states of its hosts compare, the shapes of its turns, and its kinds of message, event and log
+ * line. It only reads, so passing one of its limits makes a search less directed, and changes no
+ * run.
  */
 public final class Patterns {
   /** Patterns of one run; a small Raft has some hundreds. */
@@ -26,6 +27,7 @@ public final class Patterns {
 
   private final HostComparison comparison = new HostComparison();
   private final Map<Long, Sighting> sightings = new LinkedHashMap<>();
+  private final TurnShapes turns = new TurnShapes(this::add);
   private final long fromNanos;
   private long untilNanos;
   private long elements;
@@ -43,6 +45,29 @@ public final class Patterns {
     untilNanos = Math.min(untilNanos, timeNanos);
   }
 
+  /**
+   * A process begins a turn.
+   *
+   * @param type the hash of its message's type; 0 with a null message for its start
+   */
+  public void handling(long nowNanos, String host, long type, @Nullable Object message) {
+    if (nowNanos < untilNanos) {
+      turns.begin(nowNanos, host, type, message);
+    } else {
+      turns.end();
+    }
+  }
+
+  /** A turn begins whose shape does not count. */
+  public void ignoreTurn() {
+    turns.end();
+  }
+
+  /** The present turn has sent a message. */
+  public void sent(String label, Object message) {
+    turns.sent(withoutDigits(label), message);
+  }
+
   /** A host has changed a file or a published state. */
   public void changed(long nowNanos, String host, String name, Supplier<@Nullable Object> content) {
     if (nowNanos >= untilNanos || elements > ELEMENTS_MAX) {
@@ -53,6 +78,7 @@ public final class Patterns {
     }
     Object value = content.get();
     elements += value instanceof List<?> log ? log.size() : 1;
+    turns.changed(withoutDigits(name), value);
     comparison.set(host, withoutDigits(name), value);
     changedHost = host;
     changedNanos = nowNanos;
@@ -75,6 +101,7 @@ public final class Patterns {
   /** The patterns so far. */
   public List<Sighting> sightings() {
     settle();
+    turns.end();
     return List.copyOf(sightings.values());
   }
 
@@ -88,10 +115,14 @@ public final class Patterns {
   }
 
   private void add(long pattern, long timeNanos, String host) {
-    if (timeNanos > fromNanos
-        && sightings.size() < SIGHTINGS_MAX
-        && !sightings.containsKey(pattern)) {
-      sightings.put(pattern, new Sighting(pattern, timeNanos, host));
+    add(new Sighting(Sighting.Source.STATES, pattern, timeNanos, host));
+  }
+
+  private void add(Sighting sighting) {
+    if (sighting.timeNanos() > fromNanos
+        && sighting.timeNanos() < untilNanos
+        && sightings.size() < SIGHTINGS_MAX) {
+      sightings.putIfAbsent(sighting.pattern(), sighting);
     }
   }
 

@@ -6,4 +6,13 @@ package dev.cascade.engine.check;
  * @param pattern a hash that is equal in all runs with this pattern
  * @param host the host whose turn has led to it
  */
-public record Sighting(long pattern, long timeNanos, String host) {}
+public record Sighting(Source source, long pattern, long timeNanos, String host) {
+  /** Each source gets its own share of branches, so the one with more patterns hides no other. */
+  public enum Source {
+    /** How hosts compare, and the kinds of message, event and log line. */
+    STATES,
+
+    /** The shapes of turns. */
+    TURNS
+  }
+}

@@ -38,6 +38,11 @@ final class CueLottery {
     this.left = repeatChance > 0 ? 2 * perRun : 1 + random.nextInt(perRun);
   }
 
+  /** It picks no further cue. */
+  void spendAll() {
+    left = 0;
+  }
+
   boolean isSpent() {
     return left == 0;
   }

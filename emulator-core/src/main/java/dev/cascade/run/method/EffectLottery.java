@@ -62,6 +62,11 @@ final class EffectLottery {
     left--;
   }
 
+  /** It picks no further effect. */
+  void spendAll() {
+    left = 0;
+  }
+
   RandomStream random() {
     return random;
   }

@@ -41,6 +41,24 @@ final class FaultChoice {
   /** The length of a fault that is meant for one message and those right behind it. */
   private static final long BRIEF_NANOS = 1_000_000;
 
+  /** The far ends of a fault's links. */
+  enum OtherSide {
+    ALL,
+    /** The hosts of the same entry, so that clients still reach both sides. */
+    PEERS,
+    ONE_PEER,
+    SOME
+  }
+
+  private static final List<OtherSide> OTHER_SIDES =
+      List.of(
+          OtherSide.ALL,
+          OtherSide.ALL,
+          OtherSide.PEERS,
+          OtherSide.PEERS,
+          OtherSide.ONE_PEER,
+          OtherSide.SOME);
+
   private final FaultSpace space;
   private final DrawableActions actions;
   private final Calm calm;
@@ -57,6 +75,7 @@ final class FaultChoice {
   private final long timeoutNanos;
 
   private boolean prefersOutages;
+  private @Nullable Storm storm;
 
   /** The stream of the present draw. */
   private RandomStream random;
@@ -91,6 +110,7 @@ final class FaultChoice {
    */
   void preferOutages(RandomStream choices) {
     random = choices;
+    storm = null;
     prefersOutages = random.chance(0.85);
     kinds.clear();
     kinds.addAll(some(space.kinds(), 1 + random.nextInt(space.kinds().size())));
@@ -103,6 +123,53 @@ final class FaultChoice {
     for (int i = kinds.size(); i > 0 && prefersOutages && !outages.isEmpty(); i--) {
       kinds.add(random.pick(outages));
     }
+  }
+
+  /** Draws by the weights of a storm from now on. */
+  void follow(Storm newStorm) {
+    storm = newStorm;
+    kinds.clear();
+    kinds.addAll(newStorm.kinds());
+  }
+
+  @Nullable Storm storm() {
+    return storm;
+  }
+
+  /**
+   * The delay or loss that lasts for most of a storm; null if it has none, or the limits allow
+   * none.
+   */
+  @Nullable DrawnFault lasting(
+      Storm weights, FaultKind.Type type, long nowNanos, List<HostInfo> hosts) {
+    FaultKind kind =
+        space.kinds().stream().filter(one -> one.kind() == type).findFirst().orElse(null);
+    if (kind == null || drawn.size() == space.perRun() || hosts.size() < 2) {
+      return null;
+    }
+    List<HostInfo> targets = weights.entry().isEmpty() ? hosts : ofEntry(weights.entry(), hosts);
+    List<HostInfo> senders = free(kind, nowNanos, targets);
+    long longest = kind.longest() == null ? periodNanos : kind.longest().toNanos();
+    long endNanos = Math.min(nowNanos + longest, untilNanos - periodNanos / 8);
+    boolean isDelay = type == FaultKind.Type.LATENCY;
+    long amount = isDelay ? delay(kind, weights.delayNanos(), endNanos) : weights.lossPercent();
+    if (senders.isEmpty() || endNanos <= nowNanos || amount <= 0) {
+      return null;
+    }
+    long jitter = isDelay ? amount / 2 : 0;
+    drawn.add(
+        new DrawnFault(
+            type,
+            Duration.ofNanos(nowNanos),
+            Duration.ofNanos((isDelay ? endNanos : cutByBranches(endNanos)) - nowNanos),
+            "",
+            names(senders),
+            names(weights.otherSide() == OtherSide.PEERS && targets.size() > 1 ? targets : hosts),
+            Direction.FROM, // the sides overlap, so both directions would meet a message twice
+            amount - jitter,
+            jitter,
+            false));
+    return drawn.get(drawn.size() - 1);
   }
 
   List<DrawnFault> drawn() {
@@ -372,6 +439,10 @@ final class FaultChoice {
         return host.get();
       }
     }
+    List<HostInfo> preferred = storm == null ? List.of() : ofEntry(storm.entry(), free);
+    if (!preferred.isEmpty() && random.chance(0.9)) {
+      return random.pick(preferred);
+    }
     String entry = random.pick(free.stream().map(HostInfo::entry).distinct().toList());
     return random.pick(random.chance(0.5) ? free : ofEntry(entry, free));
   }
@@ -382,24 +453,22 @@ final class FaultChoice {
     others.remove(first);
     int more = Math.min(most - 1, others.size());
     List<HostInfo> side = new ArrayList<>(List.of(first));
-    if (more > 0 && random.chance(0.4)) {
+    if (more > 0 && (storm == null || storm.hitsGroups()) && random.chance(0.4)) {
       side.addAll(some(others, 1 + random.nextInt(more)));
     }
     return side;
   }
 
-  /**
-   * All others (as an empty list), the side's peers while clients still reach both, or just some.
-   */
+  /** Returns an empty list for all others. */
   private List<String> against(List<HostInfo> side, List<HostInfo> hosts) {
     List<HostInfo> others = hosts.stream().filter(host -> !side.contains(host)).toList();
     List<HostInfo> peers = ofEntry(side.get(0).entry(), others);
     List<HostInfo> chosen =
-        switch (random.nextInt(6)) {
-          case 0, 1 -> others;
-          case 2, 3 -> peers.isEmpty() ? ofEntry(random.pick(others).entry(), others) : peers;
-          case 4 -> some(peers.isEmpty() ? others : peers, 1);
-          default -> some(others, 1 + random.nextInt(others.size()));
+        switch (storm == null ? random.pick(OTHER_SIDES) : storm.otherSide()) {
+          case ALL -> others;
+          case PEERS -> peers.isEmpty() ? ofEntry(random.pick(others).entry(), others) : peers;
+          case ONE_PEER -> some(peers.isEmpty() ? others : peers, 1);
+          case SOME -> some(others, 1 + random.nextInt(others.size()));
         };
     return chosen.size() == others.size() ? List.of() : names(chosen);
   }
@@ -408,15 +477,22 @@ final class FaultChoice {
     long most =
         Math.min(
             periodNanos, kind.longest() == null ? periodNanos * 2 / 3 : kind.longest().toNanos());
-    // A host that is back before its peers notice meets their old messages.
-    long length =
-        prefersOutages && random.chance(0.7)
-            ? Math.min(
-                most, twoDigits((long) (timeoutNanos * StrictMath.pow(5, random.nextDouble()))))
-            : time(random, most, restarts(kind) ? 0.5 : 0.15);
+    long length = Math.min(most, wantedLength(kind, most));
     long endNanos = Math.min(untilNanos, nowNanos + length);
     // The end of a delay limits other delays, also before a branch.
     return (kind.kind() == FaultKind.Type.LATENCY ? endNanos : cutByBranches(endNanos)) - nowNanos;
+  }
+
+  /** A host that is back before its peers notice meets their old messages. */
+  private long wantedLength(FaultKind kind, long mostNanos) {
+    if (storm != null) {
+      return restarts(kind) && random.chance(storm.quickRestarts())
+          ? time(random, mostNanos, 1)
+          : twoDigits((long) (storm.lengthNanos() * (0.5 + random.nextDouble())));
+    }
+    return prefersOutages && random.chance(0.7)
+        ? twoDigits((long) (timeoutNanos * StrictMath.pow(5, random.nextDouble())))
+        : time(random, mostNanos, restarts(kind) ? 0.5 : 0.15);
   }
 
   /** A fault that is under way at a branch may end sooner; the history up to the branch stays. */
@@ -438,10 +514,16 @@ final class FaultChoice {
       case LOSS -> random.pick(List.of(5, 20, 50, 80));
       case DUPLICATE -> random.pick(List.of(20, 50, 100));
       case DISK -> time(random, most, 0.25);
-      // Its messages must arrive within the period, too.
-      case LATENCY -> Math.min(time(random, most, 0.25), untilNanos - calm.drainedAfter(endNanos));
+      case LATENCY ->
+          delay(kind, storm == null ? time(random, most, 0.25) : storm.lengthNanos(), endNanos);
       case CLOCK -> (random.nextBoolean() ? 1 : -1) * time(random, most, 0.1);
     };
+  }
+
+  /** Limits a delay by its kind, and so that its messages arrive within the period. */
+  private long delay(FaultKind kind, long wantedNanos, long endNanos) {
+    long allowed = kind.upTo() == null ? wantedNanos : Math.min(wantedNanos, kind.upTo().toNanos());
+    return Math.min(allowed, untilNanos - calm.drainedAfter(endNanos));
   }
 
   /**
@@ -455,7 +537,7 @@ final class FaultChoice {
     return twoDigits((long) (mostNanos / divisor));
   }
 
-  private static long twoDigits(long nanos) {
+  static long twoDigits(long nanos) {
     return Math.max(
         1, BigDecimal.valueOf(nanos).round(new MathContext(2, RoundingMode.DOWN)).longValue());
   }

@@ -118,8 +118,12 @@ final class FaultDraw {
     }
   }
 
+  private long grainNanos() {
+    return periodNanos < 1_000_000_000 ? 1_000 : 1_000_000;
+  }
+
   private void planUniform(long fromNanos, int faults) {
-    long grainNanos = periodNanos < 1_000_000_000 ? 1_000 : 1_000_000;
+    long grainNanos = grainNanos();
     for (int i = 0; i < faults; i++) {
       plan(
           fromNanos + grainNanos * (1 + random.nextLong(periodNanos / grainNanos - 1)),
@@ -136,14 +140,11 @@ final class FaultDraw {
     }
   }
 
-  /**
-   * Begins the next branch: with faults near a host's rare state, or else with many at any time.
-   */
+  /** Begins the next branch: with faults near a host's rare state, or else with a storm. */
   private void branch() {
     Branch branch = branches.remove();
     long nowNanos = branch.at().toNanos();
     random = RandomStream.of(branch.seed());
-    choice.preferOutages(random);
     lottery = new EffectLottery(random.fork("effects"), nowNanos, periodNanos);
     cues =
         new CueLottery(
@@ -154,8 +155,14 @@ final class FaultDraw {
             space.perRun());
     planLast();
     if (branch.host().isEmpty()) {
-      planUniform(nowNanos, 4 + random.nextInt(1 + space.perRun() / 2));
+      beginStorm(nowNanos);
       return;
+    }
+    Storm storm = choice.storm();
+    if (storm != null && random.chance(0.6)) {
+      planStorm(nowNanos, storm);
+    } else {
+      choice.preferOutages(random);
     }
     if (random.chance(0.7)) {
       plan(nowNanos, List.of(branch.host()), random);
@@ -163,6 +170,37 @@ final class FaultDraw {
     for (int i = random.nextInt(4); i > 0; i--) {
       plan(nowNanos + FaultChoice.time(random, periodNanos / 3, 0.1), List.of(), random);
     }
+  }
+
+  private void beginStorm(long nowNanos) {
+    Storm storm = Storm.draw(random, space, engine.hosts(), periodNanos);
+    choice.follow(storm);
+    planLasting(nowNanos + grainNanos(), storm);
+    planStorm(nowNanos, storm);
+  }
+
+  /** Faults at cues would often use up the run's faults in its first moments. */
+  private void planStorm(long nowNanos, Storm storm) {
+    if (random.chance(0.7)) {
+      cues.spendAll();
+    }
+    if (random.chance(0.7)) {
+      lottery.spendAll();
+    }
+    planUniform(nowNanos, storm.faults());
+  }
+
+  private void planLasting(long timeNanos, Storm storm) {
+    plan(
+        timeNanos,
+        () -> {
+          if (mustWait(timeNanos)) {
+            planLasting(timeNanos + periodNanos / 20, storm);
+            return;
+          }
+          inject(choice.lasting(storm, FaultKind.Type.LATENCY, timeNanos, engine.hosts()));
+          inject(choice.lasting(storm, FaultKind.Type.LOSS, timeNanos, engine.hosts()));
+        });
   }
 
   /** The steady state is tested before the first fault, so its probes must have their data. */
@@ -262,8 +300,12 @@ final class FaultDraw {
   }
 
   private void plan(long timeNanos, List<String> suspects, RandomStream choices) {
+    plan(timeNanos, () -> draw(timeNanos, suspects, choices));
+  }
+
+  private void plan(long timeNanos, Runnable draw) {
     if (timeNanos < (branches.isEmpty() ? untilNanos : branches.getFirst().at().toNanos())) {
-      agenda.addStep(timeNanos, place++, () -> draw(timeNanos, suspects, choices));
+      agenda.addStep(timeNanos, place++, draw);
     }
   }
 
@@ -286,7 +328,7 @@ final class FaultDraw {
       engine.inspection().patterns().endAt(fault.at().toNanos());
     }
     for (long edgeNanos : new long[] {fault.at().toNanos(), FaultChoice.endOf(fault)}) {
-      if (cues.isFollowed()) {
+      if (choice.storm() == null && cues.isFollowed()) {
         plan(edgeNanos + FaultChoice.time(random, periodNanos / 8, 0.4), List.of(), random);
       }
     }

@@ -6,6 +6,7 @@ import dev.cascade.random.RandomStream;
 import dev.cascade.schedule.Branch;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +25,9 @@ final class Planner {
   /** Patterns that are kept, in some megabytes; a small Raft has 1,000. */
   static final int PATTERNS_MAX = 20_000;
 
+  /** The share of branches that begin at time zero, as storms; a guess. */
+  private static final double STORMS = 0.25;
+
   private static final int GENERATION_MIN = 16;
   private static final int GENERATION_MAX = 512;
 
@@ -38,6 +42,7 @@ final class Planner {
   record Way(Sighting sighting, Plan plan, long uses) {
     Way {
       Objects.requireNonNull(plan);
+      Objects.requireNonNull(sighting.source());
       Objects.requireNonNull(sighting.host());
       if (uses < 1
           || plan.branches().size() == Branch.MAX
@@ -104,7 +109,7 @@ final class Planner {
       // A third stays plain, so no bug takes more than three times its plain runs.
       if (untilNanos == 0 || number < PLAIN_RUNS || number % 3 == 0) {
         plans.add(new Plan(seed++, List.of()));
-      } else if (ways.isEmpty() || random.chance(0.15)) {
+      } else if (ways.isEmpty() || random.chance(STORMS)) {
         plans.add(
             new Plan(
                 random.nextInt(SEEDS),
@@ -117,12 +122,16 @@ final class Planner {
   }
 
   private Plan branch(RandomStream random) {
+    Sighting.Source source = random.pick(List.of(Sighting.Source.values()));
+    List<Way> ofSource =
+        ways.values().stream().filter(way -> way.sighting().source() == source).toList();
+    Collection<Way> candidates = ofSource.isEmpty() ? ways.values() : ofSource;
     double rest = 0;
-    for (Way way : ways.values()) {
+    for (Way way : candidates) {
       rest += weight(way);
     }
     rest *= random.nextDouble();
-    Iterator<Way> each = ways.values().iterator();
+    Iterator<Way> each = candidates.iterator();
     Way way;
     do {
       way = each.next();

@@ -29,6 +29,34 @@ class PatternsTest {
         .isNotEqualTo(of(replica(1, "c"), replica(2, "a", "b")));
   }
 
+  record Vote(int term, boolean granted) {}
+
+  /** Each vote is stored, and sent once for each term, in a turn of its own. */
+  private static List<Long> ofTurns(Vote... votes) {
+    Patterns patterns = new Patterns(0, 10);
+    for (Vote vote : votes) {
+      patterns.handling(1, "node-1", 1, "ask");
+      patterns.changed(1, "node-1", "vote", () -> vote);
+      for (int i = 0; i < vote.term(); i++) {
+        patterns.sent("Vote", vote);
+      }
+    }
+    return patterns.sightings().stream()
+        .filter(one -> one.source() == Sighting.Source.TURNS)
+        .map(Sighting::pattern)
+        .sorted()
+        .toList();
+  }
+
+  @Test
+  void turnsDifferByFlagsAndOrderAndNotByNumbersOrRepeats() {
+    assertThat(ofTurns(new Vote(1, true), new Vote(2, false)))
+        .as("two turns and their pair")
+        .hasSize(3)
+        .isEqualTo(ofTurns(new Vote(7, true), new Vote(3, false)))
+        .isNotEqualTo(ofTurns(new Vote(1, false), new Vote(2, true)));
+  }
+
   @Test
   void linesOfOneStatementHaveOneKind() {
     assertThat(Patterns.kindOf("12:00:01 WARN Session 0x1af expired"))

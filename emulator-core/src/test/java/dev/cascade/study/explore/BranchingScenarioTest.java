@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.fault.Direction;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.random.RandomStream;
@@ -13,6 +14,7 @@ import dev.cascade.run.batch.Runner;
 import dev.cascade.run.remote.RunPool;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnFaultCopy;
+import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.patch.ScenarioPatch;
@@ -110,6 +112,55 @@ class BranchingScenarioTest {
     assertThat(FaultShrinking.runOnce(parent.scenario()).recording().traceHash())
         .as(plan.words())
         .isEqualTo(parent.recording().traceHash());
+  }
+
+  @Test
+  void stormsSlowAllLinksWithinTheLimits() {
+    FaultSpace space =
+        Settings.of(
+            FaultSpace.class,
+            "{kinds: [pause, {kind: latency, upTo: 7ms, longest: 400ms, targets: [node-1, node-2]}]}");
+    Scenario election =
+        Election.of(Election.Votes.SYNCED)
+            .with(ScenarioPatch.EMPTY.set("survives", space))
+            .scenario();
+    Search search = new Search(election, Schedule.RANDOM, List.of(), null);
+    List<DrawnFault> lasting = new ArrayList<>();
+
+    for (int seed = 0; seed < 12; seed++) {
+      Plan plan = new Plan(1, List.of(new Branch(Duration.ZERO, seed, "")));
+      Duration spared = Duration.ZERO;
+      for (DrawnFault fault : search.repeat(plan).findings().checks().drawn()) {
+        if (fault.kind() == FaultKind.Type.PAUSE) {
+          continue;
+        }
+        assertThat(fault.kind()).as(plan.words()).isEqualTo(FaultKind.Type.LATENCY);
+        assertThat(fault.hosts()).as(plan.words()).isSubsetOf("node-1", "node-2");
+        assertThat(fault.amount() + fault.jitterNanos())
+            .as(plan.words())
+            .isLessThanOrEqualTo(7_000_000);
+        assertThat(fault.length()).as(plan.words()).isLessThanOrEqualTo(ofMillis(400));
+        assertThat(fault.at()).as(plan.words()).isGreaterThanOrEqualTo(spared);
+        spared = fault.at().plus(fault.length()).plusMillis(400);
+        if (fault.against().containsAll(fault.hosts())) {
+          lasting.add(fault);
+        }
+      }
+    }
+
+    assertThat(lasting).isNotEmpty().allMatch(fault -> fault.direction() == Direction.FROM);
+    // Shrinking may leave one host on both sides.
+    DrawnFault empty =
+        DrawnFaultCopy.of(lasting.get(0))
+            .hosts(List.of("node-1"))
+            .against(List.of("node-1"))
+            .build();
+    assertThat(
+            FaultShrinking.runOnce(DrawnSteps.fixed(election, List.of(empty)))
+                .recording()
+                .traceHash())
+        .isEqualTo(
+            FaultShrinking.runOnce(DrawnSteps.fixed(election, List.of())).recording().traceHash());
   }
 
   private static List<DrawnFault> faultsUntil(RunResult run, Duration end) {
