@@ -26,6 +26,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -273,6 +274,13 @@ public final class Engine implements AutoCloseable {
         .flatMap(part -> part.programs().stream())
         .sorted(Comparator.comparing(ProgramLife.Outage::process))
         .toList();
+  }
+
+  /** Returns a reason for which a real JVM has not emulated its programs in full. */
+  public Optional<String> jvmProblem() {
+    return team.all(new Order.CheckJvm()).stream()
+        .flatMap(part -> part.reasons().stream())
+        .findFirst();
   }
 
   /** The use of the costs of whole programs. */

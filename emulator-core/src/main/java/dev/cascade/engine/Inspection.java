@@ -28,10 +28,12 @@ import dev.cascade.node.World;
 import dev.cascade.random.Hash64;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Passes what a shard's processes do to invariants, the history, and the drawing of faults. */
@@ -48,6 +50,7 @@ public final class Inspection {
   private final boolean isOnlyShard;
   private final boolean isStrict;
   private final Invariants invariants;
+  private @Nullable Supplier<Optional<String>> jvmCheck;
   private final OperationLog operations;
   private @Nullable Cues cues;
   private Patterns patterns = new Patterns(0, 0);
@@ -133,6 +136,14 @@ public final class Inspection {
   /** The whole programs that have run on this shard. */
   SortedMap<Address, ProgramLife> programs() {
     return programs;
+  }
+
+  void checkJvmAtEnd(Supplier<Optional<String>> check) {
+    jvmCheck = jvmCheck == null ? check : jvmCheck;
+  }
+
+  Optional<String> jvmProblem() {
+    return jvmCheck == null ? Optional.empty() : jvmCheck.get();
   }
 
   /** Whether any whole program passes a test. */

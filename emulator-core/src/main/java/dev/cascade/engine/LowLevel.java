@@ -3,6 +3,7 @@ package dev.cascade.engine;
 import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.host.HostFiles;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** The engine's {@code Env} as an emulated operating system needs it; no API. */
@@ -21,6 +22,9 @@ public interface LowLevel {
    * present work. That changes no run.
    */
   Runnable presentCause();
+
+  /** Sets a check of the real JVM, whose words refuse the run at its end. The first one stays. */
+  void checkJvmAtEnd(Supplier<Optional<String>> check);
 
   /** Returns the record of this address's program, which this process runs from now on. */
   ProgramLife life();

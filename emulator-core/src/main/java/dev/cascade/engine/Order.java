@@ -185,6 +185,25 @@ public sealed interface Order<A extends Record> {
     }
   }
 
+  /** Reasons for which a real JVM has not emulated its programs in full. */
+  record JvmProblems(List<String> reasons) {}
+
+  /** Asks for them at the end of a run. */
+  record CheckJvm() implements Order<JvmProblems> {
+    @Override
+    public JvmProblems perform(ShardGroup group) {
+      return new JvmProblems(
+          group.shards().stream()
+              .flatMap(shard -> shard.inspection().jvmProblem().stream())
+              .toList());
+    }
+
+    @Override
+    public Class<JvmProblems> answer() {
+      return JvmProblems.class;
+    }
+  }
+
   /** The costs of whole programs. */
   record ProgramCosts(List<CostUse.OfHost> hosts) {}
 

@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
@@ -743,6 +744,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   @Override
   public UnisolatedNodes unisolatedNodes() {
     return shard.inspection().unisolatedNodes();
+  }
+
+  @Override
+  public void checkJvmAtEnd(Supplier<Optional<String>> check) {
+    shard.inspection().checkJvmAtEnd(check);
   }
 
   @Override

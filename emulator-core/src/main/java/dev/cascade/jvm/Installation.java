@@ -61,7 +61,9 @@ import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the hooks into the real JVM, once. */
@@ -123,6 +125,9 @@ public final class Installation implements ClassFileTransformer {
   private static final ConcurrentHashMap.KeySetView<String, Boolean> SEEN =
       ConcurrentHashMap.newKeySet();
 
+  /** The classes that were rewritten only after their loading; bounded by those of the JDK. */
+  private static final List<String> LATE = new ArrayList<>();
+
   private static boolean isTried;
   private static volatile @Nullable Throwable failure;
 
@@ -164,6 +169,30 @@ public final class Installation implements ClassFileTransformer {
     }
   }
 
+  /**
+   * Returns a check that names a class of the JDK that has lacked its hooks at some time from now
+   * on. The JVM shows an agent no class that one of its own transformers loads.
+   */
+  public static synchronized Supplier<Optional<String>> watchHooks() {
+    int known = LATE.size();
+    return () -> missingHooksAfter(known);
+  }
+
+  private static synchronized Optional<String> missingHooksAfter(int known) {
+    try {
+      require();
+    } catch (IllegalStateException unfit) {
+      return Optional.of(String.valueOf(unfit.getMessage()));
+    }
+    if (LATE.size() == known) {
+      return Optional.empty();
+    }
+    String reason =
+        "The JVM loaded classes of the JDK (%s) without Cascade's hooks, so calls in this run may have been real. Later runs in this JVM have the hooks. Maybe load them with Class.forName before the run? Please report their names."
+            .formatted(String.join(", ", LATE.subList(known, LATE.size())));
+    return Optional.of(String.join("\n", Wrapping.ofLines(reason)));
+  }
+
   /** Returns the refusal of this JVM. */
   public static IllegalStateException unfit(Throwable cause) {
     return new IllegalStateException(
@@ -200,9 +229,15 @@ public final class Installation implements ClassFileTransformer {
     Internals.AGENT.retransformClasses(loaded.toArray(Class<?>[]::new));
   }
 
-  /** Precedes each run, as the agent misses the classes that any of its transformers loads. */
+  /**
+   * Precedes and follows each run, as the agent misses the classes that any of its transformers
+   * loads.
+   */
   private static void rewriteUnseen() throws UnmodifiableClassException {
     for (List<Class<?>> loaded = unseen(); !loaded.isEmpty(); loaded = unseen()) {
+      for (Class<?> type : loaded) {
+        LATE.add(type.getName());
+      }
       Internals.AGENT.retransformClasses(loaded.toArray(Class<?>[]::new));
     }
   }
@@ -227,6 +262,15 @@ public final class Installation implements ClassFileTransformer {
       byte[] file = Objects.requireNonNull(JdkClasses.file(name));
       var unused = JdkRewriter.installed().rewrite(file);
       unused = Loaders.rewrite(ClassLoader.getSystemClassLoader(), file);
+    }
+    for (String name : // needed only after collisions, or beside other threads
+        List.of(
+            "java/util/HashMap$TreeNode",
+            "java/util/concurrent/ConcurrentHashMap$TreeBin",
+            "java/util/concurrent/ThreadLocalRandom",
+            "java/util/concurrent/locks/AbstractQueuedSynchronizer$ExclusiveNode",
+            "java/util/concurrent/locks/LockSupport")) {
+      var unused = Internals.type(name);
     }
     var unused = AgentHooks.transformed(null, SEEN, SEEN, SEEN, null);
     IdentityHashes.stamp(SEEN);

@@ -111,7 +111,7 @@ final class Checking {
     return costs.stream().filter(one -> one.met() == 0).map(Usage::subject);
   }
 
-  private RunFailure refusal(String actor, String message) {
+  RunFailure refusal(String actor, String message) {
     return new RunFailure(
         RunFailure.Kind.MODEL,
         liveness.endNanos(),

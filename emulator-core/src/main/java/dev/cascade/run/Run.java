@@ -501,6 +501,10 @@ public final class Run implements AutoCloseable {
       failure = overdrawn(now, work);
     }
     Checking checking = new Checking(scenario, engine, method.quietFromNanos(), now);
+    String jvmProblem = Design.runsPrograms(scenario) ? engine.jvmProblem().orElse(null) : null;
+    if (jvmProblem != null) { // it may be the reason of any other failure
+      failure = checking.refusal("the system", jvmProblem);
+    }
     if (failure == null && ending == Ending.COMPLETED) {
       failure = checking.failedStart();
     }

@@ -3,6 +3,7 @@ package dev.cascade.models.jvm;
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.jvm.Installation;
 import dev.cascade.jvm.Launcher;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.Loaders;
@@ -126,6 +127,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
   }
 
   private void boot() {
+    ((LowLevel) env).checkJvmAtEnd(Installation.watchHooks());
     if (config.lastCheck()) {
       noteLastCheck("It has not ended. Maybe it hangs, or needs a longer progressWithin?");
       env.publish(new Ready());

@@ -31,7 +31,11 @@ final class SelfTest {
       problem = null;
       boolean isJudged = false;
       try {
+        var missingHooks = Installation.watchHooks();
         problem = findProblem();
+        if (problem != null && missingHooks.get().isPresent()) {
+          problem = findProblem(); // the transformers have now loaded what they need
+        }
         isJudged = problem == null || !Thread.currentThread().isInterrupted();
       } finally {
         isTried = isJudged;
