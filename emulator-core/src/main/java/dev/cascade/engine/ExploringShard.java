@@ -14,6 +14,7 @@ import dev.cascade.schedule.ScheduleCounts;
 import dev.cascade.time.Event;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -31,6 +32,7 @@ class ExploringShard extends Shard {
   private final Map<Long, Long> orders = new TreeMap<>(); // message order hash, by host key
   private final Schedule.Scope scope;
   private final @Nullable Delays delays;
+  private final Set<Long> programHosts = new TreeSet<>(); // hosts boot before a tape starts
   private @Nullable Tape tape;
   private long sent;
   private long choices;
@@ -54,7 +56,7 @@ class ExploringShard extends Shard {
 
   /** Starts recording messages. */
   final Tape startTape() {
-    Tape fresh = new Tape();
+    Tape fresh = new Tape(programHosts);
     tape = fresh;
     // The hosts have booted already, in this same instant.
     flights.keySet().forEach(this::noteSent);
@@ -63,22 +65,12 @@ class ExploringShard extends Shard {
   }
 
   private Tape.Turn tapedTurn() {
-    return tape == null
-        ? new Tape.Turn(causeHost(), causeTurn(), 0)
-        : tape.turn(causeHost(), causeTurn());
+    return new Tape.Turn(causeHost(), causeTurn());
   }
 
   @Override
-  final Runnable presentCause() {
-    if (tape == null && nowNanos() > 0) { // hosts boot before a tape starts
-      return LowLevel.UNTRACED;
-    }
-    Tape.Turn cause = tapedTurn();
-    return () -> {
-      if (tape != null) {
-        tape.beginTask(tapedTurn().whole(), cause);
-      }
-    };
+  final void markProgramHost(long host) {
+    programHosts.add(host);
   }
 
   private void noteSent(Event event) {
@@ -194,8 +186,6 @@ class ExploringShard extends Shard {
   final void arrived(Event event, long timeNanos) {
     if (tape != null && !tape.isOn(timeNanos)) {
       tape = null;
-    } else if (tape != null) {
-      tape.endTask();
     }
     if (tape != null && event instanceof Message message) {
       tape.arrived(message, timeNanos);

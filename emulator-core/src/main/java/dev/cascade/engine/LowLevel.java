@@ -8,20 +8,14 @@ import java.util.function.Supplier;
 
 /** The engine's {@code Env} as an emulated operating system needs it; no API. */
 public interface LowLevel {
-  /** The {@link #presentCause} of a run that is not drawn. */
-  Runnable UNTRACED = () -> {};
-
   /** Whether a crash has fallen inside this turn, so that the process has no further effect. */
   boolean isHalted();
 
   /** Adds a line to the run's log of programs. That changes no run. */
   void print(String line);
 
-  /**
-   * Returns an action for a later turn, after which diagrams trace that turn's effects back to the
-   * present work. That changes no run.
-   */
-  Runnable presentCause();
+  /** Tells diagrams that this host's turns mix the work of many messages. That changes no run. */
+  void markProgramHost();
 
   /** Sets a check of the real JVM, whose words refuse the run at its end. The first one stays. */
   void checkJvmAtEnd(Supplier<Optional<String>> check);

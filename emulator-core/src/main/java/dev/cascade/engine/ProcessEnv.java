@@ -737,8 +737,8 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   }
 
   @Override
-  public Runnable presentCause() {
-    return shard.presentCause();
+  public void markProgramHost() {
+    shard.markProgramHost(self.hostKey());
   }
 
   @Override

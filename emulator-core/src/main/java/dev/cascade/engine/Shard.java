@@ -323,10 +323,8 @@ public class Shard {
   /** A process has printed a line or used its disk in the current turn. */
   void noted(ProcessQueue process, Tape.Kind kind, Supplier<String> text) {}
 
-  /** See {@link LowLevel#presentCause}. */
-  Runnable presentCause() {
-    return LowLevel.UNTRACED;
-  }
+  /** See {@link LowLevel#markProgramHost}. */
+  void markProgramHost(long host) {}
 
   /** A message was dropped before it left its host. */
   void lostAtSender(Message message, String reason) {}

@@ -11,7 +11,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -31,7 +30,7 @@ public final class Tape {
   /** Characters that are kept of a value: 20 MB for all messages. */
   private static final int TEXT_MAX = 400;
 
-  /** Turns and tasks that are followed back to a message; a guess. */
+  /** Turns that are followed back to a message; a guess. */
   private static final int LOCAL_STEPS_MAX = 200;
 
   /** Finds an identity hash or an actor's uid, which differ between JVMs. */
@@ -41,18 +40,10 @@ public final class Tape {
   /** Marks a time that is unknown or has not occurred yet. */
   public static final long NEVER = -1;
 
-  /**
-   * A turn of a host.
-   *
-   * @param task tells apart the parts of the turn, each with its own cause; else 0
-   */
-  public record Turn(long host, long number, long task) {
+  /** A turn of a host. */
+  public record Turn(long host, long number) {
     /** Stands for a turn that is not on the tape, such as the start of a process. */
-    public static final Turn UNKNOWN = new Turn(0, -1, 0);
-
-    Turn whole() {
-      return new Turn(host, number, 0);
-    }
+    public static final Turn UNKNOWN = new Turn(0, -1);
   }
 
   /** A recorded message that crossed the network or loopback. */
@@ -176,7 +167,7 @@ public final class Tape {
   private final Deque<Shown> log = new ArrayDeque<>();
 
   /** Hosts that run programs: their local messages and files are the emulator's own. */
-  private final Set<Long> programHosts = new TreeSet<>();
+  private final Set<Long> programHosts;
 
   private final Map<Message, Taped> underWay = bounded();
   private final Map<Turn, Taped> replies = bounded();
@@ -186,9 +177,15 @@ public final class Tape {
   private final TapedBytes bytes = new TapedBytes();
   private long endNanos = Long.MAX_VALUE;
   private long sent;
-  private Turn lastTask = Turn.UNKNOWN;
-  private List<Turn> activeTurns = new ArrayList<>();
-  private boolean isInTask;
+
+  /** Creates a tape that no engine writes. */
+  public Tape() {
+    this(new TreeSet<>());
+  }
+
+  Tape(Set<Long> programHosts) {
+    this.programHosts = programHosts;
+  }
 
   /** Ignores all that happens after a time, so that it does not displace what happened before. */
   public void endAt(long timeNanos) {
@@ -237,32 +234,6 @@ public final class Tape {
 
   // ---- engine callbacks
 
-  /** Returns a turn, or its task that is running. */
-  Turn turn(long host, long number) {
-    Turn whole = new Turn(host, number, 0);
-    return isInTask && lastTask.whole().equals(whole) ? lastTask : whole;
-  }
-
-  /**
-   * Begins a part of a turn that has its own cause: one of the timers that share an alarm, or the
-   * work after a read. A turn whose tasks have different causes has none as a whole.
-   */
-  void beginTask(Turn turn, Turn cause) {
-    boolean isMixed = lastTask.whole().equals(turn) && !Objects.equals(behind(turn), behind(cause));
-    local.put(turn, isMixed ? Turn.UNKNOWN : cause);
-    lastTask = new Turn(turn.host(), turn.number(), lastTask.task() + 1);
-    local.put(lastTask, cause);
-    programHosts.add(turn.host());
-    isInTask = true;
-    if (activeTurns.contains(turn)) {
-      activeTurns.add(lastTask);
-    }
-  }
-
-  void endTask() {
-    isInTask = false;
-  }
-
   void sent(Message message, long nowNanos) {
     addMessage(message, nowNanos);
     if (message.payload instanceof DecodedBytes decoded) {
@@ -279,7 +250,7 @@ public final class Tape {
       return;
     }
     sent++;
-    Turn cause = turn(message.causeHost, message.causeTurn);
+    Turn cause = new Turn(message.causeHost, message.causeTurn);
     Taped taped = new Taped(message, message.from, caption, nowNanos, cause);
     Taped original =
         caption == null || caption.identity() == null
@@ -300,7 +271,7 @@ public final class Tape {
       taped.loss = null; // a retransmission has made up for it
 
       if (taped.isReply) {
-        replies.put(taped.cause.whole(), taped); // its outcome has the same cause
+        replies.put(taped.cause, taped); // its outcome has the same cause
       }
     }
   }
@@ -309,21 +280,20 @@ public final class Tape {
     Taped taped = underWay.remove(message);
     if (taped != null && taped.handled == null) {
       taped.loss = reason;
-      replies.remove(taped.cause.whole(), taped);
+      replies.remove(taped.cause, taped);
     }
   }
 
   void handled(String process, Message message, Turn turn, long nowNanos) {
-    activeTurns = turns.computeIfAbsent(new Activity(process, nowNanos), any -> new ArrayList<>(1));
-    activeTurns.add(turn);
-    Turn cause = new Turn(message.causeHost, message.causeTurn, 0);
+    turns.computeIfAbsent(new Activity(process, nowNanos), any -> new ArrayList<>(1)).add(turn);
+    Turn cause = new Turn(message.causeHost, message.causeTurn);
     Taped taped = underWay.remove(message);
     if (taped == null && message.kind == Message.Kind.OUTCOME) {
       taped = replies.remove(cause);
     }
     if (taped == null) {
       local.put(turn, cause);
-      if (message.kind == Message.Kind.TELL && !programHosts.contains(turn.host())) {
+      if (message.kind == Message.Kind.TELL && !isInProgram(turn)) {
         addInput(process, message.payload, turn, nowNanos);
       }
       return;
@@ -335,8 +305,6 @@ public final class Tape {
     }
     if (taped.role != Caption.Role.FOLDED) {
       byHandled.put(turn, taped);
-    } else if (DecodedBytes.cueOf(message.payload) != null) {
-      local.put(turn, taped.cause); // replication lies between a write and its confirmation
     }
   }
 
@@ -442,7 +410,7 @@ public final class Tape {
   }
 
   private List<Shown> ofActors(Deque<Shown> all) {
-    return all.stream().filter(one -> !programHosts.contains(one.turn().host())).toList();
+    return all.stream().filter(one -> !isInProgram(one.turn())).toList();
   }
 
   /** Returns the retained lines of programs, in order. */
@@ -461,13 +429,23 @@ public final class Tape {
         .anyMatch(all -> all.size() == KEPT_MAX);
   }
 
+  /** Whether some host runs a JVM program or a Pekko node. */
+  public boolean hasPrograms() {
+    return !programHosts.isEmpty();
+  }
+
+  /** Whether a turn is on such a host. */
+  public boolean isInProgram(Turn turn) {
+    return programHosts.contains(turn.host());
+  }
+
   /**
    * The message that a turn handled; or the one that led to it on its own host, by a timer or a
-   * child. Null if none is known.
+   * child. Null if none is known, as in any program.
    */
   public @Nullable Taped behind(Turn turn) {
     Turn at = turn;
-    for (int i = 0; i < LOCAL_STEPS_MAX && at != null; i++) {
+    for (int i = 0; i < LOCAL_STEPS_MAX && at != null && !isInProgram(at); i++) {
       Taped taped = byHandled.get(at);
       if (taped != null) {
         return taped;

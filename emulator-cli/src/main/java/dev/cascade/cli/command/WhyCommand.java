@@ -86,6 +86,7 @@ public final class WhyCommand implements Callable<Integer> {
     ObjectNode json = RunJson.MAPPER.createObjectNode().put("check", check.name());
     json.put("firstViolation", seen.violation() / 1e9).put("reason", check.reason());
     steps.forEach(json.putArray("faults")::add);
+    json.put("tracesCauses", seen.tracesCauses());
     ArrayNode messages = json.putArray("messages");
     for (SpaceTime.Arrow arrow : seen.decisive()) {
       messages

@@ -19,7 +19,6 @@ public final class Timers {
   public final class Timer implements Comparable<Timer> {
     private final long dueNanos;
     private final long number = started++;
-    private final Runnable cause = ((LowLevel) env).presentCause();
     private final Runnable task;
 
     private Timer(long dueNanos, Runnable task) {
@@ -49,6 +48,7 @@ public final class Timers {
   public Timers(Env<Object> env, Executor turns, Executor each) {
     this.each = each;
     this.env = env;
+    ((LowLevel) env).markProgramHost(); // the cause of the alarm is not that of each timer
     this.alarm = env.alarm(new Step(() -> turns.execute(this::fire)));
   }
 
@@ -82,7 +82,6 @@ public final class Timers {
         && pending.first().number < before) {
       Timer first = pending.first();
       first.cancel();
-      first.cause.run();
       each.execute(first.task);
     }
     ringAt(pending.isEmpty() ? Long.MAX_VALUE : pending.first().dueNanos);

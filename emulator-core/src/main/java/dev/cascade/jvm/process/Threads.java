@@ -2,7 +2,6 @@ package dev.cascade.jvm.process;
 
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
-import dev.cascade.engine.LowLevel;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
@@ -34,14 +33,12 @@ public final class Threads {
   private final Timers timers;
   private final RandomStream latencies;
   private final Map<Long, GuestThread> living = new LinkedHashMap<>();
-  private final List<WakeUp> woken = new ArrayList<>();
+  private final List<GuestThread> woken = new ArrayList<>();
   private @Nullable GuestThread running;
   private Runnable whenOnlyDaemons = () -> {};
   private long nextId = FIRST_ID;
   private long turns;
   private int users;
-
-  private record WakeUp(GuestThread thread, Runnable cause) {}
 
   Threads(GuestJvm jvm) {
     this.jvm = jvm;
@@ -108,7 +105,7 @@ public final class Threads {
       if (running == null) {
         plan(thread, 0);
       } else {
-        woken.add(new WakeUp(thread, ((LowLevel) jvm.env()).presentCause()));
+        woken.add(thread);
       }
     }
   }
@@ -137,7 +134,8 @@ public final class Threads {
     if (!thread.isWoken) {
       turns++;
       resume(thread);
-      planWoken();
+      woken.forEach(one -> plan(one, 0));
+      woken.clear();
       if (thread.account != null) {
         thread.account.afterTurn();
       }
@@ -152,17 +150,6 @@ public final class Threads {
     }
     Deadlocks.check(thread);
     jvm.afterTurn();
-  }
-
-  /** An event loop reads several messages in a turn, and may wake a thread for each. */
-  private void planWoken() {
-    Runnable last = ((LowLevel) jvm.env()).presentCause();
-    for (WakeUp one : woken) {
-      one.cause().run();
-      plan(one.thread(), 0);
-      last.run();
-    }
-    woken.clear();
   }
 
   private void resume(GuestThread thread) {

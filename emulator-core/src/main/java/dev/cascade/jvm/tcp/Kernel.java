@@ -1,6 +1,5 @@
 package dev.cascade.jvm.tcp;
 
-import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.TcpTimers;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
@@ -201,10 +200,6 @@ public final class Kernel {
       arrived(paired.element()); // it stays meanwhile, so that answers start no further timer
       paired.remove();
     }
-  }
-
-  Runnable presentCause() {
-    return ((LowLevel) env).presentCause();
   }
 
   public Address self() {

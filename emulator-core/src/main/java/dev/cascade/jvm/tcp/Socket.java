@@ -102,7 +102,6 @@ public final class Socket {
   private @Nullable Runnable onPortFree;
   private @Nullable Runnable onProbe;
   private final ByteQueue unread = new ByteQueue();
-  private final ByteCauses causes = new ByteCauses();
   private int sendBufferBytes = BUFFER_BYTES;
   private int receiveBufferBytes = BUFFER_BYTES;
   private Supplier<Label> finLabel = () -> Label.NONE;
@@ -338,14 +337,12 @@ public final class Socket {
     long before = expected;
     if (segment.number() >= expected && unread.size() < receiveBufferBytes) {
       early.put(segment.number(), segment);
-      causes.arrived(segment.number(), kernel.presentCause());
     }
     for (Segment next = early.remove(expected); next != null; next = early.remove(expected)) {
       expected++;
       isConnected = true;
       hasGotFin = next.part() == Part.FIN;
       unread.add(next.bytes());
-      causes.queued(next.number(), readBytes + unread.size());
     }
     acknowledge();
     forgetIfDone();
@@ -381,9 +378,6 @@ public final class Socket {
     boolean wasFull = unread.size() >= receiveBufferBytes;
     byte[] bytes = unread.take(length);
     readBytes += bytes.length;
-    if (bytes.length > 0) {
-      causes.readUpTo(readBytes);
-    }
     if (wasFull && unread.size() < receiveBufferBytes) {
       acknowledge();
     }

@@ -16,8 +16,10 @@ import dev.cascade.node.Invariant;
 import dev.cascade.property.CompiledProperty;
 import dev.cascade.run.Checks;
 import dev.cascade.run.diagram.SpaceTime.Bar;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the evidence of a violation on a tape, and the chains of messages that led to it. */
+/** Finds the evidence of a violation on a tape, and the chains of its {@link Predecessors}. */
 final class Causes {
   /** Messages that are traced in each chain. */
   private static final int CHAIN_MAX = 12;
@@ -42,6 +44,7 @@ final class Causes {
 
   private final Tape tape;
   private final List<Taped> messages;
+  private final Predecessors predecessors;
   private final List<List<Taped>> chains = new ArrayList<>();
   private final List<Shown> evidence = new ArrayList<>();
   private final List<Bar> operations = new ArrayList<>();
@@ -59,7 +62,12 @@ final class Causes {
   Causes(Tape tape, long timeNanos) {
     this.tape = tape;
     this.messages = tape.messages();
+    this.predecessors = new Predecessors(tape);
     this.timeNanos = timeNanos;
+  }
+
+  Predecessors predecessors() {
+    return predecessors;
   }
 
   long timeNanos() {
@@ -170,13 +178,12 @@ final class Causes {
   }
 
   private void follow(Shown found) {
-    Taped last = tape.behind(found.turn());
-    List<Taped> own = chain(last, 0);
-    if (found.kind() == Tape.Kind.EVENT && messages.size() > FEW_MESSAGES) {
+    List<Taped> own = chainBefore(found.turn(), 0);
+    if (found.kind() == Tape.Kind.EVENT && messages.size() > FEW_MESSAGES && !tape.hasPrograms()) {
       overlap = Overlap.find(tape, found, own).orElse(null);
     }
     if (overlap == null) {
-      followWithRivals(last);
+      followBack(found.turn());
     } else {
       long began = own.get(own.size() - 1).sentNanos();
       chains.add(own);
@@ -219,7 +226,7 @@ final class Causes {
     Tape.Turn last = turns.isEmpty() ? Tape.Turn.UNKNOWN : turns.get(turns.size() - 1);
     evidence.add(
         new Shown(timeNanos, failure.actor(), failure.message(), Tape.Kind.EVENT, name, last));
-    followWithRivals(tape.behind(last));
+    followBack(last);
   }
 
   private void ofInvariant(InvariantWatch watch, List<RecordedOperation> history) {
@@ -248,14 +255,14 @@ final class Causes {
       consequences.addAll(Consequences.carrying(ids, tape));
       history.stream()
           .filter(this::beginsWithEvidence)
-          .forEach(one -> consequences.addAll(Consequences.of(one, tape)));
+          .forEach(one -> consequences.addAll(Consequences.of(one, tape, predecessors)));
     }
     if (followsOperations()) {
       isStandstill = false;
     } else if (evidence.size() == 1) {
-      followWithRivals(tape.behind(evidence.get(0).turn()));
+      followBack(evidence.get(0).turn());
     } else {
-      evidence.forEach(state -> chains.add(chain(tape.behind(state.turn()), 0)));
+      evidence.forEach(state -> chains.add(chainBefore(state.turn(), 0)));
     }
   }
 
@@ -329,27 +336,54 @@ final class Causes {
     // After a pause, several answers come in one instant: take the one that leads back furthest.
     List<Taped> chain =
         tape.turnsOf(operation.client(), endNanos(operation)).stream()
-            .map(turn -> chain(tape.behind(turn), from))
+            .map(turn -> chainBefore(turn, from))
             .filter(found -> !found.isEmpty())
             .min(Comparator.comparingLong(found -> found.get(found.size() - 1).sentNanos()))
             .orElseGet(() -> effects(operation));
     chains.add(isCulprit ? 0 : chains.size(), chain);
+    if (tape.hasPrograms()) { // the last messages before its end need not lead back to its request
+      chains.add(effects(operation));
+      chains.add(isCulprit ? 0 : chains.size(), sentDuring(operation));
+    }
   }
 
-  /** Returns the first message of each type and link that an unanswered operation has caused. */
+  /** Returns the first messages of a client until its operation's end, such as its retries. */
+  private List<Taped> sentDuring(RecordedOperation operation) {
+    RecordedOperation.Point ended = operation.ended();
+    return messages.stream()
+        .filter(one -> Predecessors.isOwn(one) && one.from().toString().equals(operation.client()))
+        .filter(one -> operation.invoked().timeNanos() <= one.sentNanos())
+        .filter(one -> ended == null || one.sentNanos() < ended.timeNanos())
+        .limit(CHAIN_MAX)
+        .toList();
+  }
+
+  /** Returns the first message of each type and link that follows the start of an operation. */
   private List<Taped> effects(RecordedOperation operation) {
     Map<List<Object>, Taped> effects = new LinkedHashMap<>();
     long from = operation.invoked().timeNanos();
     for (Taped one : messages) {
       boolean isRequest =
-          one.sentNanos() == from && one.from().toString().equals(operation.client());
+          one.from().toString().equals(operation.client())
+              && (tape.isInProgram(one.cause())
+                  ? Predecessors.isSoonAfter(one.sentNanos(), from)
+                      && one.sentNanos() <= endNanos(operation)
+                  : one.sentNanos() == from);
       if (one.sentNanos() >= from
           && effects.size() < CHAIN_MAX
-          && (isRequest || effects.containsValue(tape.behind(one.cause())))) {
+          && (isRequest || predecessors.follows(one, effects.values()))) {
         effects.putIfAbsent(List.of(one.from(), one.to(), one.type()), one);
       }
     }
     return List.copyOf(effects.values());
+  }
+
+  private void followBack(Tape.Turn turn) {
+    if (tape.isInProgram(turn)) {
+      chains.add(chainBefore(turn, 0));
+    } else {
+      followWithRivals(tape.behind(turn));
+    }
   }
 
   /**
@@ -392,11 +426,23 @@ final class Causes {
   }
 
   private List<Taped> chain(@Nullable Taped last, long sinceNanos) {
+    return chainFrom(Stream.ofNullable(last).toList(), sinceNanos);
+  }
+
+  private List<Taped> chainBefore(Tape.Turn turn, long sinceNanos) {
+    return chainFrom(predecessors.of(turn), sinceNanos);
+  }
+
+  /** Returns some messages and their predecessors, the nearest first. */
+  private List<Taped> chainFrom(List<Taped> last, long sinceNanos) {
     List<Taped> chain = new ArrayList<>();
-    Taped at = last;
-    while (at != null && at.sentNanos() >= sinceNanos && chain.size() < CHAIN_MAX) {
-      chain.add(at);
-      at = tape.behind(at.cause());
+    Deque<Taped> open = new ArrayDeque<>(last);
+    while (!open.isEmpty() && chain.size() < CHAIN_MAX) {
+      Taped next = open.remove();
+      if (next.sentNanos() >= sinceNanos && !chain.contains(next)) {
+        chain.add(next);
+        open.addAll(predecessors.of(next));
+      }
     }
     return chain;
   }

@@ -3,7 +3,6 @@ package dev.cascade.run.diagram;
 import dev.cascade.engine.Tape;
 import dev.cascade.engine.Tape.Taped;
 import dev.cascade.history.RecordedOperation;
-import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,9 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Follows an operation forwards, also beyond its answer: through a broker to a consumer, say. */
 final class Consequences {
@@ -23,31 +20,21 @@ final class Consequences {
   /** Enough for an outbox and two deliveries, each with a retry. */
   private static final int CARRIERS_MAX = 24;
 
-  /** The time within which a process reacts to a message; a guess, above a sync or a linger. */
-  private static final long REACTION_NANOS = 50_000_000;
-
   private Consequences() {}
 
   /** Returns the first messages that are no routine, in the order of their sending. */
-  static List<Taped> of(RecordedOperation operation, Tape tape) {
+  static List<Taped> of(RecordedOperation operation, Tape tape, Predecessors predecessors) {
     long fromNanos = operation.invoked().timeNanos();
     RecordedOperation.Point ended = operation.ended();
     long untilNanos = ended == null ? Long.MAX_VALUE : Math.max(ended.timeNanos(), fromNanos + 1);
     Set<Taped> all = new LinkedHashSet<>();
-    Map<Address, Long> handledNanos = new TreeMap<>();
     for (Taped one : tape.messages()) {
-      boolean isClients = one.from().toString().equals(operation.client());
-      // A turn runs all threads that are ready, but has one cause, which may be an unrelated poll.
-      Taped cause = tape.behind(one.cause());
-      boolean follows =
-          (cause == null || cause.sentNanos() < fromNanos)
-              ? isSoonAfter(one, handledNanos.get(one.from()))
-              : all.contains(cause);
-      if (one.sentNanos() >= fromNanos && (isClients ? one.sentNanos() < untilNanos : follows)) {
+      boolean isClients =
+          Stream.of(one.from(), one.to())
+              .anyMatch(end -> end.toString().equals(operation.client()));
+      if (one.sentNanos() >= fromNanos
+          && (isClients ? one.sentNanos() < untilNanos : predecessors.follows(one, all))) {
         all.add(one);
-        if (one.handled() != null) {
-          handledNanos.put(one.to(), one.handledNanos());
-        }
       }
     }
     return all.stream()
@@ -77,11 +64,5 @@ final class Consequences {
         .distinct()
         .limit(CARRIERS_MAX)
         .toList();
-  }
-
-  private static boolean isSoonAfter(Taped message, @Nullable Long nanos) {
-    return nanos != null
-        && nanos <= message.sentNanos()
-        && message.sentNanos() < nanos + REACTION_NANOS;
   }
 }

@@ -43,15 +43,35 @@ public final class MessageLines {
 
   private record Entry(String head, String text) {}
 
-  /** Returns a heading and the messages; first the last events, if no message is a cause. */
+  /** Whether the last events stand first: if no message is a cause, or came just before. */
+  static boolean listsEvents(boolean tracesCauses, List<Taped> led, List<Tape.Shown> evidence) {
+    Tape.Shown last =
+        evidence.stream().max(Comparator.comparingLong(Tape.Shown::timeNanos)).orElse(null);
+    return last != null
+        && led.stream()
+            .noneMatch(
+                one ->
+                    tracesCauses || Predecessors.isSoonAfter(last.timeNanos(), one.handledNanos()));
+  }
+
+  /** Returns a heading and the messages, after the last events if those are listed. */
   public static List<String> of(SpaceTime seen) {
+    List<Taped> led = seen.messages().stream().filter(Arrow::led).map(Arrow::first).toList();
+    List<Tape.Shown> evidence =
+        seen.shown().stream()
+            .filter(SpaceTime.Mark::isEvidence)
+            .map(SpaceTime.Mark::value)
+            .toList();
     List<String> lines =
         new ArrayList<>(
-            seen.messages().stream().anyMatch(Arrow::led) ? List.of() : lastEvents(seen));
+            listsEvents(seen.tracesCauses(), led, evidence)
+                ? lastEvents(seen, evidence)
+                : List.of());
     if (seen.rows().isEmpty()) {
       return lines;
     }
-    lines.add(lines.isEmpty() ? "Messages:" : "Other messages:");
+    String heading = lines.isEmpty() ? "Messages:" : "Other messages:";
+    lines.add(seen.tracesCauses() ? heading : "Messages (in order of time, not of cause):");
     lines.addAll(seen.rows());
     long others = seen.messageCount() - seen.decisive().stream().mapToInt(Arrow::count).sum();
     if (others > 0) {
@@ -166,11 +186,9 @@ public final class MessageLines {
   }
 
   /** The events of the process with the latest evidence; they explain what a timeout has caused. */
-  private static List<String> lastEvents(SpaceTime seen) {
+  private static List<String> lastEvents(SpaceTime seen, List<Tape.Shown> evidence) {
     String process =
-        seen.shown().stream()
-            .filter(SpaceTime.Mark::isEvidence)
-            .map(SpaceTime.Mark::value)
+        evidence.stream()
             .max(Comparator.comparingLong(Tape.Shown::timeNanos))
             .map(Tape.Shown::who)
             .orElse("");
@@ -186,8 +204,8 @@ public final class MessageLines {
     List<String> lines =
         new ArrayList<>(
             Wrapping.ofLines(
-                "Messages: none is a direct cause. Earlier events on %s:"
-                    .formatted(nameOf(seen.processes(), process))));
+                (seen.tracesCauses() ? "Messages: none is a direct cause. " : "")
+                    + "Earlier events on %s:".formatted(nameOf(seen.processes(), process))));
     events.stream()
         .skip(Math.max(0, events.size() - EVENTS_MAX))
         .forEach(

@@ -25,9 +25,14 @@ public final class MessagesSvg {
   /** The styles that a page with an inline diagram must have. */
   public static final String STYLE = resource();
 
-  /** Explains the diagram on a page. */
-  public static final String LEGEND =
-      "Time runs downwards, not to scale. Red text is the evidence. Blue arrows led to it, or to the messages that its process handled before; for a check of messages, they followed the blamed send. A cross is a dropped message. Bands are faults: orange on hosts, violet on their links. Boxes are operations; green text is a selection of states, events, gauges, timers and log lines. An arrow with a count also stands for its later repeats. Hover for full values and times.";
+  private static final String CAUSES =
+      "Blue arrows led to it, or to the messages that its process handled before.";
+
+  private static final String ORDER =
+      "Causes are not traced through programs, so bold arrows show order only. Their host received them before the evidence, the end of a box or its sending of another bold one; or they came after the start of a blamed operation, or carry its id.";
+
+  private static final String LEGEND =
+      "Time runs downwards, not to scale. Red text is the evidence. %s A cross is a dropped message. Bands are faults: orange on hosts, violet on their links. Boxes are operations; green text is a selection of states, events, gauges, timers and log lines. An arrow with a count also stands for its later repeats. Hover for full values and times.";
 
   private static final int CLOCKS = 90;
   private static final int LEFT = 160;
@@ -60,12 +65,13 @@ public final class MessagesSvg {
     this.width = Math.max(WIDTH_MIN, LEFT + column * (seen.processes().size() - 1) + RIGHT);
   }
 
-  /** Returns the {@link #LEGEND}, after what is known of an overlap if the diagram has one. */
+  /** Explains the diagram on a page, after what is known of an overlap if the diagram has one. */
   public static String legend(SpaceTime seen) {
+    String legend = LEGEND.formatted(seen.tracesCauses() ? CAUSES : ORDER);
     return seen.hasRivals()
         ? "Magenta arrows are other work that reached the same host while the blue work was under way. Whether this overlap caused the violation is not tested. "
-            + LEGEND
-        : LEGEND;
+            + legend
+        : legend;
   }
 
   /** Returns a standalone SVG document. */
@@ -196,8 +202,9 @@ public final class MessagesSvg {
     boolean came =
         message.arrivedNanos() != Tape.NEVER && message.arrivedNanos() <= seen.violation();
     boolean isLost = message.loss() != null;
+    String emphasis = seen.tracesCauses() ? " led" : " near";
     String kind =
-        (arrow.led() ? " led" : "")
+        (arrow.led() ? emphasis : "")
             + (arrow.isRival() ? " rival" : "")
             + (isLost ? " lost" : came ? "" : " flying");
     int x1 = x(arrow.from());

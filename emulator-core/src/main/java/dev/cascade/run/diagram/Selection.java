@@ -153,7 +153,8 @@ final class Selection {
         faults,
         causes.operations().stream().filter(bar -> processes.contains(bar.process())).toList(),
         gaps(left, drawn),
-        Transcript.of(tape, causes, decisive, faults));
+        Transcript.of(tape, causes, decisive, faults),
+        !tape.hasPrograms());
   }
 
   /** Returns the latest log lines from the turns of the evidence and of the listed messages. */

@@ -21,6 +21,7 @@ import java.util.Objects;
  * @param decisive the few of them that a text should list
  * @param messageCount all messages before the violation, drawn or not
  * @param rows those few as text, with the timers, states and disk uses between them
+ * @param tracesCauses false in a run with programs, where only the order of messages is known
  */
 public record SpaceTime(
     String property,
@@ -34,7 +35,8 @@ public record SpaceTime(
     List<Band> faults,
     List<Bar> operations,
     List<Gap> gaps,
-    Transcript transcript) {
+    Transcript transcript,
+    boolean tracesCauses) {
 
   /**
    * A message and its repeats.
@@ -42,7 +44,7 @@ public record SpaceTime(
    * @param count number of messages that it stands for
    * @param isUniform whether they all have the same content
    * @param lastNanos when the last of them was sent
-   * @param led whether it is a cause of the violation or of its evidence
+   * @param led whether it is in a chain to the evidence; a cause only if the diagram traces causes
    * @param isRival whether it is of other work, which overlapped with the work that led there
    */
   public record Arrow(

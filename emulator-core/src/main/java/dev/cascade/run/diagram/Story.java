@@ -82,19 +82,16 @@ final class Story {
   }
 
   private List<Shown> notesOn(Tape tape, List<String> processes) {
+    boolean areEventsApart = MessageLines.listsEvents(!tape.hasPrograms(), led, causes.evidence());
     // Where gossip is folded, each node reports each change.
     return Stream.of(
             tape.inputs(),
             tape.diskUses(),
             tape.folded().isEmpty() ? tape.shown() : causes.evidence())
         .flatMap(List::stream)
-        // Without a cause, the last events are listed apart.
         .filter(
             one ->
-                one.kind() != Tape.Kind.EVENT
-                    || !led.isEmpty()
-                    || causes.evidence().isEmpty()
-                    || causes.evidence().contains(one))
+                one.kind() != Tape.Kind.EVENT || !areEventsApart || causes.evidence().contains(one))
         .filter(
             one ->
                 one.kind() != Tape.Kind.GAUGE

@@ -12,6 +12,8 @@ import dev.cascade.run.Checks;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.diagram.MessageLines;
+import dev.cascade.run.diagram.MessagesSvg;
 import dev.cascade.run.diagram.SpaceTime;
 import dev.cascade.testkit.EmulationAssertions;
 import java.io.DataInputStream;
@@ -29,6 +31,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -192,35 +198,60 @@ class DecoderScenarioTest {
             "app-2 -> app-1 bill order-1");
   }
 
-  /** The first host is woken by one word, but answers another that came earlier. */
-  static void twoLines() throws Exception {
+  /**
+   * The first host's readers queue words for a busy worker, which answers the first of them. The
+   * second host asks, and the third sends other words meanwhile.
+   */
+  static void queue() throws Exception {
     if (Driver.number() == 1) {
-      ServerSocket listener = new ServerSocket(7000);
-      Socket asking = listener.accept();
-      var unused = new DataInputStream(listener.accept().getInputStream()).readUTF();
-      String word = new DataInputStream(asking.getInputStream()).readUTF();
-      new DataOutputStream(asking.getOutputStream()).writeUTF("got " + word);
-      Thread.sleep(Long.MAX_VALUE);
+      serveFromQueue();
     }
-    Thread.sleep(2000);
-    Socket asking = new Socket("app-1", 7000);
-    new DataOutputStream(asking.getOutputStream()).writeUTF("question");
-    new DataOutputStream(new Socket("app-1", 7000).getOutputStream()).writeUTF("neighbour");
-    throw new AssertionError(new DataInputStream(asking.getInputStream()).readUTF());
+    Thread.sleep(2000L * Driver.number());
+    Socket socket = new Socket("app-1", 7000);
+    for (int i = 0; i < (Driver.number() == 2 ? 1 : 5); i++) {
+      new DataOutputStream(socket.getOutputStream())
+          .writeUTF(Driver.number() == 2 ? "question" : "neighbour " + i);
+      Thread.sleep(100);
+    }
+    throw new AssertionError(new DataInputStream(socket.getInputStream()).readUTF());
+  }
+
+  private static void serveFromQueue() throws Exception {
+    record Job(Socket socket, String word) {}
+    BlockingQueue<Job> jobs = new LinkedBlockingQueue<>();
+    ServerSocket listener = new ServerSocket(7000);
+    for (int i = 0; i < 2; i++) {
+      Socket socket = listener.accept();
+      Callable<Void> reader =
+          () -> {
+            while (true) {
+              jobs.put(new Job(socket, new DataInputStream(socket.getInputStream()).readUTF()));
+            }
+          };
+      new Thread(new FutureTask<>(reader)).start();
+    }
+    Job first = jobs.take();
+    for (int i = 0; i < 5; i++) {
+      var unused = jobs.take();
+    }
+    new DataOutputStream(first.socket().getOutputStream()).writeUTF("got " + first.word());
+    Thread.sleep(Long.MAX_VALUE);
   }
 
   @Test
-  void answerIsTracedToTheMessageThatWasRead() {
+  void queuedRequestIsListedAndNoMessageIsCalledACause() { // issue 85
     RunResult run =
-        Programs.emulation(
-                Programs.of(2, DecoderScenarioTest.class, "twoLines").decoding(Words.class))
+        Programs.emulation(Programs.of(3, DecoderScenarioTest.class, "queue").decoding(Words.class))
             .run();
+    SpaceTime diagram = SpaceTime.of(run, Checks.ASSERTIONS);
 
-    assertThat(SpaceTime.of(run, Checks.ASSERTIONS).messages())
+    assertThat(diagram.decisive())
         .filteredOn(SpaceTime.Arrow::led)
         .map(arrow -> arrow.first().content())
-        .contains("question", "got question")
-        .doesNotContain("neighbour");
+        .containsExactly("question", "neighbour 4", "got question");
+    assertThat(MessageLines.of(diagram)).startsWith("Messages (in order of time, not of cause):");
+    assertThat(MessagesSvg.inline(diagram)).contains("arrow near").doesNotContain("arrow led");
+    assertThat(MessagesSvg.legend(diagram)).contains("order only").doesNotContain("led to");
   }
 
   private static JvmProgram program() {

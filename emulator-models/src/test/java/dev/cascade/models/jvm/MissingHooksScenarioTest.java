@@ -8,9 +8,9 @@ import dev.cascade.jvm.hook.Internals;
 import dev.cascade.run.Checks;
 import dev.cascade.run.RunResult;
 import java.lang.instrument.ClassFileTransformer;
+import java.net.HttpCookie;
 import java.security.ProtectionDomain;
 import java.util.List;
-import java.net.HttpCookie;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -80,8 +80,7 @@ class MissingHooksScenarioTest {
     assertThat(outcomes)
         .satisfiesExactly(
             falseFind ->
-                assertThat(falseFind)
-                    .contains("(java.net.HttpCookie) without Cascade's hooks"),
+                assertThat(falseFind).contains("(java.net.HttpCookie) without Cascade's hooks"),
             next -> assertThat(next).startsWith("PASS"),
             pass -> assertThat(pass).contains("(java.util.Timer) without Cascade's hooks"),
             next -> assertThat(next).startsWith("PASS"));

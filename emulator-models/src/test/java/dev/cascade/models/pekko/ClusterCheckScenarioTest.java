@@ -133,9 +133,7 @@ class ClusterCheckScenarioTest {
         .noneMatch(label -> label.matches("(Heartbeat|Gossip).*"));
     assertThat(String.join("\n", MessageLines.of(diagram)))
         .containsSubsequence(
-            "Messages: none is a direct cause",
-            "unreachable member=node-1",
-            "node-1 status=Removed");
+            "Earlier events on node-", "unreachable member=node-1", "node-1 status=Removed");
     assertThat(MessagesSvg.inline(diagram))
         .containsPattern("\\d+ Heartbeat")
         .doesNotContain("Segment", " Ack", "Handshake");
