@@ -56,6 +56,7 @@ public final class Tape {
     private final Caption.Role role;
     private final long sentNanos;
     private final Turn cause;
+    private final long order;
     private long arrivedNanos = NEVER;
     private long handledNanos = NEVER;
     private @Nullable Turn handled;
@@ -63,7 +64,13 @@ public final class Tape {
     private boolean isDuplicate;
 
     private Taped(
-        Message message, Address from, @Nullable Caption caption, long nowNanos, Turn cause) {
+        Message message,
+        Address from,
+        @Nullable Caption caption,
+        long nowNanos,
+        Turn cause,
+        long order) {
+      this.order = order;
       this.from = from;
       this.to = message.to();
       this.type = caption != null ? caption.type() : MessageType.nameOf(message.payload);
@@ -123,6 +130,11 @@ public final class Tape {
       return handledNanos;
     }
 
+    /** Its place among all that the tape has recorded. */
+    public long order() {
+      return order;
+    }
+
     /** The turn that sent it. */
     public Turn cause() {
       return cause;
@@ -153,8 +165,10 @@ public final class Tape {
    * @param who the process, or the host for a gauge
    * @param what an event with its fields, a state, or a gauge with its value
    * @param name name of the event, the state's type or the gauge
+   * @param order its place among all that the tape has recorded
    */
-  public record Shown(long timeNanos, String who, String what, Kind kind, String name, Turn turn) {}
+  public record Shown(
+      long timeNanos, String who, String what, Kind kind, String name, Turn turn, long order) {}
 
   private record Activity(String process, long timeNanos) {}
 
@@ -177,6 +191,7 @@ public final class Tape {
   private final TapedBytes bytes = new TapedBytes();
   private long endNanos = Long.MAX_VALUE;
   private long sent;
+  private long recorded;
 
   /** Creates a tape that no engine writes. */
   public Tape() {
@@ -251,7 +266,7 @@ public final class Tape {
     }
     sent++;
     Turn cause = new Turn(message.causeHost, message.causeTurn);
-    Taped taped = new Taped(message, message.from, caption, nowNanos, cause);
+    Taped taped = new Taped(message, message.from, caption, nowNanos, cause, recorded++);
     Taped original =
         caption == null || caption.identity() == null
             ? null
@@ -259,7 +274,9 @@ public final class Tape {
     if (original == null) {
       keep(taped.role == Caption.Role.FOLDED ? folded : messages, taped);
     } else {
-      keep(folded, new Taped(message, message.from, Caption.folded("resent"), nowNanos, cause));
+      keep(
+          folded,
+          new Taped(message, message.from, Caption.folded("resent"), nowNanos, cause, taped.order));
     }
     underWay.put(message, original == null ? taped : original);
   }
@@ -317,14 +334,14 @@ public final class Tape {
     if (input != null) {
       String name = TimerNames.of(input);
       String what = (kind == Kind.TIMER ? "timer " : "local ") + stableText(input);
-      keep(inputs, new Shown(nowNanos, process, what, kind, name, turn));
+      keep(inputs, new Shown(nowNanos, process, what, kind, name, turn, recorded++));
     }
   }
 
   void noted(long nowNanos, String process, Kind kind, String line, Turn turn) {
     keep(
         kind == Kind.LOG ? log : diskUses,
-        new Shown(nowNanos, process, text(line), kind, "", turn));
+        new Shown(nowNanos, process, text(line), kind, "", turn, recorded++));
   }
 
   void copied(Message original, Message copy, long nowNanos) {
@@ -350,11 +367,18 @@ public final class Tape {
     keep(
         shown,
         new Shown(
-            event.timeNanos(), event.process(), what.toString(), Kind.EVENT, event.name(), turn));
+            event.timeNanos(),
+            event.process(),
+            what.toString(),
+            Kind.EVENT,
+            event.name(),
+            turn,
+            recorded++));
   }
 
   void showed(long nowNanos, String host, String gauge, String value, Turn turn) {
-    keep(shown, new Shown(nowNanos, host, gauge + "=" + value, Kind.GAUGE, gauge, turn));
+    keep(
+        shown, new Shown(nowNanos, host, gauge + "=" + value, Kind.GAUGE, gauge, turn, recorded++));
   }
 
   void published(PublishedState state, Turn turn) {
@@ -369,7 +393,8 @@ public final class Tape {
             text(state.value()),
             Kind.STATE,
             MessageType.nameOf(state.value()),
-            turn));
+            turn,
+            recorded++));
   }
 
   // ---- reading

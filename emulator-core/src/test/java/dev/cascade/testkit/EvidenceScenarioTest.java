@@ -146,6 +146,41 @@ class EvidenceScenarioTest {
         .allMatch(line -> line.length() <= 80);
   }
 
+  /** Confirms a parcel between its write and its sync. */
+  static final class HastyShelf extends ProtocolProcess {
+    @Override
+    protected void onStart() {
+      after(ofMillis(100), new Ship("parcel-1"));
+    }
+
+    @Override
+    protected void onMessage(Object message) {
+      disk().write("stock", "parcel-1");
+      env().send(Address.of("shelf-1", "shelf"), (Ship) message);
+      disk().sync();
+      disk().write("done", "parcel-1");
+    }
+  }
+
+  @Test
+  void listsTheRowsOfATurnInTheOrderOfItsCode() throws IOException {
+    var scenario =
+        Scenario.named("hasty")
+            .duration(Duration.ofSeconds(1))
+            .entry(Processes.of("hasty", 1, HastyShelf::new))
+            .entry(Processes.of("shelf", 1, Shelf::new));
+    FaultSearchAssert search =
+        assertThat(Emulation.of(scenario))
+            .under(pauses())
+            .always("empty", world -> world.current(Stock.class).isEmpty());
+
+    String message = assertThrows(AssertionError.class, () -> search.holdsWith(1)).getMessage();
+
+    assertThat(message).containsSubsequence("writes stock", "hasty-1 -> shelf-1", "calls sync");
+    assertThat(page(message))
+        .containsSubsequence("Unfold", "writes stock", "handled at", "calls sync");
+  }
+
   private static String page(String message) throws IOException {
     return Files.readString(Path.of(URI.create(message.substring(message.indexOf("file:")))));
   }

@@ -225,7 +225,7 @@ final class Causes {
 
     Tape.Turn last = turns.isEmpty() ? Tape.Turn.UNKNOWN : turns.get(turns.size() - 1);
     evidence.add(
-        new Shown(timeNanos, failure.actor(), failure.message(), Tape.Kind.EVENT, name, last));
+        new Shown(timeNanos, failure.actor(), failure.message(), Tape.Kind.EVENT, name, last, Long.MAX_VALUE));
     followBack(last);
   }
 
@@ -286,7 +286,15 @@ final class Causes {
                     && one.who().equals(who)
                     && one.what().equals(what))
         .min(Comparator.comparing(evidence::contains)) // equal states may come in one instant
-        .orElse(new Shown(state.timeNanos(), who, what, Tape.Kind.STATE, "", Tape.Turn.UNKNOWN));
+        .orElse(
+            new Shown(
+                state.timeNanos(),
+                who,
+                what,
+                Tape.Kind.STATE,
+                "",
+                Tape.Turn.UNKNOWN,
+                Long.MAX_VALUE));
   }
 
   /** Starts from each client's first operation after its last success. */

@@ -59,21 +59,22 @@ final class Fact {
     }
   }
 
-  /** Returns linked facts, in the order of their turns. */
+  /** Returns linked facts, in the order in which they happened. */
   static List<Fact> of(Tape tape, List<Taped> messages, List<Shown> notes) {
     List<Fact> all = new ArrayList<>();
-    Story.grouped(
-            notes.stream(),
-            one ->
-                one.kind() == Tape.Kind.DISK
-                    ? List.of(one.who(), one.timeNanos(), one.turn())
-                    : new Object())
-        .forEach(group -> all.add(new Fact(List.of(), group)));
+    int from = 0;
+    for (int to = 1; to <= notes.size(); to++) {
+      if (to == notes.size() || !shareRow(notes.get(to - 1), notes.get(to))) {
+        all.add(new Fact(List.of(), notes.subList(from, to)));
+        from = to;
+      }
+    }
     Story.grouped(messages.stream(), Fact::broadcastOf)
         .forEach(group -> all.add(new Fact(group, List.of())));
     all.sort(
         Comparator.comparingLong((Fact one) -> one.timeNanos)
-            .thenComparingLong(one -> one.turn.number()));
+            .thenComparingLong(one -> one.turn.number())
+            .thenComparingLong(Fact::order));
     Map<Tape.Turn, Fact> inputs = new LinkedHashMap<>();
     Map<Taped, Fact> sent = new LinkedHashMap<>();
     Map<List<Object>, Fact> latest = new LinkedHashMap<>();
@@ -94,6 +95,20 @@ final class Fact {
       }
     }
     return all;
+  }
+
+  /** Uses of a disk share a row unless their turn did something else between them. */
+  private static boolean shareRow(Shown one, Shown next) {
+    return one.kind() == Tape.Kind.DISK
+        && next.kind() == Tape.Kind.DISK
+        && next.order() == one.order() + 1
+        && next.timeNanos() == one.timeNanos()
+        && next.turn().equals(one.turn())
+        && next.who().equals(one.who());
+  }
+
+  private long order() {
+    return notes.isEmpty() ? messages.get(0).order() : notes.get(0).order();
   }
 
   /** Returns the key of the equal messages of one turn. */

@@ -22,7 +22,7 @@ public final class Transcript {
 
   /** A row; its style is a class of the page. */
   private record Row(
-      long timeNanos, long turn, String who, String text, String noun, String style) {}
+      long timeNanos, long order, String who, String text, String noun, String style) {}
 
   private record Part(String summary, List<Row> rows) {}
 
@@ -46,14 +46,14 @@ public final class Transcript {
                 rows.add(
                     new Row(
                         one.timeNanos(),
-                        one.turn().number(),
+                        one.order(),
                         one.who(),
                         one.what(),
                         noun(one.kind()),
                         causes.evidence().contains(one) ? "guilty" : "")));
     tape.messages().forEach(one -> rows.add(row(one, listed.contains(one))));
     rows.removeIf(row -> row.timeNanos() > causes.timeNanos());
-    rows.sort(Comparator.comparingLong(Row::timeNanos).thenComparingLong(Row::turn));
+    rows.sort(Comparator.comparingLong(Row::timeNanos).thenComparingLong(Row::order));
     List<List<Row>> spans = new ArrayList<>();
     int from = 0;
     for (int to = 1; to <= rows.size(); to++) {
@@ -84,7 +84,7 @@ public final class Transcript {
                 : "handled at " + Labels.seconds(one.handledNanos());
     return new Row(
         one.sentNanos(),
-        one.cause().number(),
+        one.order(),
         one.from() + " → " + one.to(),
         one.content() + (one.isDuplicate() ? ", a duplicate, " : ", ") + fate,
         "message",
