@@ -240,7 +240,9 @@ public final class Inspection {
 
   void started(Address process) {
     if (isStrict) {
-      beginTurn(process.host(), 0, null);
+      if (readsTurns()) {
+        patterns.started(shard.nowNanos(), process, shard.causeTurn());
+      }
       activity.started(process);
       voidStates.started(shard.nowNanos(), process);
     }
@@ -284,20 +286,23 @@ public final class Inspection {
   }
 
   /** An actor is about to handle a message. */
-  void handling(HostRuntime host, ProcessQueue process, MessageType type, Message message) {
+  void handling(HostRuntime host, ProcessQueue process, MessageType messageType, Message message) {
     if (isStrict) {
       Supervisors.letErrorsPass(process);
-      beginTurn(host.name(), type.hash(), MessageType.unwrap(message.payload));
+      if (readsTurns()) {
+        // A message from a process's earlier life is of another type.
+        long type =
+            messageType.hash() + (patterns.hasRestarted(message.from, message.causeTurn) ? 1 : 0);
+        patterns.handling(shard.nowNanos(), host.name(), type, MessageType.unwrap(message.payload));
+      } else {
+        patterns.ignoreTurn();
+      }
     }
   }
 
   /** The turns of a whole program are slices of its threads, and tell nothing of its code. */
-  private void beginTurn(String host, long type, @Nullable Object message) {
-    if (programs.isEmpty()) {
-      patterns.handling(shard.nowNanos(), host, type, message);
-    } else {
-      patterns.ignoreTurn();
-    }
+  private boolean readsTurns() {
+    return programs.isEmpty();
   }
 
   void ended(ProcessQueue process) {

@@ -1,5 +1,6 @@
 package dev.cascade.engine.check;
 
+import dev.cascade.node.Address;
 import dev.cascade.random.Hash64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,10 @@ public final class Patterns {
    */
   private static final int WORDS_MAX = 16;
 
+  /** The first processes whose starts are kept. */
+  private static final int PROCESSES_MAX = 1_000;
+
+  private final Map<Address, Long> starts = new LinkedHashMap<>();
   private final HostComparison comparison = new HostComparison();
   private final Map<Long, Sighting> sightings = new LinkedHashMap<>();
   private final TurnShapes turns = new TurnShapes(this::add);
@@ -48,7 +53,7 @@ public final class Patterns {
   /**
    * A process begins a turn.
    *
-   * @param type the hash of its message's type; 0 with a null message for its start
+   * @param type the hash of its message's type
    */
   public void handling(long nowNanos, String host, long type, @Nullable Object message) {
     if (nowNanos < untilNanos) {
@@ -56,6 +61,19 @@ public final class Patterns {
     } else {
       turns.end();
     }
+  }
+
+  /** A process starts, in this turn of its host. */
+  public void started(long nowNanos, Address process, long turn) {
+    if (nowNanos < untilNanos && (starts.size() < PROCESSES_MAX || starts.containsKey(process))) {
+      starts.put(process, turn);
+    }
+    handling(nowNanos, process.host(), 0, null);
+  }
+
+  /** Whether a message's sender has started again since a turn of its host. */
+  public boolean hasRestarted(@Nullable Address sender, long turn) {
+    return sender != null && starts.getOrDefault(sender, 0L) > turn;
   }
 
   /** A turn begins whose shape does not count. */

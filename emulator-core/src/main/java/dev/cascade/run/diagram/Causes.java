@@ -225,7 +225,14 @@ final class Causes {
 
     Tape.Turn last = turns.isEmpty() ? Tape.Turn.UNKNOWN : turns.get(turns.size() - 1);
     evidence.add(
-        new Shown(timeNanos, failure.actor(), failure.message(), Tape.Kind.EVENT, name, last, Long.MAX_VALUE));
+        new Shown(
+            timeNanos,
+            failure.actor(),
+            failure.message(),
+            Tape.Kind.EVENT,
+            name,
+            last,
+            Long.MAX_VALUE));
     followBack(last);
   }
 

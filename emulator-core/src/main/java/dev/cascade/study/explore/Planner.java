@@ -105,7 +105,7 @@ final class Planner {
     long seed = nextSeed;
     for (int i = 0; i < Math.min(size, Math.min(most, GENERATION_MAX)); i++) {
       long number = runs + i;
-      RandomStream random = RandomStream.of(Hash64.combine(seed, number));
+      RandomStream random = RandomStream.of(Hash64.combine(Hash64.mix(seed), number));
       // A third stays plain, so no bug takes more than three times its plain runs.
       if (untilNanos == 0 || number < PLAIN_RUNS || number % 3 == 0) {
         plans.add(new Plan(seed++, List.of()));

@@ -55,7 +55,7 @@ class BranchingScenarioTest {
   void plansDependNeitherOnThreadsNorOnTheLimit() {
     List<Plan> alone = plans(Runner.inCallingThread(), 70);
 
-    assertThat(alone).anyMatch(plan -> !plan.branches().isEmpty());
+    assertThat(alone).doesNotHaveDuplicates().anyMatch(plan -> !plan.branches().isEmpty());
     assertThat(plans(Runner.on(RunPool.here(3)), 90)).startsWith(alone.toArray(Plan[]::new));
   }
 
