@@ -5,9 +5,14 @@ import static dev.cascade.jvm.disk.fs.Volume.BLOCK_BYTES;
 import dev.cascade.engine.host.FileTable.LostWrites;
 import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -48,7 +53,17 @@ final class RegularFile extends Inode {
 
   private final Volume volume;
   private final Blocks stored = new Blocks();
-  private List<Piece> unsynced = new ArrayList<>();
+
+  /**
+   * The unsynced pieces that precede a committed entry of the journal, the farthest first. So each
+   * entry of a commit visits only the pieces that it changes.
+   */
+  private final Queue<Piece> older =
+      new PriorityQueue<>(1, Comparator.comparingLong(Piece::end).reversed());
+
+  /** The other unsynced pieces, in their order. */
+  private Deque<Piece> newer = new ArrayDeque<>(1);
+
   private long lastResize;
   private long firstLostResize = Long.MAX_VALUE;
   private boolean wasEmptied;
@@ -114,7 +129,7 @@ final class RegularFile extends Inode {
           new Piece(
               lastChange, at + done, Arrays.equals(bytes, Blocks.ZEROS) ? Blocks.ZEROS : bytes);
       cached.write(piece.at, bytes, stored);
-      keep(piece);
+      keep(piece, newer);
       done += part;
     }
     modified(volume.wallNanos);
@@ -157,14 +172,43 @@ final class RegularFile extends Inode {
 
   private void storeSize(long change, long size) {
     stored.resize(size, cached);
-    sift(
-        piece -> {
-          if (piece.number > change || piece.end() <= size) {
-            keep(piece);
-          } else if (piece.at < size) {
-            keep(piece.part(piece.at, size));
-          }
-        });
+    splitAt(change);
+    while (!older.isEmpty() && older.element().end() > size) {
+      Piece piece = older.remove();
+      volume.unsyncedBytes -= piece.memoryBytes();
+      if (piece.at < size) {
+        keep(piece.part(piece.at, size), older);
+      }
+    }
+    reportIfClean();
+  }
+
+  private void storeBefore(long change) {
+    splitAt(change);
+    for (Piece piece : olderInOrder()) {
+      volume.unsyncedBytes -= piece.memoryBytes();
+      stored.write(piece.at, piece.data, cached);
+    }
+    older.clear();
+    reportIfClean();
+  }
+
+  private void splitAt(long change) {
+    while (!newer.isEmpty() && newer.getFirst().number < change) {
+      older.add(newer.removeFirst());
+    }
+  }
+
+  private List<Piece> olderInOrder() {
+    return older.stream()
+        .sorted(Comparator.comparingLong(Piece::number).thenComparingLong(Piece::at))
+        .toList();
+  }
+
+  private List<Piece> unsynced() {
+    List<Piece> all = new ArrayList<>(olderInOrder());
+    all.addAll(newer);
+    return all;
   }
 
   /** ext4's auto_da_alloc for a file that was replaced by truncating it. */
@@ -180,7 +224,7 @@ final class RegularFile extends Inode {
   void storeWithJournal() {
     collect(0, size());
     long change = volume.nextNumber();
-    volume.log(null, () -> store(piece -> piece.number < change), () -> {});
+    volume.log(null, () -> storeBefore(change), () -> {});
   }
 
   /** Acts as fdatasync on a range, which commits the journal only for new blocks or sizes. */
@@ -191,7 +235,7 @@ final class RegularFile extends Inode {
                 && piece.block() >= from / BLOCK_BYTES
                 && piece.block() < Blocks.covering(to);
     if (!volume.journal.isCommitted(lastResize)
-        || unsynced.stream().anyMatch(isCovered.and(piece -> !isInPlace(piece)))) {
+        || unsynced().stream().anyMatch(isCovered.and(piece -> !isInPlace(piece)))) {
       volume.journal.commit(lastNumber);
     }
     store(isCovered);
@@ -207,26 +251,31 @@ final class RegularFile extends Inode {
           if (isCovered.test(piece)) {
             stored.write(piece.at, piece.data, cached);
           } else {
-            keep(piece);
+            keep(piece, newer);
           }
         });
   }
 
   /** Takes out each unsynced piece; the action may {@link #keep} it. */
   private void sift(Consumer<Piece> action) {
-    List<Piece> all = unsynced;
-    unsynced = new ArrayList<>();
+    List<Piece> all = unsynced();
+    older.clear();
+    newer = new ArrayDeque<>(1);
     for (Piece piece : all) {
       volume.unsyncedBytes -= piece.memoryBytes();
       action.accept(piece);
     }
-    if (unsynced.isEmpty() && firstLostResize == Long.MAX_VALUE) {
+    reportIfClean();
+  }
+
+  private void reportIfClean() {
+    if (older.isEmpty() && newer.isEmpty() && firstLostResize == Long.MAX_VALUE) {
       volume.cleaned(this);
     }
   }
 
-  private void keep(Piece piece) {
-    unsynced.add(piece);
+  private void keep(Piece piece, Queue<Piece> pieces) {
+    pieces.add(piece);
     volume.unsyncedBytes += piece.memoryBytes();
   }
 
@@ -238,6 +287,7 @@ final class RegularFile extends Inode {
    * @param firstLost the journal's first lost change; no block or size is added after it
    */
   LostWrites crash(RandomStream random, long firstLost) {
+    List<Piece> unsynced = unsynced();
     int reached = random.nextBoolean() ? 0 : random.nextInt(unsynced.size() + 1);
     long unorderedBytes = random.nextBoolean() ? 0 : stored.size();
     long salt = random.nextLong();

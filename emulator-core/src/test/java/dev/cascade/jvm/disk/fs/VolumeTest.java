@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -116,6 +117,24 @@ class VolumeTest {
     assertThat(machine.volume.refusal() != null).isEqualTo(isRefused);
   }
 
+  /** Issue 86: each cut visited all unsynced writes, so that the commit seemed to be stuck. */
+  @Test
+  void commitsAFullJournalOfCuts() {
+    Machine machine = new Machine();
+    OpenFile file = machine.open("a");
+    for (int round = 0; round <= 20_000; round++) {
+      file.write(0, new byte[] {(byte) round});
+      file.write(1, new byte[] {1, 2});
+      file.resize(2);
+      machine.volume.advance(0, 0);
+    }
+    machine.run(new String[] {"fsync", "a"});
+    machine.volume.crash(RandomStream.of(1), 0);
+
+    assertThat(machine.open("a").read(0, 3)).containsExactly((byte) 20_000, (byte) 1);
+    assertThat(machine.volume.unsyncedBytes).isZero();
+  }
+
   /** Each script begins with the safe file a=oo. */
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -138,6 +157,8 @@ class VolumeTest {
       a rewritten file may be empty | resize a 0; write a 0 x; close a | (a=oo) (a=) (a=x)
       until the next commit | resize a 0; write a 0 x; close a; wait 5 | (a=x)
       cut data stays away | write a 1 x; resize a 1; resize a 2; fsync a | (a=o_)
+      a cut keeps the order of writes | write a 0 x; write a 0 yyy; resize a 2; fsync a | (a=yy)
+      and spares later ones | write a 0 xxx; resize a 1; write a 2 y; fsync a | (a=x_y)
       names are young for 5 s | delete a; wait 4 | (a=oo) ()
       and then safe | delete a; wait 5 | ()
       data is young for 30 s | write a 2 x; wait 29 | (a=oo) (a=oox)
