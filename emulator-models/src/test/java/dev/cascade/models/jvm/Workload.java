@@ -39,6 +39,8 @@ enum Workload {
   static final String VALUE_PER_VERSION = "a version has one value";
   static final String ONLY_LIVING = "only the living are listed";
 
+  private static final Duration FAULTS_END = Duration.ofSeconds(42);
+
   private static final String JGROUPS_LOGGING =
       """
       handlers=java.util.logging.ConsoleHandler
@@ -91,8 +93,9 @@ enum Workload {
 
   /** Fetches the release and compiles the drivers, unless that is done. */
   Scenario scenario(String release, Classes classes) throws Exception {
+    Duration duration = FAULTS_END.plus(recovery().multipliedBy(4).dividedBy(3));
     ScenarioBuilder builder =
-        Scenario.named("workload").warmup(Duration.ofSeconds(10)).duration(Duration.ofSeconds(70));
+        Scenario.named("workload").warmup(Duration.ofSeconds(10)).duration(duration);
     for (JvmProgram program : programs(release)) {
       builder = builder.entry(program.classes(classes).entry());
     }
@@ -130,10 +133,7 @@ enum Workload {
 
   FaultSearchAssert search(Scenario scenario, Runner runner) {
     FaultSearchAssert search =
-        assertThat(Emulation.of(scenario))
-            .on(runner)
-            .under(faults())
-            .progressWithin(Duration.ofSeconds(21));
+        assertThat(Emulation.of(scenario)).on(runner).under(faults()).progressWithin(recovery());
     return switch (this) {
       case QUEUE -> search;
       case LATCH -> electing(search);
@@ -147,6 +147,14 @@ enum Workload {
               .eventually(
                   "the living are listed", world -> listed(world).containsAll(living(world)));
     };
+  }
+
+  /**
+   * TCP and ZooKeeper's election double their waits from 0.2 s, to 25.6 s within the 32 s of
+   * faults. The catch-up and the client's next attempt follow.
+   */
+  private Duration recovery() {
+    return Duration.ofSeconds(this == REGISTER ? 36 : 21);
   }
 
   private FaultKind[] faults() {
