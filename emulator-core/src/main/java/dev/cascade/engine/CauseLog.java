@@ -66,7 +66,9 @@ public final class CauseLog {
     ANSWERED,
     TIMED_OUT,
     REFUSED,
-    RESET
+    RESET,
+    /** Any work of a whole program, which mixes that of many messages; it has no known cause. */
+    PROGRAM
   }
 
   /**
@@ -222,7 +224,12 @@ public final class CauseLog {
     Kind kind;
     long nanos = 0;
     Ended outcome = message.kind == Message.Kind.OUTCOME ? ended.remove(message) : null;
-    if (outcome != null) {
+    boolean isOfProgram = shard.programHosts.contains(host.key());
+    if (isOfProgram) {
+      kind = new Kind(What.PROGRAM, role(process), "", "", null);
+      cause = NONE;
+      outcome = null;
+    } else if (outcome != null) {
       kind = outcome.kind();
       cause = outcome.cause();
       nanos = outcome.nanos();
@@ -242,7 +249,7 @@ public final class CauseLog {
     if (outcome != null && outcome.behind() != NONE && outcome.behind() != cause) {
       behind.put(number, outcome.behind());
     }
-    ProcessQueue busy = process.waitedBehind();
+    ProcessQueue busy = isOfProgram ? null : process.waitedBehind();
     if (busy != null && latest.containsKey(busy)) {
       behind.putIfAbsent(received(number), latest.get(busy));
     }

@@ -14,7 +14,6 @@ import dev.cascade.schedule.ScheduleCounts;
 import dev.cascade.time.Event;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -32,7 +31,6 @@ class ExploringShard extends Shard {
   private final Map<Long, Long> orders = new TreeMap<>(); // message order hash, by host key
   private final Schedule.Scope scope;
   private final @Nullable Delays delays;
-  private final Set<Long> programHosts = new TreeSet<>(); // hosts boot before a tape starts
   private @Nullable Tape tape;
   private long sent;
   private long choices;
@@ -66,11 +64,6 @@ class ExploringShard extends Shard {
 
   private Tape.Turn tapedTurn() {
     return new Tape.Turn(causeHost(), causeTurn());
-  }
-
-  @Override
-  final void markProgramHost(long host) {
-    programHosts.add(host);
   }
 
   private void noteSent(Event event) {

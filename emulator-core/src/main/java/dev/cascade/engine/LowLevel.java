@@ -14,7 +14,9 @@ public interface LowLevel {
   /** Adds a line to the run's log of programs. That changes no run. */
   void print(String line);
 
-  /** Tells diagrams that this host's turns mix the work of many messages. That changes no run. */
+  /**
+   * Tells explanations that this host's turns mix the work of many messages. That changes no run.
+   */
   void markProgramHost();
 
   /** Sets a check of the real JVM, whose words refuse the run at its end. The first one stays. */

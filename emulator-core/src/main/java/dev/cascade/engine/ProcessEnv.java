@@ -738,7 +738,7 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
 
   @Override
   public void markProgramHost() {
-    shard.markProgramHost(self.hostKey());
+    shard.programHosts.add(self.hostKey());
   }
 
   @Override

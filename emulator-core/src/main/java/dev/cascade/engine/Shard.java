@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -66,6 +68,10 @@ public class Shard {
   private boolean isInTask; // of an execution context
   private long causeHost;
   private long causeTurn;
+
+  /** See {@link LowLevel#markProgramHost}. */
+  final Set<Long> programHosts = new TreeSet<>();
+
   private @Nullable Bill bill;
   private long eventTie; // current event's key, copied because a timer is rekeyed as it fires
   private long eventOrigin;
@@ -322,9 +328,6 @@ public class Shard {
 
   /** A process has printed a line or used its disk in the current turn. */
   void noted(ProcessQueue process, Tape.Kind kind, Supplier<String> text) {}
-
-  /** See {@link LowLevel#markProgramHost}. */
-  void markProgramHost(long host) {}
 
   /** A message was dropped before it left its host. */
   void lostAtSender(Message message, String reason) {}

@@ -2,19 +2,25 @@ package dev.cascade.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.engine.CauseLog.What;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
+import dev.cascade.node.EventInfo;
+import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WireMessage;
+import dev.cascade.property.PropertySpec;
 import dev.cascade.run.Checks;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.diagram.SpaceTime;
+import dev.cascade.run.why.Why;
 import dev.cascade.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,6 +44,36 @@ class SharedAlarmScenarioTest {
           }
           return Behaviors.same();
         });
+  }
+
+  private static Behavior<Object> client(Env<Object> env) {
+    env.send(Address.of("server-1", "server"), new Job(30, true));
+    return Behaviors.receiveMessage(
+        answer -> {
+          env.event("answered");
+          return Behaviors.same();
+        });
+  }
+
+  @Test
+  void chainOfAPropertyBeginsInTheProgram() {
+    var scenario =
+        Scenario.named("jobs")
+            .duration(Duration.ofSeconds(2))
+            .entry(Processes.process("server", 1, SharedAlarmScenarioTest::server))
+            .entry(
+                Processes.process(
+                    "client",
+                    1,
+                    ProcessSpec.of(SharedAlarmScenarioTest::client),
+                    List.of(new EventInfo("answered", List.of(), "An answer came."))))
+            .property(PropertySpec.never("silent", "event('answered')"));
+
+    Why why = Why.of(Emulation.of(scenario).scenario(), "silent", Duration.ofSeconds(1));
+
+    assertThat(why.steps())
+        .map(step -> step.kind().what())
+        .containsExactly(What.PROGRAM, What.SENT);
   }
 
   @ParameterizedTest

@@ -26,6 +26,7 @@ public final class WhyWords {
               : kind.at() + ": " + kind.subject();
       case START -> "timers of " + kind.at();
       case LOCAL -> "local work at " + kind.at();
+      case PROGRAM -> "work of the program at " + kind.at();
       case LAUNCHED -> "new host of " + kind.at();
       case RECORDED -> "event " + kind.subject() + " at " + kind.at();
       case SENT -> "message from " + kind.other() + " to " + kind.at() + about;
@@ -57,7 +58,7 @@ public final class WhyWords {
     if (step.kind().what() == What.STEP && first != null) {
       return "at " + time(first);
     }
-    if (step.kind().what() != What.START) {
+    if (step.kind().what() != What.START && step.kind().what() != What.PROGRAM) {
       parts.add("×" + step.count());
       Double before = step.perSecondBefore();
       parts.add((before == null ? "" : rate(before) + " → ") + rate(step.perSecond()));
@@ -122,6 +123,9 @@ public final class WhyWords {
         why.deeds().stream().map(Why.Deed::number).filter(number -> number > 0).toList();
     if (byMessages) {
       return "Messages lead back to a step of the method.";
+    }
+    if (why.steps().stream().anyMatch(step -> step.kind().what() == What.PROGRAM)) {
+      return "The chain begins in a program, where causes cannot be followed.";
     }
     List<String> proved =
         why.deeds().stream().map(Why.Deed::name).filter(provedCauses::contains).distinct().toList();
