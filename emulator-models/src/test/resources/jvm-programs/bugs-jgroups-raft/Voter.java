@@ -22,7 +22,7 @@ public class Voter {
         <VERIFY_SUSPECT timeout="500"/>
         <pbcast.NAKACK2 xmit_interval="500" use_mcast_xmit="false"/>
         <UNICAST3 xmit_interval="500"/>
-        <pbcast.STABLE/>
+        <pbcast.STABLE desired_avg_gossip="2000"/>
         <raft.NO_DUPES/>
         <pbcast.GMS join_timeout="1000"/>
         <raft.ELECTION/>
