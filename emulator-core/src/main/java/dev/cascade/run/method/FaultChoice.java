@@ -142,12 +142,15 @@ final class FaultChoice {
    */
   @Nullable DrawnFault lasting(
       Storm weights, FaultKind.Type type, long nowNanos, List<HostInfo> hosts) {
+    List<HostInfo> targets = weights.entry().isEmpty() ? hosts : ofEntry(weights.entry(), hosts);
     FaultKind kind =
-        space.kinds().stream().filter(one -> one.kind() == type).findFirst().orElse(null);
+        space.kinds().stream()
+            .filter(one -> one.kind() == type && targets.stream().anyMatch(one::mayHit))
+            .findFirst()
+            .orElse(null);
     if (kind == null || drawn.size() == space.perRun() || hosts.size() < 2) {
       return null;
     }
-    List<HostInfo> targets = weights.entry().isEmpty() ? hosts : ofEntry(weights.entry(), hosts);
     List<HostInfo> senders = free(kind, nowNanos, targets);
     long longest = kind.longest() == null ? periodNanos : kind.longest().toNanos();
     long endNanos = Math.min(nowNanos + longest, untilNanos - periodNanos / 8);

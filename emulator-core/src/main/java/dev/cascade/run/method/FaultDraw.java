@@ -200,6 +200,7 @@ final class FaultDraw {
           }
           inject(choice.lasting(storm, FaultKind.Type.LATENCY, timeNanos, engine.hosts()));
           inject(choice.lasting(storm, FaultKind.Type.LOSS, timeNanos, engine.hosts()));
+          endPatternsIfSpent(timeNanos);
         });
   }
 
@@ -323,10 +324,15 @@ final class FaultDraw {
     planFollowers(fault);
   }
 
-  private void planFollowers(DrawnFault fault) {
+  /** A branch after the last allowed fault could draw nothing. */
+  private void endPatternsIfSpent(long nowNanos) {
     if (drawn().size() == space.perRun()) {
-      engine.inspection().patterns().endAt(fault.at().toNanos());
+      engine.inspection().patterns().endAt(nowNanos);
     }
+  }
+
+  private void planFollowers(DrawnFault fault) {
+    endPatternsIfSpent(fault.at().toNanos());
     for (long edgeNanos : new long[] {fault.at().toNanos(), FaultChoice.endOf(fault)}) {
       if (choice.storm() == null && cues.isFollowed()) {
         plan(edgeNanos + FaultChoice.time(random, periodNanos / 8, 0.4), List.of(), random);

@@ -226,7 +226,9 @@ public final class FaultShrinking {
     try (Batch<Verdict> batch = runner.start(List.of(variant), seeds, Evaluation.VERDICT)) {
       for (Finished<Verdict> run : batch) {
         progress.accept(++runs);
-        if (run.result().firstViolation(check) != null && isWithinLimits(run.result())) {
+        if (run.result().firstViolation(check) != null
+            && Look.of(run.result()).failed() == null
+            && isWithinLimits(run.result())) {
           RunResult found = run.result();
           List<DrawnFault> faults =
               candidate.drawsFaults()
