@@ -90,7 +90,12 @@ public final class ValueText {
    * @param common those that all of the values have
    * @param differing those that only some have
    */
-  public record Elements(List<String> common, List<String> differing) {}
+  public record Elements(List<String> common, List<String> differing) {
+    /** Whether the common ones are the exception, as with a shard that has two owners. */
+    public boolean isOverlap() {
+      return !common.isEmpty() && common.size() < differing.size();
+    }
+  }
 
   /** Compares the collections in values of one type. */
   public static Elements elements(List<String> texts) {
@@ -153,7 +158,9 @@ public final class ValueText {
     List<String> lost = before.at(same(List.of(before, after)).negate());
     List<String> gained = after.at(same(List.of(after, before)).negate());
     List<String> parts = new ArrayList<>();
-    if (lost.size() == 1 && gained.size() == 1) {
+    if (lost.size() == 1
+        && gained.size() == 1
+        && before.items().indexOf(lost.get(0)) == after.items().indexOf(gained.get(0))) {
       parts.add(lost.get(0) + " -> " + gained.get(0));
     } else {
       lost.forEach(item -> parts.add("removed " + item));

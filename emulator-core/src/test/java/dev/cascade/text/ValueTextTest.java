@@ -31,11 +31,18 @@ class ValueTextTest {
       value = {
         "S[all=[a]] | S[all=[]] | S[all=[a] -> []]",
         "[january, february, march] | [january, february, october] | [march -> october, (2 same)]",
+        "[january, february, october] | [february, october, may] | [removed january, added may, (2 same)]",
         "[january, february, october] | [january, october] | [removed february, (2 same)]",
         "[january, february, october] | [october, february, january] | [october, february, january]"
       })
   void showsAChange(String before, String after, String expected) {
     assertThat(ValueText.changed(before, after)).isEqualTo(expected);
+  }
+
+  @Test
+  void fewCommonElementsAreAnOverlap() {
+    assertThat(ValueText.elements(List.of("[a, b, c]", "[c, d]")).isOverlap()).isTrue();
+    assertThat(ValueText.elements(List.of("[a, b, c]", "[a, b]")).isOverlap()).isFalse();
   }
 
   @Test

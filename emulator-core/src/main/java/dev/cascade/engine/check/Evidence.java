@@ -21,6 +21,10 @@ public record Evidence(List<PublishedState> guilty, int omitted, List<PublishedS
     if (guilty.size() > 1) {
       ValueText.Elements elements =
           ValueText.elements(guilty.stream().map(state -> state.value().toString()).toList());
+      if (elements.isOverlap()) {
+        text.append("\nCommon elements: ")
+            .append(PublishedState.cut(String.join(", ", elements.common())));
+      }
       if (!elements.common().isEmpty() && !elements.differing().isEmpty()) {
         text.append("\nDiffering elements: ")
             .append(PublishedState.cut(String.join(", ", elements.differing())));

@@ -33,12 +33,18 @@ final class Clues {
 
   private boolean areDifferences;
 
-  /** Where states of one type have collections, only the elements in which they differ count. */
+  /**
+   * Where states of one type have collections, only their differences and a small overlap count.
+   */
   Clues(List<String> evidence, List<String> processes) {
     for (List<String> alike : Story.grouped(evidence.stream(), Fact::leadingWords)) {
       ValueText.Elements elements = ValueText.elements(alike);
       List<String> differing =
-          elements.differing().stream().limit(DIFFERING_MAX).flatMap(Clues::valuesOf).toList();
+          Stream.concat(
+                  elements.common().stream().limit(elements.isOverlap() ? DIFFERING_MAX : 0),
+                  elements.differing().stream().limit(DIFFERING_MAX))
+              .flatMap(Clues::valuesOf)
+              .toList();
       boolean differs = !elements.common().isEmpty() && !differing.isEmpty();
       areDifferences |= differs;
       (differs ? differing.stream() : alike.stream().flatMap(Clues::valuesOf))

@@ -29,11 +29,14 @@ final class Consequences {
     long untilNanos = ended == null ? Long.MAX_VALUE : Math.max(ended.timeNanos(), fromNanos + 1);
     Set<Taped> all = new LinkedHashSet<>();
     for (Taped one : tape.messages()) {
-      boolean isClients =
-          Stream.of(one.from(), one.to())
-              .anyMatch(end -> end.toString().equals(operation.client()));
+      boolean isClients = one.from().toString().equals(operation.client());
+      boolean isMeanwhile = one.sentNanos() < untilNanos;
+      boolean mayBeAnswer =
+          isMeanwhile
+              && tape.isInProgram(one.cause())
+              && one.to().toString().equals(operation.client());
       if (one.sentNanos() >= fromNanos
-          && (isClients ? one.sentNanos() < untilNanos : predecessors.follows(one, all))) {
+          && (isClients ? isMeanwhile : mayBeAnswer || predecessors.follows(one, all))) {
         all.add(one);
       }
     }

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -62,15 +63,8 @@ final class Fact {
   /** Returns linked facts, in the order in which they happened. */
   static List<Fact> of(Tape tape, List<Taped> messages, List<Shown> notes) {
     List<Fact> all = new ArrayList<>();
-    int from = 0;
-    for (int to = 1; to <= notes.size(); to++) {
-      if (to == notes.size() || !shareRow(notes.get(to - 1), notes.get(to))) {
-        all.add(new Fact(List.of(), notes.subList(from, to)));
-        from = to;
-      }
-    }
-    Story.grouped(messages.stream(), Fact::broadcastOf)
-        .forEach(group -> all.add(new Fact(group, List.of())));
+    runsOf(notes, Fact::shareRow).forEach(group -> all.add(new Fact(List.of(), group)));
+    runsOf(messages, Fact::areBroadcast).forEach(group -> all.add(new Fact(group, List.of())));
     all.sort(
         Comparator.comparingLong((Fact one) -> one.timeNanos)
             .thenComparingLong(one -> one.turn.number())
@@ -78,6 +72,7 @@ final class Fact {
     Map<Tape.Turn, Fact> inputs = new LinkedHashMap<>();
     Map<Taped, Fact> sent = new LinkedHashMap<>();
     Map<List<Object>, Fact> latest = new LinkedHashMap<>();
+    boolean hasAllStates = tape.folded().isEmpty();
     for (Fact one : all) {
       if (one.is(Tape.Kind.TIMER) || one.is(Tape.Kind.LOCAL)) {
         inputs.put(one.turn, one);
@@ -86,7 +81,8 @@ final class Fact {
             inputs.containsKey(one.turn) ? inputs.get(one.turn) : sent.get(tape.behind(one.turn));
       }
       one.messages.forEach(message -> sent.put(message, one));
-      if (one.messages.isEmpty()) {
+      // With folded messages, only some states are given.
+      if (one.messages.isEmpty() && (hasAllStates || !one.is(Tape.Kind.STATE))) {
         one.previous = latest.put(List.of(one.notes.get(0).who(), one.type), one);
       }
       for (Taped message : one.messages) {
@@ -111,9 +107,29 @@ final class Fact {
     return notes.isEmpty() ? messages.get(0).order() : notes.get(0).order();
   }
 
-  /** Returns the key of the equal messages of one turn. */
-  private static Object broadcastOf(Taped one) {
-    return List.of(one.from(), one.sentNanos(), one.cause(), one.content(), one.isDuplicate());
+  /** Whether a turn sent one message twice, and did nothing else in between. */
+  private static boolean areBroadcast(Taped one, Taped next) {
+    return next.order() == one.order() + 1
+        && !isCut(one.content())
+        && keyOf(one).equals(keyOf(next));
+  }
+
+  private static Object keyOf(Taped one) {
+    return List.of(
+        one.from(), one.sentNanos(), one.cause(), one.type(), one.content(), one.isDuplicate());
+  }
+
+  /** Splits a list between the neighbors that do not belong together. */
+  private static <T> List<List<T>> runsOf(List<T> all, BiPredicate<T, T> areTogether) {
+    List<List<T>> runs = new ArrayList<>();
+    int from = 0;
+    for (int to = 1; to <= all.size(); to++) {
+      if (to == all.size() || !areTogether.test(all.get(to - 1), all.get(to))) {
+        runs.add(all.subList(from, to));
+        from = to;
+      }
+    }
+    return runs;
   }
 
   static String leadingWords(String text) {
