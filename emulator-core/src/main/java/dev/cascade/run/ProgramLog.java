@@ -83,20 +83,23 @@ final class ProgramLog {
       byStep.putIfAbsent(DrawnSteps.name(i), drawn.get(i));
     }
     for (JournalEntry entry : journal) {
+      DrawnFault fault = byStep.get(entry.name());
       if (entry.kind() == JournalEntry.Kind.STEP) {
-        DrawnFault fault = byStep.get(entry.name());
         all.add(
             note(
                 entry.timeNanos(),
                 entry.name()
                     + (fault == null
                         ? ": " + String.join(" ", entry.fields().values())
-                        : " " + fault.words())));
+                        : " " + fault.words(entry.timeNanos()))));
       } else if (entry.kind() == JournalEntry.Kind.UNDO) {
         all.add(
             note(
                 entry.timeNanos(),
-                "%s: %s ends".formatted(entry.name(), entry.fields().get("action"))));
+                "%s: %s ends"
+                    .formatted(
+                        entry.name(),
+                        fault == null ? entry.fields().get("action") : fault.kind())));
       }
     }
     if (failure != null) {

@@ -272,6 +272,14 @@ public record DrawnFault(
             what);
   }
 
+  /** The same, for a step that was done at a time: one inside a turn waits for its effect. */
+  public String words(long doneNanos) {
+    Duration waited = Duration.ofNanos(doneNanos - 1).minus(at); // it is done 1 ns after its effect
+    return afterEffects == null || waited.isNegative()
+        ? words()
+        : DrawnFaultCopy.of(this).at(at.plus(waited)).length(length.minus(waited)).build().words();
+  }
+
   private static String group(List<String> hosts) {
     return hosts.size() == 1 ? hosts.get(0) : "{" + String.join(", ", hosts) + "}";
   }

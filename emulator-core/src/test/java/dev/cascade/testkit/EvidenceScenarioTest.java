@@ -162,23 +162,35 @@ class EvidenceScenarioTest {
     }
   }
 
-  @Test
-  void listsTheRowsOfATurnInTheOrderOfItsCode() throws IOException {
+  private static FaultSearchAssert hastySearch() {
     var scenario =
         Scenario.named("hasty")
             .duration(Duration.ofSeconds(1))
             .entry(Processes.of("hasty", 1, HastyShelf::new))
             .entry(Processes.of("shelf", 1, Shelf::new));
-    FaultSearchAssert search =
-        assertThat(Emulation.of(scenario))
-            .under(pauses())
-            .always("empty", world -> world.current(Stock.class).isEmpty());
+    return assertThat(Emulation.of(scenario))
+        .under(pauses())
+        .always("empty", world -> world.current(Stock.class).isEmpty());
+  }
+
+  @Test
+  void listsTheRowsOfATurnInTheOrderOfItsCode() throws IOException {
+    FaultSearchAssert search = hastySearch();
 
     String message = assertThrows(AssertionError.class, () -> search.holdsWith(1)).getMessage();
 
     assertThat(message).containsSubsequence("writes stock", "hasty-1 -> shelf-1", "calls sync");
     assertThat(page(message))
         .containsSubsequence("Unfold", "writes stock", "handled at", "calls sync");
+  }
+
+  @Test
+  void givesTheTimeAtWhichAFaultInsideATurnBegan() {
+    FaultSearchAssert search = hastySearch();
+    String crash = "{at: 70ms, afterEffects: 2, action: crash, target: hasty-1, duration: 50ms}";
+
+    assertThat(assertThrows(AssertionError.class, () -> search.holdsWith(1, crash)))
+        .hasMessageContaining("at 100ms for 20ms: crash of hasty-1");
   }
 
   private static String page(String message) throws IOException {

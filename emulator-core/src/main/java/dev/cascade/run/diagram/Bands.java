@@ -75,7 +75,7 @@ final class Bands {
     Duration length = Objects.requireNonNullElse(fault.duration(), Duration.ZERO);
     String label =
         DrawnFault.of(step)
-            .map(DrawnFault::words)
+            .map(one -> one.words(from))
             .orElse(
                 at
                     + (length.isZero() ? "" : " for " + DurationText.brief(length))

@@ -7,6 +7,7 @@ import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.MethodStep;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Describes a run's faults, with the place inside a turn at which some began. */
 public final class FaultWords {
@@ -16,15 +17,18 @@ public final class FaultWords {
   public static List<String> ofDrawn(RunResult run) {
     List<String> lines = new ArrayList<>();
     for (MethodStep step : run.scenario().method()) {
-      String place =
+      Optional<JournalEntry> done =
           run.recording().journal().stream()
               .filter(
                   entry ->
                       entry.kind() == JournalEntry.Kind.STEP && entry.name().equals(step.name()))
-              .findFirst()
-              .map(FaultWords::place)
-              .orElse("");
-      DrawnSteps.drawn(step).ifPresent(fault -> lines.add(fault.words() + place));
+              .findFirst();
+      DrawnSteps.drawn(step)
+          .ifPresent(
+              fault ->
+                  lines.add(
+                      done.map(entry -> fault.words(entry.timeNanos()) + place(entry))
+                          .orElseGet(fault::words)));
     }
     return lines;
   }

@@ -9,6 +9,7 @@ import dev.cascade.run.batch.Evaluation;
 import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
+import dev.cascade.run.diagram.FaultWords;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.ModelCatalog;
@@ -105,7 +106,10 @@ public final class Shrinking implements Shrinker.Trial {
     List<DrawnFault> left = DrawnSteps.of(smallest.scenario());
     List<String> words = new ArrayList<>();
     words.add("faults: %d → %d".formatted(DrawnSteps.of(scenario).size(), left.size()));
-    left.forEach(fault -> words.add("  " + fault.words()));
+    // Only a whole run tells when a fault inside a turn began.
+    boolean needsJournal = left.stream().anyMatch(fault -> fault.afterEffects() != null);
+    FaultWords.ofDrawn(needsJournal ? FaultShrinking.runOnce(smallest.scenario()) : smallest)
+        .forEach(fault -> words.add("  " + fault));
     return new Shrunk(
         smallest.scenario().merged(),
         words,
