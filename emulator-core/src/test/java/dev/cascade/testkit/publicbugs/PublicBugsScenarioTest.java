@@ -108,13 +108,14 @@ class PublicBugsScenarioTest {
     System.out.println(name + ": run " + found.runs());
 
     assertThat(found.violated()).isEqualTo(check);
+    named(name).search(false).holdsWith(found.seed(), found.faults().toArray(String[]::new));
   }
 
   @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "etcd 7331, linearizable",
-    "xraft 27, one entry an index",
+    "xraft 27, one leader a term",
     "little-raft 44, one leader a term",
     "ZOOKEEPER-4643, one entry an index"
   })
