@@ -54,14 +54,14 @@ final class WaitLinks {
     if (signal.source() instanceof Signal.Full full && full.thing().use() != null) {
       linkHolders(effect, full.thing().use().in(ticks(effect.period)));
     } else if (signal.source() instanceof Signal.Calling calling) {
-      LimitUse own =
+      Occupancies.HoldUp own =
           occupancies.holdingUp(signal.node(), calling.call(), ticks(effect.period)).orElse(null);
       for (Change cause : changes) {
         if (own != null
             && cause.signal.source() instanceof Signal.Full full
             && full.thing().use() != null
-            && full.thing().use().limit().equals(own.limit())) {
-          add(cause, effect, MOST);
+            && full.thing().use().limit().equals(own.use().limit())) {
+          add(cause, effect, own.share());
         }
       }
       linkCallee(effect, calling.call());
@@ -218,7 +218,6 @@ final class WaitLinks {
    * not name the caller, so only those count that are left once all other calls have got theirs.
    */
   private void linkServer(Change effect, Sign call, String server) {
-
     if (effect.is(Sort.FAILURE) && !effect.causes.isEmpty()) {
       return; // the failures carry their cause
     }

@@ -129,7 +129,6 @@ public final class Aftermath {
 
   /** The part of the episode after its causes had ended; empty if they did not. */
   public Span tail() {
-
     DoneStep cause = lastCause();
     Duration over = cause == null ? null : cause.over();
     return over == null
@@ -233,7 +232,7 @@ public final class Aftermath {
     if (cause != null
         && cause.undone() != null
         && cause.undone().equals(cause.over())
-        && (episode.proved() || cause.undone().compareTo(episode.from()) > 0)) {
+        && (episode.proved() || isOnlyCandidateToEnd(cause))) {
       changes.add(new End(End.Reason.FAULT_ENDED, cause.name(), cause.undone(), null, false));
     }
     for (String name : episode.proved() ? episode.causes() : List.<String>of()) {
@@ -274,6 +273,18 @@ public final class Aftermath {
     return hasLoadFallen()
         ? End.of(End.Reason.LOAD_FELL)
         : lastEvent().or(this::endOfWorsening).orElse(End.of(End.Reason.UNKNOWN));
+  }
+
+  /** Of several changes during the harm, the last may be harmless; only a trial can tell. */
+  private boolean isOnlyCandidateToEnd(DoneStep cause) {
+    List<String> names = new ArrayList<>();
+    for (String name : episode.causes()) {
+      Duration over = reach.step(name, episode.to()).over();
+      if (over != null && over.compareTo(episode.from()) > 0 && isByTheEnd(over)) {
+        names.add(name);
+      }
+    }
+    return names.equals(List.of(cause.name())) && !hasLoadFallen();
   }
 
   /** The last end, during the harm, of a fault that made it worse. */

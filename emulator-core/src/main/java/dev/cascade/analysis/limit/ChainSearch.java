@@ -513,7 +513,8 @@ final class ChainSearch {
                       node,
                       work.isEmpty() ? "the work" : "the work for " + work,
                       callee,
-                      occupancies.lackOfTimeout(node, work, call));
+                      occupancies.lackOfTimeout(node, work, call)
+                          + occupancies.unsent(node, call, span));
           links.add(
               before,
               new CallFacts(run, node, callee, call.path(), List.of())

@@ -82,9 +82,6 @@ final class LimitWords {
     return "%s: %s goes to %s"
             .formatted(state, Words.percent(use.shareOf(largest)), shortHolder(largest))
         + waiting(largest, awaited)
-        + (awaited instanceof Awaited.Call call && largest.kind() != Holder.Kind.CALL
-            ? occupancies.unsent(nodeOf(largest), call, use.span())
-            : "")
         + second()
         + starved();
   }
@@ -326,7 +323,8 @@ final class LimitWords {
     if (awaited instanceof Awaited.Call call) {
       return "a call to "
           + occupancies.callee(use.node(), call.target())
-          + occupancies.lackOfTimeout(occupancies.node(holder.node()), holder.name(), call);
+          + occupancies.lackOfTimeout(occupancies.node(holder.node()), holder.name(), call)
+          + occupancies.unsent(nodeOf(holder), call, use.span());
     }
     Awaited.Limit limit = (Awaited.Limit) awaited;
     return thing(limit, occupancies.node(limit.node()));

@@ -126,10 +126,13 @@ public final class Occupancies {
         .map(one -> one.in(span));
   }
 
+  /** A caller's own limit, and the share of their time that its calls waited for it. */
+  public record HoldUp(LimitUse use, double share) {}
+
   /**
    * The caller's own pool or limit, if its calls to a target spent most of their time before it.
    */
-  public Optional<LimitUse> holdingUp(String caller, Awaited.Call call, Span span) {
+  public Optional<HoldUp> holdingUp(String caller, Awaited.Call call, Span span) {
     long waits = 0;
     for (LimitUse use : of(caller, span)) {
       waits =
@@ -148,8 +151,9 @@ public final class Occupancies {
             (key.holder().kind() == Holder.Kind.CALL || key.holder().kind() == Holder.Kind.RETRY)
                 && key.holder().name().equals(call.target());
     for (LimitUse use : of(caller, span)) {
-      if (2 * use.sum(Measure.WAITING, unsent.and(partOf(caller))) > waits) {
-        return Optional.of(use);
+      long queued = use.sum(Measure.WAITING, unsent.and(partOf(caller)));
+      if (2 * queued > waits) {
+        return Optional.of(new HoldUp(use, (double) queued / Math.max(queued, waits)));
       }
     }
     return Optional.empty();
@@ -158,6 +162,7 @@ public final class Occupancies {
   /** The clause that follows such calls; empty for others. */
   public String unsent(String caller, Awaited.Call call, Span span) {
     return holdingUp(caller, call, span)
+        .map(HoldUp::use)
         .map(
             use ->
                 ", mostly at its own "

@@ -2,6 +2,7 @@ package dev.cascade.models.planted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.models.Scenarios;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.RunResult;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Scores the default answer of generated systems against their planted truth. The system property
@@ -38,6 +41,18 @@ class PlantedAnswersScenarioTest {
                 LongStream.rangeClosed(
                     Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])))
         .toArray();
+  }
+
+  /** In each of these, a harmless fault is the last to end during the harm. */
+  @ParameterizedTest
+  @ValueSource(longs = {6032, 8010, 8012, 8044})
+  void answerWithoutTrialsCreditsNoHarmlessFaultWithTheEnd(long seed) {
+    PlantedCase planted = PlantedCase.of(seed);
+
+    Answer answer = AnswerSearch.of(Scenarios.start(planted.spec(planted.steps())).runToEnd());
+
+    assertThat(answer.episodes()).isNotEmpty();
+    assertThat(Score.of(planted, ResultMapper.tree(answer)).falseStatements()).isEmpty();
   }
 
   @Test
