@@ -145,6 +145,7 @@ class RecordedFactsScenarioTest {
             .orElseThrow();
 
     assertThat(wait.text()).endsWith("mostly at its own pool");
+    assertThat(wait.causes()).anyMatch(cause -> cause.share() > 0.5);
     assertThat(causes(episode, wait)).anyMatch(text -> text.contains("the pool `main`"));
   }
 
@@ -170,6 +171,8 @@ class RecordedFactsScenarioTest {
     assertThat(shown(episode, "app retries").harmLink()).isEqualTo(Fact.Evidence.CUT);
     assertThat(shown(episode, "threads of api").harmLink()).isNull();
     assertThat(answer.lines())
+        .anyMatch(line -> line.label() == Line.Label.LOOP && line.figure().equals("tested"));
+    assertThat(answer.lines())
         .filteredOn(line -> line.label() == Line.Label.TESTED)
         .map(Line::text)
         .contains("with more threads for api: 100 % → 100 % of the requests fail");
@@ -178,13 +181,18 @@ class RecordedFactsScenarioTest {
   /** Nothing records that an unhealthy host's requests go to the others. */
   @Tag("long")
   @Test
-  void cutClosesALoopThatNoMessageCarries() throws IOException {
+  void cutProvesHarmOfHealthChecksWithoutGuessingALoop() throws IOException {
     Episode episode =
         Ablation.thorough(run("shifted-load", 1))
             .answer(Runner.inCallingThread())
             .episodes()
             .get(0);
 
-    assertThat(shown(episode, "health checks from frontend").part()).isEqualTo(Fact.Part.LOOP);
+    assertThat(episode.mechanism())
+        .noneMatch(fact -> fact.part() == Fact.Part.LOOP)
+        .anyMatch(
+            fact ->
+                fact.text().startsWith("health checks from frontend")
+                    && fact.harmLink() == Fact.Evidence.CUT);
   }
 }

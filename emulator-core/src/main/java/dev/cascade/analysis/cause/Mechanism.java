@@ -172,8 +172,8 @@ public final class Mechanism {
   }
 
   /**
-   * Takes a run that lost the harm when a fact was cut. If it also lost something that leads to
-   * that fact, the two are in a loop.
+   * Takes a run that lost the harm when a fact was cut. If it also lost a limit or an event that
+   * leads to that fact, their recorded loop is tested.
    */
   public void lostHarmWithout(Fact fact, Records cutRun) {
     for (Change cut : changes) {
@@ -181,16 +181,14 @@ public final class Mechanism {
           && cut.signal.series().equals(fact.reading().series())
           && cut.signal.labels().equals(fact.reading().labels())) {
         cut.harmLink = Evidence.CUT;
-        Change farthest = null;
+        boolean hasLostCause = false;
         for (Change cause : cut.ancestors()) {
-          // A lifted limit relieves the other limits of its node directly.
-          boolean mayFollow = cause.is(Sort.EVENT) || (cause.is(Sort.LIMIT) && !cut.is(Sort.LIMIT));
-          farthest =
-              mayFollow && total(cause, cutRun) < LOST * total(cause, records) ? cause : farthest;
+          hasLostCause |=
+              cause.is(Sort.EVENT, Sort.LIMIT)
+                  && total(cause, cutRun) < LOST * total(cause, records);
         }
-        if (farthest != null && !cut.ancestors().contains(cut)) {
-          farthest.follows(cut, Evidence.CUT, Long.MAX_VALUE, 1);
-        } else if (farthest != null && !cut.is(Sort.LIMIT)) {
+        // A lifted limit relieves the other limits of its node directly.
+        if (hasLostCause && !cut.is(Sort.LIMIT)) {
           for (Change member : cut.ancestors()) {
             member.causes.computeIfPresent(
                 cut, (any, link) -> new Change.Link(Evidence.CUT, link.rounds(), link.share()));
