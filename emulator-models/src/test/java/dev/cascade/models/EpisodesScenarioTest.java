@@ -18,6 +18,7 @@ import dev.cascade.run.result.Episode.Kind;
 import dev.cascade.run.result.Episode.Needs;
 import dev.cascade.run.result.Episode.Sustainer;
 import dev.cascade.run.result.FailingCall;
+import dev.cascade.run.result.Line;
 import dev.cascade.run.result.Resource;
 import dev.cascade.study.cause.Ablation;
 import java.util.List;
@@ -467,7 +468,12 @@ class EpisodesScenarioTest {
     assertThat(only(answer).end().kind()).isEqualTo(End.Reason.LOAD_STOPPED);
     assertThat(answer.ended()).isNull();
     assertThat(answer.lasted()).isNull();
-    assertThat(text(answer)).contains("no recovery").doesNotContain("recovered");
+    assertThat(answer.lines())
+        .filteredOn(line -> line.label() == Line.Label.END)
+        .extracting(Line::text)
+        .singleElement()
+        .asString()
+        .contains("`lock-out`", "shows no recovery yet");
   }
 
   @Test

@@ -141,9 +141,11 @@ class LineageScenarioTest {
     for (Census.Row row : run.recording().census().rows()) {
       names.put(row.sign().id(), name(row.sign()));
     }
+    run.scenario().method().forEach(step -> names.put(Sign.ofStep(step.name()).id(), STEP));
     Set<String> causes = new TreeSet<>();
     for (Census.Row row : rows(run, name)) {
-      causes.add(names.getOrDefault(row.cause(), STEP));
+      assertThat(names).as("known causes, for %s", name).containsKey(row.cause());
+      causes.add(names.get(row.cause()));
     }
     return causes;
   }

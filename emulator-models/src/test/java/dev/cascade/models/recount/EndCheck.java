@@ -1,14 +1,18 @@
 package dev.cascade.models.recount;
 
 import static dev.cascade.models.recount.Mismatch.require;
+import static dev.cascade.models.recount.Mismatch.requireAny;
 
+import dev.cascade.fault.Fault;
 import dev.cascade.metrics.Series;
 import dev.cascade.models.recount.Printed.Unit;
 import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.node.Phrase;
 import dev.cascade.run.JournalEntry;
+import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.Line;
+import dev.cascade.scenario.MethodStep;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -118,15 +122,55 @@ final class EndCheck {
     return line.text().contains(" " + event.name());
   }
 
-  /** A step is undone or, without a duration, replaced by another one. */
+  /** The ends of a step's last run up to the episode's end: its undo, and its first repair. */
   private List<Duration> endsOf(String step) {
-    List<Duration> undone = run.times(JournalEntry.Kind.UNDO, step);
-    return !undone.isEmpty()
-        ? undone
-        : run.journal.stream()
-            .filter(entry -> entry.kind() == JournalEntry.Kind.STEP)
-            .map(entry -> Duration.ofNanos(entry.timeNanos()))
-            .toList();
+    List<JournalEntry> steps = run.steps();
+    int last = -1;
+    for (int i = 0; i < steps.size(); i++) {
+      if (steps.get(i).name().equals(step)
+          && (last < 0 || steps.get(i).timeNanos() <= episode.to().plus(run.tick()).toNanos())) {
+        last = i;
+      }
+    }
+    require(last >= 0, "%s did not run", step);
+    Duration at = Duration.ofNanos(steps.get(last).timeNanos());
+    if (named(step).deed() instanceof MethodStep.Inject inject && inject.fault().repairs()) {
+      return List.of(at);
+    }
+    List<Duration> ends = new ArrayList<>();
+    run.times(JournalEntry.Kind.UNDO, step).stream()
+        .filter(time -> time.compareTo(at) >= 0)
+        .findFirst()
+        .ifPresent(ends::add);
+    for (JournalEntry later : steps.subList(last + 1, steps.size())) {
+      if (isEndedBy(named(step), named(later.name()))) {
+        ends.add(Duration.ofNanos(later.timeNanos()));
+        break;
+      }
+    }
+    return ends;
+  }
+
+  private MethodStep named(String name) {
+    return MetricVocabulary.steps(run.scenario).stream()
+        .filter(one -> one.name().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** An action is replaced by the same one on its target; a fault is healed or repaired. */
+  private static boolean isEndedBy(MethodStep step, MethodStep later) {
+    if (step.deed() instanceof MethodStep.Inject own
+        && later.deed() instanceof MethodStep.Inject other) {
+      return other.fault() instanceof Fault.Heal heal
+          ? own.fault() instanceof Fault.Partition
+              && (heal.step() == null || step.name().equals(heal.step()))
+          : other.fault().repairs() && own.fault().targets().equals(other.fault().targets());
+    }
+    return step.deed() instanceof MethodStep.Operate<?, ?> own
+        && later.deed() instanceof MethodStep.Operate<?, ?> other
+        && own.action().name().equals(other.action().name())
+        && own.target().equals(other.target());
   }
 
   private double replicasAt(Duration time) {
@@ -144,7 +188,7 @@ final class EndCheck {
     text.expect(Unit.PLAIN, replicasAt(lastGrowth().to()));
   }
 
-  /** The usual rate names no period, so any before the harm will do. */
+  /** The usual rate is that of the calm or, without one, of the episode. */
   private void loadCut() {
     Duration width = Duration.ofSeconds(15);
     text.expect(width);
@@ -153,17 +197,23 @@ final class EndCheck {
             new Period(
                 episode.to(), Collections.min(List.of(run.end(), episode.to().plus(width)))));
     require(text.has(Unit.SHARE) == (left > 0), "%s requests follow per second", left);
-    Duration begin = run.measured().from();
-    for (Period calm : run.ticks(new Period(begin, episode.from()))) {
-      double usual = requests.rate(new Period(begin, calm.to()));
-      text.accept(Unit.SHARE, left / usual);
-      for (Period tick : run.ticks(new Period(episode.to(), run.end()))) {
-        if (requests.rate(new Period(tick.from(), tick.from().plus(width))) >= 0.9 * usual) {
-          text.accept(tick.from());
-          break;
-        }
-      }
-    }
+    requireAny(
+        new Calm(run, episode).periods(),
+        calm -> {
+          double usual = requests.rate(calm.seconds() > 0 ? calm : period);
+          require(
+              left == 0 || text.open(Unit.SHARE).get(0).rounds(left / usual),
+              "the share is %s",
+              left / usual);
+          for (Period tick :
+              run.ticks(new Period(episode.to(), run.end().minus(width).plus(run.tick())))) {
+            if (requests.rate(new Period(tick.from(), tick.from().plus(width))) >= 0.9 * usual) {
+              text.expect(tick.from());
+              break;
+            }
+          }
+          text.accept(Unit.SHARE, left / usual);
+        });
   }
 
   private void sustainers() {
@@ -197,10 +247,10 @@ final class EndCheck {
   }
 
   private Duration startOfTail() {
-    List<Duration> starts = new ArrayList<>(List.of(episode.from()));
+    List<Duration> starts = new ArrayList<>();
     episode.causes().forEach(cause -> starts.addAll(endsOf(cause)));
     for (Duration start : starts) {
-      Duration tick = run.tick().multipliedBy(start.dividedBy(run.tick()));
+      Duration tick = run.tickAt(Collections.max(List.of(start, episode.from())));
       if (text.accept(tick)) {
         return tick;
       }

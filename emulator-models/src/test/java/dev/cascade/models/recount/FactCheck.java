@@ -9,6 +9,7 @@ import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.node.OccupancyMeter;
 import dev.cascade.node.Phrase;
 import dev.cascade.run.JournalEntry;
+import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.Fact;
 import dev.cascade.run.result.Reading;
 import dev.cascade.run.result.Reading.Statistic;
@@ -42,10 +43,11 @@ final class FactCheck {
     this.period = new Period(reading.from(), reading.to());
   }
 
-  void check(List<Fact> mechanism) {
+  void check(Episode episode) {
+    List<Fact> mechanism = episode.mechanism();
     require(period.to().compareTo(run.end()) <= 0, "its period ends after the run");
     figure();
-    time();
+    time(episode);
     words();
     for (Fact.Cause cause : fact.causes()) {
       if (cause.evidence() == Fact.Evidence.MESSAGE) {
@@ -131,9 +133,10 @@ final class FactCheck {
   }
 
   /** A fact begins with its first occurrence or sample, and a fallen rate with its period. */
-  private void time() {
+  private void time(Episode episode) {
     Duration first;
     if (falls() && reading.statistic() == Statistic.RATE) {
+      fall(episode);
       first = period.from();
     } else if (source.isCounted()) {
       first = Duration.ofNanos(source.occurrences(period).firstNanos());
@@ -148,6 +151,45 @@ final class FactCheck {
       first = tick.to();
     }
     require(first.equals(fact.at()), "it begins at %s, not at %s", first, fact.at());
+  }
+
+  /** A rate is below half of the usual one in its first bin, and not in the bin before. */
+  private void fall(Episode episode) {
+    Reading.Baseline baseline = Objects.requireNonNull(reading.baseline());
+    Duration bin = source.isCounted() ? run.binLength : run.tick();
+    Period usual =
+        baseline.without().isEmpty()
+            ? new Period(baseline.from(), baseline.to())
+            : sinceCause(episode);
+    double half =
+        new Source(run.without(baseline.without()), reading).value(Statistic.COUNT, usual)
+            / Math.ceil((double) usual.to().minus(usual.from()).toNanos() / bin.toNanos())
+            / 2;
+    double first =
+        source.value(Statistic.COUNT, new Period(period.from(), period.from().plus(bin)));
+    require(first < half, "its first bin has %s, and half of the usual is %s", first, half);
+
+    // The search begins with a cause, or after the calm or an earlier episode.
+    List<Duration> starts = new ArrayList<>(List.of(usual.to()));
+    episode.causes().forEach(cause -> starts.addAll(run.times(JournalEntry.Kind.STEP, cause)));
+    run.answer().episodes().forEach(other -> starts.add(other.to().plus(run.tick())));
+    require(
+        starts.stream().map(this::binAt).anyMatch(period.from()::equals)
+            || source.value(Statistic.COUNT, new Period(period.from().minus(bin), period.from()))
+                >= half,
+        "it had fallen earlier");
+  }
+
+  /** The whole bins from the first cause to the tick after the episode. */
+  private Period sinceCause(Episode episode) {
+    List<Duration> times = new ArrayList<>();
+    episode.causes().forEach(cause -> times.addAll(run.times(JournalEntry.Kind.STEP, cause)));
+    Duration end = binAt(episode.to().plus(run.tick()).plus(run.binLength).minusNanos(1));
+    return new Period(binAt(Collections.min(times)), Collections.min(List.of(end, run.end())));
+  }
+
+  private Duration binAt(Duration time) {
+    return run.binLength.multipliedBy(time.dividedBy(run.binLength));
   }
 
   private void words() {

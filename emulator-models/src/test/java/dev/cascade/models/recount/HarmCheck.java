@@ -1,12 +1,12 @@
 package dev.cascade.models.recount;
 
 import static dev.cascade.models.recount.Mismatch.require;
+import static dev.cascade.models.recount.Mismatch.requireAny;
 
 import dev.cascade.metrics.Series;
 import dev.cascade.models.recount.Printed.Token;
 import dev.cascade.models.recount.Printed.Unit;
 import dev.cascade.node.MetricInfo.Role;
-import dev.cascade.run.JournalEntry;
 import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.Line;
 import dev.cascade.run.result.Line.Label;
@@ -23,11 +23,14 @@ import java.util.stream.Stream;
 
 /** Recounts a line of harm over the period that it prints. */
 record HarmCheck(StoredRun run, Episode episode, Line line) {
+  /** Harm that returns within this time is the same episode. */
+  private static final Duration GAP = Duration.ofSeconds(9);
+
   private Printed text() {
     return new Printed(line.text());
   }
 
-  /** Requires that an episode begins and ends with harm in the stored series. */
+  /** Requires that an episode begins and ends with harm, and leaves out no failures beside it. */
   static void bounds(StoredRun run, Episode episode) {
     if (episode.kind() == Episode.Kind.VIOLATION) {
       return;
@@ -51,6 +54,77 @@ record HarmCheck(StoredRun run, Episode episode, Line line) {
     require(
         slow == null || isHarmed(run, episode, new Period(slow, slow.plus(run.tick())), true),
         "its first slow tick has no harm");
+    if (isOfFailures(episode)) {
+      for (LoadRequests load : episode.byLoad()) {
+        requireCalm(run, episode, load, episode.from().minus(GAP));
+        requireCalm(run, episode, load, episode.to());
+        if (lastFailure != null) {
+          requireCalm(run, episode, load, lastFailure);
+        }
+      }
+      require(
+          !episode.lastsToEnd()
+              || episode.byLoad().stream().anyMatch(load -> suffersToEnd(run, load)),
+          "requests are served well before the run ends");
+    }
+  }
+
+  static boolean isOfFailures(Episode episode) {
+    return episode.kind() == Episode.Kind.ERRORS || episode.kind() == Episode.Kind.TIMEOUTS;
+  }
+
+  /** Failures beside an episode belong to another one, or are as few as usual, given chance. */
+  private static void requireCalm(
+      StoredRun run, Episode episode, LoadRequests load, Duration from) {
+    List<Period> ticks = run.measuredTicks(from, from.plus(GAP));
+    for (Episode other : run.answer().episodes()) {
+      if (other.loads().contains(load.load())
+          && !other.byLoad().isEmpty()
+          && !other.equals(episode)) {
+        ticks.removeIf(
+            tick -> new Period(other.from(), other.to()).contains(tick.from().toNanos()));
+      }
+    }
+    Requests requests = new Requests(run, List.of(load.load()), load.path());
+    double ended = ticks.stream().mapToDouble(requests::ended).sum();
+    double failed = ticks.stream().mapToDouble(requests::failed).sum();
+    double usual = load.usualFailedShare() * ended;
+    require(
+        failed <= usual + Math.min(usual, 0.1 * ended) || failed < usual + 5 + 4 * Math.sqrt(usual),
+        "%s of %s requests of %s fail outside of it, from %s",
+        failed,
+        ended,
+        load.load(),
+        from);
+  }
+
+  /** Whether a load suffers up to the last two seconds, or is not served after its last harm. */
+  private static boolean suffersToEnd(StoredRun run, LoadRequests load) {
+    Requests requests = new Requests(run, List.of(load.load()), load.path());
+    for (Period tick : run.ticks(run.measured())) {
+      Period rest = new Period(tick.to(), run.end());
+      boolean isLate = rest.seconds() <= Math.max(2, tick.seconds()) || requests.served(rest) == 0;
+      if (isLate && suffers(run, load, tick)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether requests fail, hang, or are slow as the manual defines it. */
+  static boolean suffers(StoredRun run, LoadRequests load, Period tick) {
+    Requests requests = new Requests(run, List.of(load.load()), load.path());
+    LoadRequests.Latency usual = load.usualLatency();
+    return requests.failed(tick) > 0
+        || requests.hang(tick)
+        || (usual != null
+            && (requests.percentile(95, tick) > slower(usual.p99Seconds())
+                || requests.percentile(50, tick)
+                    > Math.max(slower(usual.medianSeconds()), usual.p95Seconds())));
+  }
+
+  static double slower(double seconds) {
+    return Math.max(2 * seconds, seconds + 0.1);
   }
 
   private static boolean isHarmed(
@@ -209,46 +283,15 @@ record HarmCheck(StoredRun run, Episode episode, Line line) {
     require(bounds().contains(period.to()) || ends, "it does not end then");
   }
 
-  /** The usual latency is that of a typical window, so it must be that of one outside the harm. */
   private void latency(Requests requests, Period period, Printed figure) {
     if (!figure.has(Unit.SECONDS)) {
       return;
     }
     int percent = figure.says("p95") ? 95 : 50;
-    boolean isFound = false;
-    for (Period window : windows(requests)) {
-      boolean isInside =
-          period.contains(window.from().toNanos()) && period.contains(window.to().toNanos() - 1);
-      isFound =
-          isFound
-              || (!isInside && figure.accept(Unit.SECONDS, requests.percentile(percent, window)));
-    }
-    require(isFound, "no calm window has the usual latency");
+    requireAny(
+        new Calm(run, episode).latencies(requests, percent),
+        usual -> figure.expect(Unit.SECONDS, usual));
     figure.expect(Unit.SECONDS, requests.percentile(percent, period));
-  }
-
-  /** Windows of ten seconds or ten requests. One may reach up to a step, or to the run's end. */
-  private List<Period> windows(Requests requests) {
-    Period all = run.measured();
-    long forRequests = 10L * run.ticks(all).size() / (long) requests.ended(all);
-    Duration width =
-        run.tick()
-            .multipliedBy(
-                Math.max(Math.max(1, forRequests), Duration.ofSeconds(10).dividedBy(run.tick())));
-    List<Duration> ends = new ArrayList<>(List.of(all.to()));
-    run.scenario
-        .method()
-        .forEach(step -> ends.addAll(run.times(JournalEntry.Kind.STEP, step.name())));
-    List<Period> windows = new ArrayList<>();
-    for (Duration from = all.from(); from.compareTo(all.to()) < 0; from = from.plus(width)) {
-      windows.add(new Period(from, from.plus(width)));
-      for (Duration end : ends) {
-        if (Math.round((double) end.minus(from).toNanos() / width.toNanos()) == 1) {
-          windows.add(new Period(from, end));
-        }
-      }
-    }
-    return windows;
   }
 
   private void messages(List<String> node) {

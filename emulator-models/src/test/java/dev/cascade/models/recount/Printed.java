@@ -42,7 +42,7 @@ final class Printed {
       if ((unit == Unit.SECONDS || unit == Unit.PLAIN) && value >= 10 && value % 1 == 0) {
         step = 1;
       }
-      return Math.abs(exact - value) <= step * 0.500_001;
+      return Double.isFinite(exact) && Math.abs(exact - value) <= step * 0.500_001;
     }
   }
 
@@ -87,6 +87,10 @@ final class Printed {
     return Pattern.compile(words).matcher(text.replaceAll("`[^`]*`", "``")).find();
   }
 
+  List<String> names() {
+    return Pattern.compile("`([^`]*)`").matcher(text).results().map(one -> one.group(1)).toList();
+  }
+
   boolean names(String name) {
     return text.contains("`" + name + "`");
   }
@@ -118,6 +122,16 @@ final class Printed {
 
   void expect(Duration time) {
     require(accept(time), "the recount gives the time %s", time);
+  }
+
+  /** Requires the value as the count before some words, if the text has such a count. */
+  void expectBefore(String words, double value) {
+    for (Token token : open(Unit.PLAIN)) {
+      if (text.substring(token.start).matches("[\\d,]+ " + words + ".*")) {
+        require(token.value == value, "the recount gives %s %s", value, words);
+        open.remove(token);
+      }
+    }
   }
 
   /** As {@link #expect}, for a share that may be given in a word. */

@@ -15,6 +15,9 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.AnswerCopy;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.EpisodeCopy;
 import dev.cascade.run.result.Fact;
 import dev.cascade.run.result.Line;
 import dev.cascade.run.result.ResultMapper;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +51,20 @@ class PrintedFiguresScenarioTest {
 
   /** Events up to which a run's causes are also proved. */
   private static final long CHEAP_EVENTS = 1_000_000;
+
+  private static final String OUTAGE =
+      """
+      apiVersion: cascade/v1alpha1
+      kind: Scenario
+      metadata: {name: outage}
+      spec:
+        duration: 2m
+        topology:
+          - {name: api, model: service, config: {threads: 5, queue: {capacity: 5}, endpoints: [{path: /}]}}
+          - {name: users, model: load, config: {executor: constant-arrival-rate, target: api, path: /, rate: 20/s, timeout: 2s}}
+        method:
+          - {name: stop, at: 30s, action: crash, target: api, duration: 1m}
+      """;
 
   @TempDir Path runs;
 
@@ -116,7 +134,8 @@ class PrintedFiguresScenarioTest {
         StoredRun.of(
             result, withCuts ? answer(Ablation.thorough(result)) : AnswerSearch.of(result), runs);
     Recount recount = new Recount(stored, stored.answer());
-    List<Fact> facts = stored.answer().episodes().get(0).mechanism();
+    Episode episode = stored.answer().episodes().get(0);
+    List<Fact> facts = episode.mechanism();
     assertThat(recount.mismatches()).isEmpty();
     assertThat(facts).hasSizeGreaterThan(2);
 
@@ -132,10 +151,37 @@ class PrintedFiguresScenarioTest {
       changes.addAll(withOtherClaims(fact, facts.indexOf(fact)));
       for (JsonNode json : changes) {
         Fact changed = ResultMapper.read(json.toString(), Fact.class);
-        assertThatThrownBy(() -> recount.check(changed, facts), "%s", changed)
+        assertThatThrownBy(() -> recount.check(changed, episode), "%s", changed)
             .isInstanceOf(Mismatch.class);
       }
     }
+  }
+
+  @Test
+  void changedBoundsOfAnOutageAreNoticed() throws IOException {
+    RunResult result = Emulation.of(StoredRun.read(OUTAGE)).run();
+    StoredRun stored = StoredRun.of(result, AnswerSearch.of(result), runs);
+    Episode outage = stored.answer().episodes().get(0);
+    assertThat(new Recount(stored, stored.answer()).mismatches()).isEmpty();
+
+    for (EpisodeCopy copy :
+        List.of(
+            EpisodeCopy.of(outage).from(outage.from().plusSeconds(1)),
+            EpisodeCopy.of(outage).to(Duration.ofSeconds(70)),
+            EpisodeCopy.of(outage).lastFailure(Duration.ofSeconds(70)),
+            EpisodeCopy.of(outage).to(stored.end()).lastsToEnd(true))) {
+      Episode changed = copy.build();
+      Answer answer = AnswerCopy.of(stored.answer()).episodes(List.of(changed)).build();
+      StoredRun other = StoredRun.of(result, answer, runs);
+      assertThatThrownBy(() -> HarmCheck.bounds(other, changed))
+          .isInstanceOf(Mismatch.class)
+          .hasMessageMatching(".*(outside of it|served well).*");
+    }
+  }
+
+  @Test
+  void anInfiniteRecountMatchesNothing() {
+    assertThat(new Printed("5/s").accept(Printed.Unit.RATE, Double.POSITIVE_INFINITY)).isFalse();
   }
 
   private static ObjectNode json(Record value) {

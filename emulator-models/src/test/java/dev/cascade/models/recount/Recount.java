@@ -33,7 +33,7 @@ record Recount(StoredRun run, Answer answer) {
     for (Episode episode : answer.episodes()) {
       collect("the episode from " + episode.from(), () -> HarmCheck.bounds(run, episode), found);
       for (Fact fact : episode.mechanism()) {
-        collect(fact.text() + "  " + fact.figure(), () -> check(fact, episode.mechanism()), found);
+        collect(fact.text() + "  " + fact.figure(), () -> check(fact, episode), found);
       }
     }
     for (Line line : answer.lines()) {
@@ -59,7 +59,8 @@ record Recount(StoredRun run, Answer answer) {
         .replaceAll("[ │]+", " ");
   }
 
-  void check(Fact fact, List<Fact> mechanism) {
+  void check(Fact fact, Episode episode) {
+    List<Fact> mechanism = episode.mechanism();
     int place = mechanism.indexOf(fact);
     require(
         place <= 0 || mechanism.get(place - 1).at().compareTo(fact.at()) <= 0,
@@ -70,7 +71,7 @@ record Recount(StoredRun run, Answer answer) {
           fact.at(),
           new Printed("`%s` %s %s".formatted(fact.name(), fact.text(), fact.figure())));
     } else {
-      new FactCheck(run, fact).check(mechanism);
+      new FactCheck(run, fact).check(episode);
     }
   }
 

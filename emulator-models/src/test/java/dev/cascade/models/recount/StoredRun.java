@@ -38,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +62,7 @@ final class StoredRun {
   final Map<String, List<Phrase>> phrases;
   final MetricIndex metrics;
   final JsonNode spec;
+  final Duration binLength;
   private final SeriesStore store;
   private final Path runs;
   private final Map<String, List<Series>> byName = new TreeMap<>();
@@ -91,7 +93,9 @@ final class StoredRun {
     }
     try (InputStream in =
         new GZIPInputStream(Files.newInputStream(folder.path().resolve("counts.jsonl.gz")))) {
-      for (String line : new String(in.readAllBytes(), UTF_8).lines().skip(1).toList()) {
+      List<String> lines = new String(in.readAllBytes(), UTF_8).lines().toList();
+      binLength = Duration.ofNanos(RunJson.MAPPER.readTree(lines.get(0)).path("binNanos").asLong());
+      for (String line : lines.subList(1, lines.size())) {
         ObjectNode row = (ObjectNode) RunJson.MAPPER.readTree(line);
         List<Bin> bins = new ArrayList<>();
         for (JsonNode bin : row.remove("bins")) {
@@ -181,6 +185,23 @@ final class StoredRun {
               Duration.ofNanos(store.timeNanos(tick))));
     }
     return ticks;
+  }
+
+  /** The ticks between two times, without those of the warm-up. */
+  List<Period> measuredTicks(Duration from, Duration to) {
+    return ticks(new Period(Collections.max(List.of(from, measured().from())), to));
+  }
+
+  /** The time of the last sample up to a time. */
+  Duration tickAt(Duration time) {
+    return tick().multipliedBy(time.dividedBy(tick()));
+  }
+
+  /** The journal's steps that reached something. */
+  List<JournalEntry> steps() {
+    return journal.stream()
+        .filter(one -> one.kind() == JournalEntry.Kind.STEP && !one.fields().containsKey("note"))
+        .toList();
   }
 
   /** The times of the journal's entries of one kind and name. */

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Recounts the lines of triggers and cuts. Counts of seeds, the impact that is left and the harm
@@ -32,14 +34,14 @@ record TriggerCheck(StoredRun run, Episode episode) {
                 || one.timeNanos() != at.toNanos());
     require(!done.isEmpty(), "the journal has no such step at %s", at);
     JournalEntry entry = done.get(0);
+    String drawn = entry.fields().getOrDefault("target", "");
+    Matcher many = Pattern.compile("\\((\\d+)\\)$").matcher(drawn);
+    text.expectBefore(
+        "of them", many.find() ? Integer.parseInt(many.group(1)) : drawn.split(",", -1).length);
+    text.expectBefore(
+        "times in all",
+        run.steps().stream().filter(one -> one.name().equals(entry.name())).toList().size());
     settings(run, entry.name()).forEach(text::quote);
-    if (text.says("\\d of them")) {
-      String drawn = entry.fields().getOrDefault("target", "");
-      text.quote(drawn.endsWith(")") ? drawn : String.valueOf(drawn.split(",", -1).length));
-    }
-    if (text.says("\\d times")) {
-      text.accept(Unit.PLAIN, run.times(JournalEntry.Kind.STEP, entry.name()).size());
-    }
     text.requireNoneOpen();
   }
 
@@ -78,8 +80,8 @@ record TriggerCheck(StoredRun run, Episode episode) {
     } else if (text.says("seeds")) {
       requireAny(episode.trials(), trial -> seeds(trial, new Printed(line.text())));
       return;
-    } else if (text.says("^without") && episode.kind() != Episode.Kind.VIOLATION) {
-      text.expectShare(left(text.says("fail")));
+    } else if (text.says("^without")) {
+      withoutCauses(text);
     } else if (rise != null && text.has(Unit.RATE)) {
       risen(new Requests(run, List.of(rise.load()), null), text);
     } else if (text.has(Unit.PLAIN)) {
@@ -95,22 +97,35 @@ record TriggerCheck(StoredRun run, Episode episode) {
   }
 
   private static void seeds(Episode.Trial trial, Printed text) {
+    require(text.names().equals(trial.without()), "the trial is without %s", trial.without());
     text.expect(Unit.PLAIN, trial.harmedWith());
     text.expect(Unit.PLAIN, trial.seeds());
     text.expect(Unit.PLAIN, trial.harmed());
     text.requireNoneOpen();
   }
 
-  private double left(boolean ofFailures) {
+  private void withoutCauses(Printed text) {
+    List<Episode.Trial> trials = new ArrayList<>(episode.trials());
+    trials.removeIf(one -> one.without().isEmpty() || !episode.causes().containsAll(one.without()));
+    require(!trials.isEmpty(), "no trial leaves out its causes");
     double most = 0;
-    for (Episode.Trial trial : episode.trials()) {
-      if (episode.causes().containsAll(trial.without())) {
-        most =
-            Math.max(
-                most, ofFailures ? failedShare(run.without(trial.without())) : trial.harmLeft());
-      }
+    for (Episode.Trial trial : trials) {
+      require(
+          text.says("^without ``")
+              ? text.names().subList(0, 1).equals(trial.without())
+              : episode.causes().size() > 1,
+          "the trial is without %s",
+          trial.without());
+      most =
+          Math.max(
+              most,
+              text.says("fail") ? failedShare(run.without(trial.without())) : trial.harmLeft());
     }
-    return most;
+    if (episode.kind() == Episode.Kind.VIOLATION) {
+      require(text.says("mostly") == (most > 0), "%s of the violation is left", most);
+    } else {
+      text.expectShare(most);
+    }
   }
 
   private double failedShare(StoredRun in) {
@@ -124,11 +139,13 @@ record TriggerCheck(StoredRun run, Episode episode) {
     text.expect(start.from());
     text.expect(start.to());
     text.expect(Unit.RATE, load.sentRate(start));
-    // "At first" names no period, so any that begins with the measurements will do.
-    Duration begin = run.measured().from();
-    for (Period tick : run.ticks(new Period(begin, episode.from()))) {
-      text.accept(Unit.RATE, load.sentRate(new Period(begin, tick.to())));
-    }
+    requireAny(
+        new Calm(run, episode).periods(),
+        calm -> {
+          Duration end =
+              Collections.min(List.of(calm.to(), run.tickAt(calm.from().plusSeconds(30))));
+          text.expect(Unit.RATE, load.sentRate(new Period(calm.from(), end)));
+        });
   }
 
   void cut(Episode.Cut cut, Line line) {
