@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Compares an answer with a stored run: all its facts, and all lines but notes and fixes. */
@@ -218,6 +219,11 @@ record Recount(StoredRun run, Answer answer) {
         "the worst value is %s",
         worst);
     text.quote(verdict.rule().values() + " " + symptom);
+    Pattern.compile("(\\d+) \\+ (\\d+)") // a constant bound is printed as one number
+        .matcher(verdict.rule().values().toString())
+        .results()
+        .forEach(
+            sum -> text.quote("" + (Long.parseLong(sum.group(1)) + Long.parseLong(sum.group(2)))));
     if (tellsWorst && !text.open().isEmpty()) {
       text.expect(text.open().get(0).unit(), worst);
     }
