@@ -1,0 +1,60 @@
+# After gossip-poisoning-full.yaml: from the healthy cluster to 41,000 members, and through the new key.
+# The redeployment is left out. docs/incidents/gossip-poisoning.md has the results.
+#
+#     ./cascade run gossip-poisoning --seed 1 --no-metric-files \
+#         --values config/values/gossip-poisoning-full.yaml --values config/values/gossip-poisoning-fitted.yaml
+#
+# FITTED values are not in the post-mortem. They were chosen so that evictions make 41,000 members
+# in about three hours, so that time is no finding.
+duration: 3h55m               # the cure is judged within 50 minutes of the evictions' end
+
+# ---- FITTED: nodes. A pod costs a daemon's four threads 98 s, so a node starts at most 0.04 a second.
+configuration.nodes: 120
+configuration.cores: 16
+
+# ---- FITTED: evictions, alike in development and production
+# Kubespray's "Fast Update and Fast Reaction" (docs/kubernetes-reliability.md); the default is 5m.
+topology.development.control.podEvictionTimeout: 30s
+topology.production.control.podEvictionTimeout: 30s
+# The defaults are 0.1/s and 0.01/s. Huawei's CCE accepts rates below 1/s, and warns that large ones can
+# overload a cluster (support.huaweicloud.com, "Node Eviction Rate" and "Secondary Node Eviction Rate").
+configuration.eviction: {rate: 0.9/s, secondaryRate: 0.9/s}
+
+# ---- FITTED: Kafka's outages, "intermittent" for "several hours"
+configuration.longFlapping: false
+method:
+  network-upgrade: {duration: 10m}
+  flap-2: {at: null, when: seconds() >= 20 * 60, after: 0s, duration: 10m, cooldown: 5m, times: 10}
+
+  # ---- operators. The time limit leaves room for the cure; workloads-stay tells if the members fell short.
+  stop-evictions:
+    when: max(gauge('gossip_members_known{entry="consul"}')) >= 41000 || seconds() >= 185 * 60
+  unseal: {after: 5m}
+  hand-out-key: {after: 24h}   # after the end, and with it the redeployment and the upgrade
+
+# A symptom gives the peak of a gauge, whereas a measurement sees only its last value.
+properties.workloads-stay:
+  symptom: "Kubernetes kept replacing workloads, until a Consul server knew {} members"
+  description: New pods leave the Consul servers with fewer members than in the post-mortem.
+  always: orElse(max(gauge('gossip_members_known{entry="consul"}')), 0) < 41000
+
+measurements:
+  pods_ended_with_agent: orElse(sum(total('kubelet_pods_ended_total{started!="nothing"}')), 0)
+  pods_ended_with_sidecars_only: orElse(sum(total('kubelet_pods_ended_total{started="sidecars"}')), 0)
+  updates_dropped: orElse(sum(total('gossip_news_dropped_total')), 0)
+  members_at_end: max(gauge('gossip_members_known{entry="consul"}'))
+  vault_sealed_at_end: sum(gauge('vault_sealed'))
+
+# As the post-mortem has it. The other mitigations have not been run with these values.
+expect:
+  base:
+    workloads-stay: violated
+    mesh-keeps-up: violated
+    dead-stay-dead: violated
+    consul-answers: violated
+    vault-stays-open: violated
+    deployments-succeed: violated
+    new-key-cures: holds
+    deployments-recover: holds
+    redeployment-ends: unknown
+    upgrade-succeeds: unknown
