@@ -10,7 +10,8 @@ duration: 3h55m               # the cure is judged within 50 minutes of the evic
 
 # ---- FITTED: nodes. A pod costs a daemon's four threads 98 s, so a node starts at most 0.04 a second.
 configuration.nodes: 120
-configuration.cores: 16
+configuration.cores: 12       # 17 workloads a node, and room for 20
+topology.development.zones: [a, b, c]   # each has its own queue of evictions
 
 # ---- FITTED: evictions, alike in development and production
 # Kubespray's "Fast Update and Fast Reaction" (docs/kubernetes-reliability.md); the default is 5m.
@@ -18,13 +19,16 @@ topology.development.control.podEvictionTimeout: 30s
 topology.production.control.podEvictionTimeout: 30s
 # The defaults are 0.1/s and 0.01/s. Huawei's CCE accepts rates below 1/s, and warns that large ones can
 # overload a cluster (support.huaweicloud.com, "Node Eviction Rate" and "Secondary Node Eviction Rate").
-configuration.eviction: {rate: 0.9/s, secondaryRate: 0.9/s}
+configuration.eviction:
+  rate: 0.9/s
+  secondaryRate: 0.9/s
+  largeClusterSizeThreshold: 20   # with the default of 50, a disrupted zone of 40 nodes evicts nobody
 
 # ---- FITTED: Kafka's outages, "intermittent" for "several hours"
 configuration.longFlapping: false
 method:
-  network-upgrade: {duration: 10m}
-  flap-2: {at: null, when: seconds() >= 20 * 60, after: 0s, duration: 10m, cooldown: 5m, times: 10}
+  network-upgrade: {duration: 16m}   # its backlog is still being read when evicted pods arrive
+  flap-2: {at: null, when: seconds() >= 26 * 60, after: 0s, duration: 10m, cooldown: 5m, times: 9}
 
   # ---- operators. The time limit leaves room for the cure; workloads-stay tells if the members fell short.
   stop-evictions:
