@@ -40,8 +40,10 @@ record Packet(
     /** Says that a member did not answer an indirect ping yet. */
     NACK;
 
+    private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
+
     String word() {
-      return name().toLowerCase(Locale.ROOT).replace('_', '-');
+      return word;
     }
   }
 
