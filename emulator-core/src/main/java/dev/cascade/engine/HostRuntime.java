@@ -50,6 +50,8 @@ final class HostRuntime implements Cpu.Clock {
 
   // Fields used by every message come first: references are laid out in this order.
   private final LinkEnd linkEnd;
+  private final String name;
+  final Tallies.OfHost tallies = new Tallies.OfHost();
   private RandomStream networkRandom;
   private @Nullable Port port; // only if bandwidth is limited
   private @Nullable ProcessQueue actor;
@@ -66,7 +68,6 @@ final class HostRuntime implements Cpu.Clock {
   private boolean up = true;
 
   @Nullable HostKernel kernel;
-  final Tallies.OfHost tallies = new Tallies.OfHost();
   private final Shard shard;
   private final HostInfo info;
   private final Cpu cpu;
@@ -98,6 +99,7 @@ final class HostRuntime implements Cpu.Clock {
       Map<String, String> arguments) {
     this.shard = shard;
     this.info = info;
+    this.name = info.name();
     this.linkEnd = linkEnd;
     this.key = Hash64.of(info.name());
     this.cpu = new Cpu(spec, this);
@@ -616,7 +618,7 @@ final class HostRuntime implements Cpu.Clock {
   }
 
   String name() {
-    return info.name();
+    return name;
   }
 
   Map<String, String> arguments() {

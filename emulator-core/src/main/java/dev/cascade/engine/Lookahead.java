@@ -20,6 +20,7 @@ final class Lookahead {
   private final Machines machines;
   private final @Nullable Event[] events = new Event[EVENTS];
   private final @Nullable ProcessQueue[] processes = new ProcessQueue[EVENTS];
+  private final @Nullable HostRuntime[] hosts = new HostRuntime[EVENTS];
   private final @Nullable Mailbox[] mailboxes = new Mailbox[EVENTS];
   private final @Nullable ActorCell[] cells = new ActorCell[EVENTS];
   private final @Nullable Actor[] actors = new Actor[EVENTS];
@@ -48,11 +49,14 @@ final class Lookahead {
       ProcessQueue process = processes[i];
       mailboxes[i] = process == null ? null : process.mailboxOrNull();
       HostRuntime host = process == null ? null : process.host();
+      hosts[i] = host;
       sum += host == null ? 0 : host.turns();
     }
     for (int i = 0; i < count; i++) {
       Mailbox mailbox = mailboxes[i];
       cells[i] = mailbox == null ? null : mailbox.actor();
+      HostRuntime host = hosts[i];
+      sum += host == null ? 0 : host.tallies.prefetch();
     }
     for (int i = 0; i < count; i++) {
       ActorCell cell = cells[i];

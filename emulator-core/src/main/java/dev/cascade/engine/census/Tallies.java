@@ -9,8 +9,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
+import org.jspecify.annotations.Nullable;
 
 /** The tallies of one shard, found by the addresses and subjects of single messages. */
 public final class Tallies {
@@ -32,10 +34,15 @@ public final class Tallies {
 
   private final CensusPlan plan;
   private final Map<Sign, Tally> all = new LinkedHashMap<>();
-  private final Map<Sign.Place, Known> known = new LinkedHashMap<>();
-  private final Long2ObjectHashMap<Known> byAddress = new Long2ObjectHashMap<>();
+  private final Long2ObjectHashMap<Sign.Place> places = new Long2ObjectHashMap<>();
 
-  private record Known(Sign.Place place, long id) {}
+  /** The place for each address's key. It is sparse, so that most look-ups need one probe. */
+  private final Long2LongHashMap placeIds = new Long2LongHashMap(64, 0.4f, 0);
+
+  // Replicas have the same entries in their tables, and with many hosts each look-up in one misses
+  // the CPU's caches. So the first entry for each slot is copied here, and a host needs only a bit.
+  private final long[] sharedKeys = new long[Long.SIZE];
+  private final @Nullable Tally[] shared = new Tally[Long.SIZE];
 
   public Tallies(CensusPlan plan) {
     this.plan = plan;
@@ -46,35 +53,71 @@ public final class Tallies {
     private final Long2ObjectHashMap<Tally> recent = new Long2ObjectHashMap<>();
     private final LongHashSet messages = new LongHashSet();
     private final LongHashSet events = new LongHashSet();
+    private long sharedSlots; // a bit for each shared entry that is also in recent
+    private long senderKey;
+    private long senderPlace;
+
+    /** Loads this object into the CPU's cache; the result has no meaning. */
+    public long prefetch() {
+      return senderKey;
+    }
   }
 
   /** The tally of a kind of message. */
   @SuppressWarnings("EnumOrdinal") // only in the key of a cache
   public Tally ofMessage(
       OfHost host, Sign.What what, Address from, Address to, String subject, Purpose purpose) {
-    Known sender = known(from);
-    Known receiver = known(to);
+    if (host.senderKey != from.key()) {
+      host.senderKey = from.key();
+      host.senderPlace = placeId(from);
+    }
+    long receiver = placeId(to);
     long key =
-        ((sender.id * 31 + receiver.id) * 31 + Hash64.mix(subject.hashCode())) * 127
+        ((host.senderPlace * 31 + receiver) * 31 + Hash64.mix(subject.hashCode())) * 127
             + what.ordinal() * 11L
             + purpose.ordinal();
-    Tally tally = host.recent.get(key);
+    int slot = (int) (key & (Long.SIZE - 1));
+    Tally tally = shared[slot];
+    if (tally != null && sharedKeys[slot] == key && (host.sharedSlots & (1L << slot)) != 0) {
+      return tally;
+    }
+    tally = host.recent.get(key);
     if (tally == null) {
-      if (host.recent.size() >= KINDS_MAX) {
-        host.recent.clear();
-      }
-      String kind =
-          KEY.matcher(subject.startsWith("/") ? subject : unnumbered(subject))
-              .replaceAll("/" + OTHERS);
-      Sign sign = new Sign(what, sender.place, receiver.place, kind, purpose, "");
       tally =
-          of(
-              admits(host.messages, sign)
-                  ? sign
-                  : new Sign(what, sender.place, receiver.place, OTHERS, purpose, ""));
-      host.recent.put(key, tally);
+          admitted(
+              host, what, places.get(host.senderPlace), places.get(receiver), subject, purpose);
+      remember(host, key, slot, tally);
     }
     return tally;
+  }
+
+  private Tally admitted(
+      OfHost host,
+      Sign.What what,
+      Sign.Place from,
+      Sign.Place to,
+      String subject,
+      Purpose purpose) {
+    String kind =
+        KEY.matcher(subject.startsWith("/") ? subject : unnumbered(subject))
+            .replaceAll("/" + OTHERS);
+    Sign sign = new Sign(what, from, to, kind, purpose, "");
+    return of(admits(host.messages, sign) ? sign : new Sign(what, from, to, OTHERS, purpose, ""));
+  }
+
+  private void remember(OfHost host, long key, int slot, Tally tally) {
+    if (host.recent.size() >= KINDS_MAX) {
+      host.recent.clear();
+      host.sharedSlots = 0;
+    }
+    host.recent.put(key, tally);
+    if (shared[slot] == null) {
+      sharedKeys[slot] = key;
+      shared[slot] = tally;
+    }
+    if (sharedKeys[slot] == key && tally.equals(shared[slot])) {
+      host.sharedSlots |= 1L << slot;
+    }
   }
 
   /**
@@ -101,18 +144,20 @@ public final class Tallies {
     return all.computeIfAbsent(sign, any -> new Tally(sign, plan.binNanos()));
   }
 
-  private Known known(Address address) {
-    Known one = byAddress.get(address.key());
-    if (one == null) {
-      if (byAddress.size() >= PLACES_MAX) {
-        byAddress.clear();
-      }
-      one =
-          known.computeIfAbsent(
-              place(address.host(), address.process()), place -> new Known(place, place.id()));
-      byAddress.put(address.key(), one);
+  private long placeId(Address address) {
+    long id = placeIds.get(address.key());
+    return id == placeIds.missingValue() ? locate(address) : id;
+  }
+
+  private long locate(Address address) {
+    if (placeIds.size() >= PLACES_MAX) {
+      placeIds.clear();
     }
-    return one;
+    Sign.Place place = place(address.host(), address.process());
+    long id = place.id();
+    places.putIfAbsent(id, place);
+    placeIds.put(address.key(), id);
+    return id;
   }
 
   private Sign.Place place(String host, String process) {

@@ -24,6 +24,8 @@ public final class Tally {
   private final Bins uncaused = new Bins();
   private final Map<Long, Bins> byCause = new TreeMap<>();
   private final Map<String, Tally> outcomes = new TreeMap<>();
+  private long lastCause = Census.NO_CAUSE;
+  private Bins lastBins = uncaused;
 
   Tally(Sign sign, long binNanos) {
     this.sign = sign;
@@ -116,7 +118,14 @@ public final class Tally {
   }
 
   private Bins bins(@Nullable Lineage cause) {
-    return cause == null ? uncaused : byCause.computeIfAbsent(cause.sign(), any -> new Bins());
+    if (cause == null) {
+      return uncaused;
+    }
+    if (cause.sign() != lastCause) {
+      lastCause = cause.sign();
+      lastBins = byCause.computeIfAbsent(lastCause, any -> new Bins());
+    }
+    return lastBins;
   }
 
   void addTo(List<Census.Row> rows) {

@@ -34,6 +34,42 @@ class TalliesTest {
     assertThat(ask("/take", read)).isNull();
   }
 
+  private Tally tally(Tallies.OfHost sender, String from, String to, String subject) {
+    return tallies.ofMessage(
+        sender, Sign.What.SENT, Address.parse(from), Address.parse(to), subject, Purpose.REQUEST);
+  }
+
+  @Test
+  void fullHostGainsNoKindFromAnotherHostOfItsShard() {
+    Tallies.OfHost other = new Tallies.OfHost();
+    Tally ping = tally(other, "web-2/main", "db-1/main", "ping");
+    for (int key = 0; key < 1_024; key++) {
+      tally(host, "web-1/main", "db-1/main", "k" + key);
+    }
+    Tally others = tally(host, "web-1/main", "db-1/main", "further");
+
+    for (int round = 0; round < 2; round++) {
+      assertThat(tally(host, "web-1/main", "db-1/main", "ping")).isSameAs(others);
+      assertThat(tally(other, "web-2/main", "db-1/main", "ping"))
+          .isSameAs(ping)
+          .isNotSameAs(others);
+    }
+  }
+
+  @Test
+  void alternatingSendersReceiversSubjectsAndCausesStayApart() {
+    int rows = 2 * 3 * 5 * 37;
+    for (int i = 0; i < 3 * rows; i++) {
+      String to = "db-" + i + "/p" + (i % 3);
+      tally(host, "web-1/p" + (i % 2), to, "k" + (i % 37))
+          .sent(Lineage.of(1L + (i % 5), 0), 5, "web-1", Address.parse(to));
+    }
+
+    assertThat(tallies.census().rows())
+        .hasSize(rows)
+        .allMatch(row -> row.bins().get(0).count() == 3);
+  }
+
   @Test
   void numberedKeysAreOneKind() {
     IntStream.range(0, 5_000).forEach(key -> ask("lease/" + key, null));
