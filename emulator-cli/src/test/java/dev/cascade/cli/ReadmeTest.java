@@ -39,6 +39,27 @@ class ReadmeTest {
     assertThat(withoutChance(said.out()).lines().toList()).containsSubsequence(kept);
   }
 
+  @Tag("incident")
+  @Test
+  void shortRunShowsTheRaceAndItsLoopAndPasses() throws IOException {
+    Matcher command = Pattern.compile("cascade (run version-rollback .*)`").matcher(readme());
+    assertThat(command.find()).isTrue();
+    String[] typed = command.group(1).replace("config/", "../config/").split(" ", -1);
+    typed[1] = scenario(typed[1]);
+
+    Cli.Said said = new Cli(folder).atTerminal(typed);
+
+    assertThat(said.code()).as(said.err()).isZero();
+    assertThat(said.err()).doesNotContain("warning");
+    assertThat(said.out().replaceAll("\\s+", " "))
+        .containsSubsequence(
+            "commits from a stale copy",
+            "goes back to an older version",
+            "leaves the ring",
+            "LOOP",
+            "pass: outage reproduced, as expected");
+  }
+
   private static String scenario(String name) {
     return ROOT.resolve("config").resolve("scenarios").resolve(name + ".yaml").toString();
   }
