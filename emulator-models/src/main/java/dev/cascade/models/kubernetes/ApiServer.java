@@ -580,7 +580,7 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
   private void publish(List<KubeProxy.Service> services) {
     List<KubeProxy.Service> changed = new ArrayList<>();
     for (KubeProxy.Service service : services) {
-      if (!service.equals(told.put(service.name(), service))) {
+      if (!service.isSameAs(told.put(service.name(), service))) {
         changed.add(service);
         if (front != null) {
           front.published(service);

@@ -273,7 +273,12 @@ record ClusterView(
 
   /** Whether a node has pods that are not terminating. */
   boolean hasActivePods(String node) {
-    return podsOn(node).stream().anyMatch(pod -> !pod.terminating());
+    for (Pod pod : pods) {
+      if (!pod.terminating() && node.equals(pod.node())) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The pods bound to a node. */

@@ -67,6 +67,11 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
       this(name, ports, isCalled, policy, endpoints, null);
     }
 
+    /** Like equals, but lists of different lengths are not walked: each node gets each change. */
+    boolean isSameAs(@Nullable Service other) {
+      return other != null && endpoints.size() == other.endpoints.size() && equals(other);
+    }
+
     private int sizeBytes() {
       return ApiServer.OBJECT_BYTES + 200 * endpoints.size(); // an address in JSON: a guess
     }
@@ -145,7 +150,7 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
     for (Service service : services.services()) {
       if (services.revision() >= revisions.getOrDefault(service.name(), -1L)) {
         revisions.put(service.name(), services.revision());
-        if (!service.equals(latest.put(service.name(), service))) {
+        if (!service.isSameAs(latest.put(service.name(), service))) {
           pending.put(service.name(), service);
           changedBy.put(service.name(), env.cause());
         }
