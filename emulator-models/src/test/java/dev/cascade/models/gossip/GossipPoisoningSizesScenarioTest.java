@@ -135,6 +135,13 @@ class GossipPoisoningSizesScenarioTest {
         .isEqualTo(41_000 - 2 * 2000);
   }
 
+  @Test
+  void fittedValuesLeaveConsulAsAtTheTrueSize() {
+    Scenario fitted = read(List.of(values("full"), values("fitted")));
+
+    assertThat(servers(fitted)).isEqualTo(servers(trueSize()));
+  }
+
   @Tag("long")
   @Test
   void eachOfTwoThousandWorkloadsHasAnAgent() {
