@@ -3,6 +3,7 @@ package dev.cascade.models.kubernetes;
 import static java.util.Objects.requireNonNull;
 
 import dev.cascade.models.heartbeat.Heartbeats;
+import dev.cascade.models.shipper.Shippers;
 import dev.cascade.models.workload.Members;
 import dev.cascade.node.Address;
 import dev.cascade.node.Cause;
@@ -282,6 +283,11 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     ready.remove(ended.pod());
     ending.remove(ended.pod());
     host.disk().delete(spec);
+    for (SidecarConfig sidecar : spec.sidecars()) {
+      if (sidecar.shipper() != null) {
+        Shippers.forget(disk(), spec.process(sidecar.containerName()));
+      }
+    }
     persist();
     env.metrics()
         .counter("kubelet_pods_ended_total", "service", spec.service(), "started", ended.progress())

@@ -164,7 +164,12 @@ final class Shipper extends AbstractBehavior<Shipper.Command> {
   }
 
   private String file() {
-    return FOLDER + env.self().process();
+    return file(env.self().process());
+  }
+
+  /** The file with a shipper's position in its log. */
+  static String file(String process) {
+    return FOLDER + process;
   }
 
   private Cost cost(Command command) {

@@ -5,6 +5,7 @@ import dev.cascade.models.broker.BrokerModel;
 import dev.cascade.models.broker.Topic;
 import dev.cascade.node.Address;
 import dev.cascade.node.Boot;
+import dev.cascade.node.Disk;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Surroundings;
@@ -50,6 +51,11 @@ public final class Shippers {
         config,
         BrokerModel.brokers(boot, config.broker()),
         config.limit() == null ? daemon : null);
+  }
+
+  /** Deletes a shipper's position from its machine's disk, once its log is gone. */
+  public static void forget(Disk disk, String process) {
+    disk.delete(Shipper.file(process));
   }
 
   /** Reports a topic that the broker does not have. */
