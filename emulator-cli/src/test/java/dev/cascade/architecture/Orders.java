@@ -74,7 +74,8 @@ final class Orders {
     EXCEPTIONS.put("dev.cascade.engine.Ledger", "drops are sorted when they are read");
     EXCEPTIONS.put(
         "dev.cascade.engine.Machines", "hosts are sorted when they are walked, or summed");
-    EXCEPTIONS.put("dev.cascade.engine.ParcelWriter", "answers for texts that were sent before");
+    EXCEPTIONS.put(
+        "dev.cascade.engine.wire.ValueWriter", "answers for values that were sent before");
     EXCEPTIONS.put(
         "dev.cascade.jvm.Launcher", "the JDK's map of shutdown hooks, with seeded hashes");
     EXCEPTIONS.put("dev.cascade.jvm.classes.ClassPath", "remembers what was read");

@@ -1,7 +1,7 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.census.Lineage;
-import dev.cascade.engine.wire.WireFormat;
+import dev.cascade.engine.wire.ValueReader;
 import dev.cascade.mesh.InBytes;
 import dev.cascade.node.Address;
 import dev.cascade.node.Purpose;
@@ -20,28 +20,8 @@ public final class ParcelReader {
   /** Placeholder payload for messages where only the metadata matters. */
   private static final Object SAID = "a message";
 
-  private final List<Known> texts = new ArrayList<>();
+  private final ValueReader values = new ValueReader();
   private InBytes in = new InBytes(ParcelWriter.NOTHING);
-
-  /** A previously read string, with the address or message type parsed from it. */
-  private static final class Known {
-    final String text;
-    @Nullable Address address;
-    private WireFormat.@Nullable Type type;
-
-    Known(String text) {
-      this.text = text;
-    }
-
-    WireFormat.Type type() {
-      WireFormat.Type known = type;
-      if (known == null) {
-        known = WireFormat.Type.named(text);
-        type = known;
-      }
-      return known;
-    }
-  }
 
   public List<Parcel> read(byte[] bytes) {
     if (bytes.length == 0) {
@@ -56,6 +36,7 @@ public final class ParcelReader {
   }
 
   private Parcel parcel() {
+    values.begin(in);
     int what = (int) in.number();
     long time = in.number();
     long tie = in.fixed();
@@ -91,8 +72,8 @@ public final class ParcelReader {
   }
 
   private Message message(Message.Kind kind, boolean withPayload) {
-    Address from = address();
-    Address to = address();
+    Address from = values.address();
+    Address to = values.address();
     ReplyTo connection = connection();
     long causeHost = in.fixed();
     long causeTurn = in.number();
@@ -101,7 +82,7 @@ public final class ParcelReader {
     long position = kind == Message.Kind.ORDERED ? in.number() : 0;
     Lineage lineage = Lineage.read(in);
     Bill bill = bill();
-    Object payload = withPayload ? text().type().read(in.bytes()) : SAID;
+    Object payload = withPayload ? values.message() : SAID;
     Message message = new Message(kind, payload, from, to, connection, causeHost, causeTurn);
     message.wireHash = wireHash;
     message.resent = resent;
@@ -112,7 +93,7 @@ public final class ParcelReader {
   }
 
   private @Nullable ReplyTo connection() {
-    Address client = address();
+    Address client = values.address();
     return client == null ? null : new ReplyTo(client, in.number());
   }
 
@@ -139,35 +120,9 @@ public final class ParcelReader {
 
   private Bill line() {
     Purpose purpose = PURPOSES[(int) in.number()];
-    Bill bill = new Bill(new WorkCounts.Cause(purpose, text().text));
+    Bill bill = new Bill(new WorkCounts.Cause(purpose, values.text()));
     bill.messages = in.number();
     bill.cpuNanos = in.number();
     return bill;
-  }
-
-  private @Nullable Address address() {
-    Known known = text();
-    if (known.text.isEmpty()) {
-      return null;
-    }
-    Address address = known.address;
-    if (address == null) {
-      address = Address.parse(known.text);
-      known.address = address;
-    }
-    return address;
-  }
-
-  private Known text() {
-    int number = (int) in.number();
-    if (number > 0) {
-      return texts.get(number - 1);
-    }
-    if (texts.size() == ParcelWriter.TEXTS_MAX) {
-      texts.clear();
-    }
-    Known known = new Known(in.text());
-    texts.add(known);
-    return known;
   }
 }

@@ -1,23 +1,19 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.census.Lineage;
-import dev.cascade.engine.wire.WireFormat;
+import dev.cascade.engine.wire.ValueWriter;
 import dev.cascade.mesh.OutBytes;
-import dev.cascade.node.Address;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serializes one shard's parcels for a shard of another JVM, where a {@link ParcelReader} reads
- * them. Repeated strings, mainly addresses, are sent once and then referenced by number.
+ * them. A {@link ValueWriter} writes their addresses and payloads.
  */
-@SuppressWarnings("EnumOrdinal")
-public // read by the same version of this code
-final class ParcelWriter {
+@SuppressWarnings("EnumOrdinal") // read by the same version of this code
+public final class ParcelWriter {
   /** Nothing was sent. */
   public static final byte[] NOTHING = new byte[0];
 
@@ -26,35 +22,42 @@ final class ParcelWriter {
 
   static final int FLEET_CHANGE = 101;
 
-  /** Maximum size of the string table; both sides clear it when it is full. */
-  static final int TEXTS_MAX = 1 << 17;
-
-  private final Map<String, Integer> texts = new HashMap<>(); // lookups only
   private final OutBytes out = new OutBytes();
+  private final ValueWriter values = new ValueWriter(out);
 
   public byte[] write(List<Parcel> parcels) {
-    for (Parcel parcel : parcels) {
-      if (parcel instanceof Message message) {
-        out.number(message.kind.ordinal());
-        key(message);
-        message(message);
-        payload((WireMessage) message.payload);
-      } else if (parcel instanceof Notice notice) {
-        out.number(NOTICE);
-        key(notice);
-        notice(notice);
-      } else if (parcel instanceof FleetChange.Copy copy) {
-        out.number(FLEET_CHANGE);
-        key(copy);
-        out.fixed(copy.causeHost());
-        out.number(copy.causeTurn());
-        out.bytes(Values.write(copy.change(), FleetChange.class));
-        Lineage.write(copy.lineage, out);
-      } else {
-        throw new IllegalStateException("This parcel cannot cross JVMs: " + parcel);
+    try {
+      for (Parcel parcel : parcels) {
+        parcel(parcel);
       }
+    } catch (RuntimeException failed) {
+      values.discard();
+      throw failed;
     }
     return out.take();
+  }
+
+  private void parcel(Parcel parcel) {
+    values.begin();
+    if (parcel instanceof Message message) {
+      out.number(message.kind.ordinal());
+      key(message);
+      message(message);
+      values.message((WireMessage) message.payload);
+    } else if (parcel instanceof Notice notice) {
+      out.number(NOTICE);
+      key(notice);
+      notice(notice);
+    } else if (parcel instanceof FleetChange.Copy copy) {
+      out.number(FLEET_CHANGE);
+      key(copy);
+      out.fixed(copy.causeHost());
+      out.number(copy.causeTurn());
+      out.bytes(Values.write(copy.change(), FleetChange.class));
+      Lineage.write(copy.lineage, out);
+    } else {
+      throw new IllegalStateException("This parcel cannot cross JVMs: " + parcel);
+    }
   }
 
   private void key(Parcel parcel) {
@@ -65,8 +68,8 @@ final class ParcelWriter {
   }
 
   private void message(Message message) {
-    address(message.from);
-    address(message.to);
+    values.address(message.from);
+    values.address(message.to);
     connection(message.connection);
     out.fixed(message.causeHost);
     out.number(message.causeTurn);
@@ -77,11 +80,6 @@ final class ParcelWriter {
     }
     Lineage.write(message.lineage, out);
     bill(message.bill);
-  }
-
-  private void payload(WireMessage payload) {
-    text(WireFormat.typeOf(payload));
-    out.bytes(WireFormat.write(payload));
   }
 
   private void notice(Notice notice) {
@@ -96,7 +94,7 @@ final class ParcelWriter {
   }
 
   private void connection(@Nullable ReplyTo connection) {
-    address(connection == null ? null : connection.client());
+    values.address(connection == null ? null : connection.client());
     if (connection != null) {
       out.number(connection.connection());
     }
@@ -124,27 +122,8 @@ final class ParcelWriter {
 
   private void line(Bill bill) {
     out.number(bill.cause.purpose().ordinal());
-    text(bill.cause.origin());
+    values.text(bill.cause.origin());
     out.number(bill.messages);
     out.number(bill.cpuNanos);
-  }
-
-  private void address(@Nullable Address address) {
-    text(address == null ? "" : address.toString());
-  }
-
-  /** Writes a string's number or, on first use, 0 and the string itself. */
-  private void text(String text) {
-    Integer number = texts.get(text);
-    if (number != null) {
-      out.number(number);
-      return;
-    }
-    if (texts.size() == TEXTS_MAX) {
-      texts.clear();
-    }
-    texts.put(text, texts.size() + 1);
-    out.number(0);
-    out.text(text);
   }
 }

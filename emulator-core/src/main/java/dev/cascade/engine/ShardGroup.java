@@ -160,7 +160,7 @@ public final class ShardGroup implements AutoCloseable {
   Teamwork.Member effort() {
     int hosts = shards.stream().mapToInt(shard -> shard.machines().hostsUp()).sum();
     return exchange == null
-        ? new Teamwork.Member("this JVM", hosts, eventCount(), 0, 0, List.of(0L))
+        ? new Teamwork.Member("this JVM", hosts, eventCount(), 0, 0, 0, 0, List.of(0L))
         : exchange.effort(hosts, eventCount());
   }
 

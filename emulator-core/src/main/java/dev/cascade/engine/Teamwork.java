@@ -22,10 +22,19 @@ public record Teamwork(List<Member> members, List<Loss> losses) {
    * @param events number of events that it processed
    * @param windows number of windows, the same for all
    * @param messages messages that it sent at the end of windows
+   * @param parcels emulated messages and notices in those
+   * @param bytes size of those messages
    * @param waitedNanos wall-clock time that it waited for each JVM, in member order
    */
   public record Member(
-      String name, int hosts, long events, long windows, long messages, List<Long> waitedNanos) {
+      String name,
+      int hosts,
+      long events,
+      long windows,
+      long messages,
+      long parcels,
+      long bytes,
+      List<Long> waitedNanos) {
     public Member {
       waitedNanos = List.copyOf(waitedNanos);
     }

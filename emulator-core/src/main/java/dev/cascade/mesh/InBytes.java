@@ -36,6 +36,11 @@ public final class InBytes {
     return value | (long) next << shift;
   }
 
+  public long signed() {
+    long folded = number();
+    return (folded >>> 1) ^ -(folded & 1);
+  }
+
   public String text() {
     int length = length();
     String text = new String(bytes, place, length, StandardCharsets.UTF_8);
@@ -50,7 +55,8 @@ public final class InBytes {
     return block;
   }
 
-  private int length() {
+  /** Reads the number of items that follow, each of which takes at least a byte. */
+  public int length() {
     long length = number();
     if (length < 0 || length > bytes.length - place) {
       throw new IllegalArgumentException(

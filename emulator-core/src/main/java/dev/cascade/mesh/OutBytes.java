@@ -31,6 +31,16 @@ public final class OutBytes {
     bytes[size++] = (byte) rest;
   }
 
+  /** One byte for a small number of either sign. */
+  public void signed(long value) {
+    number((value << 1) ^ (value >> 63));
+  }
+
+  /** Overwrites a byte that was written before. */
+  public void replace(int place, byte value) {
+    bytes[place] = value;
+  }
+
   public void text(String text) {
     bytes(text.getBytes(StandardCharsets.UTF_8));
   }

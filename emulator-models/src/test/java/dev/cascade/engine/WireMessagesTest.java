@@ -2,7 +2,11 @@ package dev.cascade.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.engine.wire.ValueReader;
+import dev.cascade.engine.wire.ValueWriter;
 import dev.cascade.engine.wire.WireFormat;
+import dev.cascade.mesh.InBytes;
+import dev.cascade.mesh.OutBytes;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.KeptConnections;
 import dev.cascade.models.world.Slow;
@@ -68,10 +72,19 @@ class WireMessagesTest {
     List<Object> samples = SAMPLES.of(type);
 
     assertThat(samples).isNotEmpty();
+    OutBytes out = new OutBytes();
+    ValueWriter writer = new ValueWriter(out);
+    ValueReader reader = new ValueReader();
     for (Object sample : samples) {
       WireMessage message = (WireMessage) sample;
       assertThat(WireFormat.read(WireFormat.typeOf(message), WireFormat.write(message)))
           .isEqualTo(message);
+      for (int time = 0; time < 2; time++) {
+        writer.begin();
+        writer.message(message);
+        reader.begin(new InBytes(out.take()));
+        assertThat(reader.message()).isEqualTo(message);
+      }
     }
   }
 }

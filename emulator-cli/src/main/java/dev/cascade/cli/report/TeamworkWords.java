@@ -32,11 +32,12 @@ public final class TeamworkWords {
       lines.add(
           String.format(
               Locale.ROOT,
-              "%s: %,d %s, %,d events%s",
+              "%s: %,d %s, %,d events%s%s",
               jvm.name(),
               jvm.hosts(),
               jvm.hosts() == 1 ? "host" : "hosts",
               jvm.events(),
+              sent(jvm),
               waited(jvm, jvms)));
     }
     for (LostJvm loss : losses == null ? List.<LostJvm>of() : losses) {
@@ -48,6 +49,18 @@ public final class TeamworkWords {
                   Amounts.span(loss.repeatedSeconds())));
     }
     return lines;
+  }
+
+  private static String sent(Jvm jvm) {
+    if (jvm.bytes() == 0) {
+      return "";
+    }
+    return String.format(
+        Locale.ROOT,
+        " in %,d windows, sent %,d parcels in %s",
+        jvm.windows(),
+        jvm.parcels(),
+        Amounts.brief((double) jvm.bytes(), "B"));
   }
 
   private static BigDecimal waitedSeconds(Jvm jvm) {

@@ -28,6 +28,7 @@ public final class Exchange {
   private final OutBytes out = new OutBytes();
   private long windows;
   private long trips;
+  private long bytes;
 
   public Exchange(Mesh mesh, ShardLayout layout) {
     this.mesh = mesh;
@@ -45,6 +46,7 @@ public final class Exchange {
   final class Lanes {
     private final @Nullable ParcelWriter[] writers = new ParcelWriter[layout.shards()];
     private final @Nullable ParcelReader[] readers = new ParcelReader[layout.shards()];
+    private long parcelsWritten;
 
     /** Whether a shard is in another JVM. */
     boolean leadTo(int shard) {
@@ -57,6 +59,7 @@ public final class Exchange {
         writer = new ParcelWriter();
         writers[target] = writer;
       }
+      parcelsWritten += parcels.size();
       return writer.write(parcels);
     }
 
@@ -104,7 +107,9 @@ public final class Exchange {
       for (int member = 0; member < speaks.length; member++) {
         if (member != self) {
           trips++;
-          mesh.send(member, write(all, member));
+          byte[] message = write(all, member);
+          bytes += message.length;
+          mesh.send(member, message);
         }
       }
     }
@@ -177,6 +182,11 @@ public final class Exchange {
     for (long nanos : waitedNanos) {
       waited.add(nanos);
     }
-    return new Teamwork.Member(mesh.name(mesh.self()), hosts, events, windows, trips, waited);
+    long parcels = 0;
+    for (int i = 0; i < layout.shardsOf(mesh.self()); i++) {
+      parcels += lanes[layout.firstShard(mesh.self()) + i].parcelsWritten;
+    }
+    return new Teamwork.Member(
+        mesh.name(mesh.self()), hosts, events, windows, trips, parcels, bytes, waited);
   }
 }

@@ -3,14 +3,13 @@ package dev.cascade.engine.wire;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.deser.std.StdScalarDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import dev.cascade.mesh.ValueMapper;
 import dev.cascade.node.Address;
 import dev.cascade.node.WireMessage;
 import java.io.IOException;
+import java.lang.reflect.InvocationTargetException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * records and enums that implement {@link WireMessage}, and the types of their components.
  */
 public final class WireFormat {
-  private static final ObjectMapper MAPPER =
+  static final ObjectMapper MAPPER =
       ValueMapper.builder()
           .addModule(new SimpleModule().addDeserializer(Address.class, new AddressReader()))
           .build();
@@ -33,11 +32,11 @@ public final class WireFormat {
 
   private WireFormat() {}
 
-  /** A message type with its Jackson serializer and deserializer. */
+  /** A message type with its codec for lanes. */
   public static final class Type {
     final String name;
-    final ObjectWriter writer;
-    final ObjectReader reader;
+    final Codec codec;
+    private final Class<?> type;
 
     Type(Class<?> type) {
       if (!WireMessage.class.isAssignableFrom(type) || !(type.isRecord() || type.isEnum())) {
@@ -46,8 +45,8 @@ public final class WireFormat {
                 .formatted(type.getName()));
       }
       this.name = type.getName();
-      this.writer = MAPPER.writerFor(type);
-      this.reader = MAPPER.readerFor(type);
+      this.type = type;
+      this.codec = Codecs.of(MAPPER.constructType(type));
     }
 
     public static Type of(WireMessage message) {
@@ -76,20 +75,24 @@ public final class WireFormat {
     /** Reads the value of a message of this type. */
     public WireMessage read(byte[] bytes) {
       try {
-        return reader.readValue(bytes);
+        return (WireMessage) MAPPER.readValue(bytes, type);
       } catch (IOException failed) {
-        throw new IllegalStateException(
-            "A message of type (%s) cannot be read: %s Maybe a component is hidden from Jackson?"
-                .formatted(name, failed.getMessage()),
-            failed);
+        throw unreadable(failed);
       }
+    }
+
+    IllegalStateException unreadable(Exception failed) {
+      return new IllegalStateException(
+          "A message of type (%s) cannot be read: %s Maybe a component is hidden from Jackson?"
+              .formatted(name, reason(failed)),
+          failed);
     }
   }
 
   /** The value of a message, without its type. */
   public static byte[] write(WireMessage message) {
     try {
-      return Type.of(message).writer.writeValueAsBytes(message);
+      return MAPPER.writerFor(Type.of(message).type).writeValueAsBytes(message);
     } catch (IOException failed) {
       throw unwritable(message, failed);
     }
@@ -105,10 +108,16 @@ public final class WireFormat {
     return Type.named(typeName).read(bytes);
   }
 
-  private static IllegalStateException unwritable(WireMessage message, IOException failed) {
+  private static @Nullable String reason(Exception failed) {
+    return failed instanceof InvocationTargetException
+        ? String.valueOf(failed.getCause())
+        : failed.getMessage();
+  }
+
+  static IllegalStateException unwritable(WireMessage message, Exception failed) {
     return new IllegalStateException(
         "The message (%s) cannot cross hosts: %s Maybe it holds an ActorRef? Name the process by its Address."
-            .formatted(message, failed.getMessage()),
+            .formatted(message, reason(failed)),
         failed);
   }
 

@@ -1,4 +1,4 @@
-/** Serializes messages and the engine's records as CBOR. */
+/** Serializes messages: alone as CBOR, and on a lane between JVMs with numbers for known values. */
 @NullMarked
 package dev.cascade.engine.wire;
 

@@ -17,6 +17,7 @@ import dev.cascade.schedule.Schedule;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,8 @@ public record RunInfo(
   /**
    * One JVM's share of a run.
    *
+   * @param parcels emulated messages and notices that it sent to other JVMs
+   * @param bytes all that it sent at the end of windows; 0 if the run did not record it
    * @param waitedSeconds how long it waited for each of the JVMs
    */
   public record Jvm(
@@ -86,24 +89,31 @@ public record RunInfo(
       long events,
       long windows,
       long messages,
+      long parcels,
+      long bytes,
       List<BigDecimal> waitedSeconds) {
 
     /** Empty if one JVM ran all. */
     public static List<Jvm> of(RunResult result) {
       Teamwork teamwork = result.recording().teamwork();
-      return teamwork == null
-          ? List.of()
-          : teamwork.members().stream()
-              .map(
-                  one ->
-                      new Jvm(
-                          one.name(),
-                          one.hosts(),
-                          one.events(),
-                          one.windows(),
-                          one.messages(),
-                          one.waitedNanos().stream().map(RunInfo::seconds).toList()))
-              .toList();
+      if (teamwork == null) {
+        return List.of();
+      }
+      List<Jvm> jvms = new ArrayList<>();
+      for (Teamwork.Member one : teamwork.members()) {
+        List<BigDecimal> waited = one.waitedNanos().stream().map(RunInfo::seconds).toList();
+        jvms.add(
+            new Jvm(
+                one.name(),
+                one.hosts(),
+                one.events(),
+                one.windows(),
+                one.messages(),
+                one.parcels(),
+                one.bytes(),
+                waited));
+      }
+      return List.copyOf(jvms);
     }
   }
 
