@@ -97,8 +97,7 @@ final class Rules {
           Map.entry(
               "dev.cascade.engine.parallel.Barrier", "where these threads wait for each other"),
           Map.entry(
-              "dev.cascade.engine.parallel.Exchange",
-              "tells for how long one JVM waited for others"),
+              "dev.cascade.engine.parallel.Swap", "tells for how long one JVM waited for others"),
           Map.entry("dev.cascade.engine.remote.Team", "tells what the loss of a JVM cost"),
           Map.entry("dev.cascade.engine.Watchdog", "sees that a turn does not end, in real time"),
           Map.entry(
@@ -125,6 +124,7 @@ final class Rules {
           Map.entry("dev.cascade.run.remote.RunPool", "one thread for each of many runs"),
           Map.entry("dev.cascade.run.batch.Runner", "ends a search after a time limit"),
           Map.entry("dev.cascade.run.remote.RunServer", "the same for runs of another JVM"),
+          Map.entry("dev.cascade.cluster.DirectMesh", "spins a limited time for another JVM"),
           Map.entry("dev.cascade.cluster.Loan", "one thread for the work of a coordinator"),
           Map.entry(
               "dev.cascade.cluster.Membership",

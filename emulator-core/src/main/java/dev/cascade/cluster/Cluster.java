@@ -210,7 +210,12 @@ public final class Cluster implements AutoCloseable {
   }
 
   private ClusterMesh open(long id, int self, List<String> addresses, List<String> names) {
-    ClusterMesh mesh = new ClusterMesh(id, self, addresses, names, membership::post);
+    // Only a parent and its children have a secret.
+    boolean isLocal =
+        !settings.secret().isEmpty()
+            && settings.keys() == null
+            && addresses.stream().allMatch(address -> address.startsWith(DirectMesh.HOST + ":"));
+    ClusterMesh mesh = new ClusterMesh(id, self, addresses, names, isLocal, membership::post);
     mesh.onEnd(() -> ended(id));
     synchronized (this) {
       meshes.put(id, mesh);

@@ -23,6 +23,7 @@ final class ClusterMesh implements Mesh {
 
   private final long id;
   private final int self;
+  private final boolean isLocal;
   private final List<String> addresses;
   private final List<String> names;
   private final List<Lane> lanes = new ArrayList<>();
@@ -36,6 +37,7 @@ final class ClusterMesh implements Mesh {
    * Creates this JVM's end.
    *
    * @param addresses all members' addresses, in member order
+   * @param isLocal whether all members are on this machine, and need no encryption
    * @param post sends an envelope to an address
    */
   ClusterMesh(
@@ -43,9 +45,11 @@ final class ClusterMesh implements Mesh {
       int self,
       List<String> addresses,
       List<String> names,
+      boolean isLocal,
       BiConsumer<String, Envelope> post) {
     this.id = id;
     this.self = self;
+    this.isLocal = isLocal;
     this.addresses = addresses;
     this.names = names;
     this.post = post;
@@ -99,6 +103,20 @@ final class ClusterMesh implements Mesh {
   @Override
   public byte[] receive(int from) {
     return other(from).receive();
+  }
+
+  @Override
+  public Mesh forWindows() {
+    return isLocal ? new DirectMesh(this) : this;
+  }
+
+  boolean hasUnread(int from) {
+    return other(from).hasUnread();
+  }
+
+  /** Returns the reason for the end, to be thrown. */
+  synchronized MeshBrokenException broken() {
+    return new MeshBrokenException(String.valueOf(ended));
   }
 
   private Lane other(int member) {

@@ -167,6 +167,12 @@ final class Lane {
     }
   }
 
+  boolean hasUnread() {
+    synchronized (receiving) {
+      return !inbox.isEmpty();
+    }
+  }
+
   /** Whether at least this many chunks have arrived from the peer. */
   boolean hasReceived(long chunks) {
     return received >= chunks;

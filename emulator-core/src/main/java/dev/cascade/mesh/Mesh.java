@@ -32,6 +32,16 @@ public interface Mesh extends AutoCloseable {
   byte[] receive(int from);
 
   /**
+   * Returns the fastest way to the same members for one thread at a time; it ends with this mesh.
+   * All members call it at the same point of their work.
+   *
+   * @throws MeshBrokenException if a member was lost or the mesh was closed
+   */
+  default Mesh forWindows() {
+    return this;
+  }
+
+  /**
    * Ends the work for all members: pending and later sends and receives throw a {@link
    * MeshBrokenException}.
    */

@@ -26,6 +26,7 @@ public final class Exchange {
   private final long[] waitedNanos; // by JVM
   private final Lanes[] lanes;
   private final OutBytes out = new OutBytes();
+  private @Nullable Swap swap; // connected in the first window
   private long windows;
   private long trips;
   private long bytes;
@@ -103,22 +104,23 @@ public final class Exchange {
   void swap(ShardReport[] all) {
     windows++;
     int self = mesh.self();
+    byte[][] outgoing = new byte[speaks.length][];
     if (speaks[self]) {
       for (int member = 0; member < speaks.length; member++) {
         if (member != self) {
           trips++;
-          byte[] message = write(all, member);
-          bytes += message.length;
-          mesh.send(member, message);
+          outgoing[member] = write(all, member);
+          bytes += outgoing[member].length;
         }
       }
     }
+    if (swap == null) {
+      swap = new Swap(mesh.forWindows(), waitedNanos);
+    }
+    byte[][] incoming = swap.run(outgoing, speaks);
     for (int member = 0; member < speaks.length; member++) {
       if (member != self && speaks[member]) {
-        long begun = System.nanoTime();
-        byte[] message = mesh.receive(member);
-        waitedNanos[member] += System.nanoTime() - begun;
-        read(message, all, member);
+        read(incoming[member], all, member);
       } else if (!speaks[member]) {
         // This JVM, too, must go by what the others assume of it: a datagram that went into an
         // inbox has no event, so that its true next time can be later.
