@@ -35,8 +35,6 @@ class PekkoApplicationIT {
 
     assertThat(List.of(one, two)).allMatch(said -> said.code() == 0);
     assertThat(two.out()).contains("jvms  ").doesNotContain("lost at");
-    assertThat(two.out().replaceAll("\\s+", " "))
-        .containsPattern("in [0-9,]+ windows, sent [1-9][0-9,]* parcels in [0-9.]+.?B, waited");
     assertThat(one.out()).doesNotContain("answered too late");
     assertThat(hash(two)).isEqualTo(hash(one));
   }

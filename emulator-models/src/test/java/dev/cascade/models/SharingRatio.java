@@ -34,7 +34,7 @@ class SharingRatio {
           "-XX:Tier4BackEdgeThreshold=240000");
 
   /** Without this, the JIT and the collector of a single shard use the other cores. Needs Linux. */
-  private static final List<String> ONE_CORE = List.of("taskset", "-c", "0");
+  static final List<String> ONE_CORE = List.of("taskset", "-c", "0");
 
   /** Changes to the scenario, as for {@code --set}, separated by commas. */
   private static final String SETTINGS = System.getProperty("cascade.set", "seed=1");
@@ -90,7 +90,7 @@ class SharingRatio {
         lines.get(last));
   }
 
-  private static String tool(String name) {
+  static String tool(String name) {
     return Path.of(System.getProperty("java.home"), "bin", name).toString();
   }
 
