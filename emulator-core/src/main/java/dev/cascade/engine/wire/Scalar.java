@@ -3,38 +3,35 @@ package dev.cascade.engine.wire;
 import static java.util.Objects.requireNonNull;
 
 import dev.cascade.node.Address;
+import java.lang.invoke.MethodType;
 import java.time.Duration;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The codecs of values that have no parts. */
 enum Scalar implements Codec {
-  BOOLEAN,
-  INT,
-  LONG,
-  DOUBLE,
-  DURATION,
-  BYTES,
-  TEXT,
-  ADDRESS;
+  BOOLEAN(Boolean.class),
+  INT(Integer.class),
+  LONG(Long.class),
+  DOUBLE(Double.class),
+  DURATION(Duration.class),
+  BYTES(byte[].class),
+  TEXT(String.class),
+  ADDRESS(Address.class);
 
-  private static final Map<Class<?>, Scalar> BY_CLASS =
-      Map.ofEntries(
-          Map.entry(boolean.class, BOOLEAN),
-          Map.entry(Boolean.class, BOOLEAN),
-          Map.entry(int.class, INT),
-          Map.entry(Integer.class, INT),
-          Map.entry(long.class, LONG),
-          Map.entry(Long.class, LONG),
-          Map.entry(double.class, DOUBLE),
-          Map.entry(Double.class, DOUBLE),
-          Map.entry(Duration.class, DURATION),
-          Map.entry(byte[].class, BYTES),
-          Map.entry(String.class, TEXT),
-          Map.entry(Address.class, ADDRESS));
+  private final Class<?> type;
+
+  Scalar(Class<?> type) {
+    this.type = type;
+  }
 
   static @Nullable Scalar of(Class<?> type) {
-    return BY_CLASS.get(type);
+    Class<?> boxed = MethodType.methodType(type).wrap().returnType();
+    for (Scalar scalar : values()) {
+      if (scalar.type == boxed) {
+        return scalar;
+      }
+    }
+    return null;
   }
 
   @Override
