@@ -27,6 +27,9 @@ final class BroadcastQueue {
   private int end;
   private int size;
 
+  @SuppressWarnings("unused") // so that the compiler keeps the reads ahead
+  private int touched;
+
   // Lower bounds of the entries' sizes. Alive messages are large, all others small.
   private int leastLargeBytes = Integer.MAX_VALUE;
   private int leastSmallBytes = Integer.MAX_VALUE;
@@ -112,6 +115,9 @@ final class BroadcastQueue {
         for (long bits = oldTiers.entries(tier, block); bits != 0; bits &= bits - 1) {
           tierOf[Long.numberOfTrailingZeros(bits)] = tier;
         }
+      }
+      for (long bits = queued; bits != 0; bits &= bits - 1) { // overlaps the cache misses
+        touched += old[block * BLOCK + Long.numberOfTrailingZeros(bits)].member;
       }
       for (; queued != 0; queued &= queued - 1) {
         int bit = Long.numberOfTrailingZeros(queued);

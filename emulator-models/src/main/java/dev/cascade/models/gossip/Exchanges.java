@@ -38,10 +38,13 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
   private record Ended(@Nullable WireMessage reply, Consumer<@Nullable WireMessage> then)
       implements WireMessage {}
 
+  private record Deadline(long nanos, TableThread thread) {}
+
   private final Env<WireMessage> env;
   private final Agent agent;
   private final Duration timeout;
   private final ArrayDeque<TableThread> idle = new ArrayDeque<>();
+  private final ArrayDeque<Deadline> deadlines = new ArrayDeque<>(); // of one timeout's answers
   private int threads;
   private int answering;
   private int busyLoops;
@@ -122,15 +125,11 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
   private void push(Address peer, TableThread thread, Consumer<Boolean> end) {
     long untilNanos = agent.nowNanos() + timeout.toNanos();
     thread.write(
-        mine -> {
-          if (agent.nowNanos() > untilNanos) {
-            end.accept(false);
-          } else {
-            agent.meter.sent(mine);
+        untilNanos,
+        mine ->
             request(
-                peer, replyTo -> new Wire.Push(mine, replyTo), reply -> pull(reply, thread, end));
-          }
-        });
+                peer, replyTo -> new Wire.Push(mine, replyTo), reply -> pull(reply, thread, end)),
+        () -> end.accept(false));
   }
 
   private void pull(@Nullable WireMessage reply, TableThread thread, Consumer<Boolean> end) {
@@ -183,6 +182,10 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
     long untilNanos = agent.nowNanos() + timeout.toNanos();
     TableThread thread = takeThread();
     answering++;
+    deadlines.add(new Deadline(untilNanos, thread));
+    while (deadlines.getFirst().nanos() < agent.nowNanos()) {
+      deadlines.removeFirst().thread().dropLateTable();
+    }
     Runnable end =
         () -> {
           answering--;
@@ -190,16 +193,15 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
         };
     Consumer<Wire.Table> send =
         mine -> {
-          if (agent.nowNanos() > untilNanos) {
-            env.refuse(push, "exchange too slow");
-            end.run();
-          } else {
-            agent.meter.sent(mine);
-            env.reply(push.replyTo(), mine);
-            thread.merge(push.table(), end);
-          }
+          env.reply(push.replyTo(), mine);
+          thread.merge(push.table(), end);
         };
-    thread.read(push.table(), () -> thread.write(send));
+    Runnable fail =
+        () -> {
+          env.refuse(push, "exchange too slow");
+          end.run();
+        };
+    thread.read(push.table(), () -> thread.write(untilNanos, send, fail));
   }
 
   // ---- threads

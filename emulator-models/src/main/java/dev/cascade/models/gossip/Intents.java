@@ -62,6 +62,11 @@ final class Intents {
     return left.size();
   }
 
+  /** Number of statuses in an exchanged table. */
+  int statuses() {
+    return isOn ? view.statuses() : 0;
+  }
+
   /** The time of Serf's Lamport clock. */
   int clock() {
     return clock;

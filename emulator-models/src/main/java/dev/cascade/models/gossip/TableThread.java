@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A thread that writes, reads and merges tables for one exchange at a time. Each of these takes its
@@ -21,6 +22,11 @@ final class TableThread {
   private final Costs costs;
   private final long sliceNanos;
   private final ActorRef<Step> self;
+
+  /** The table being written. It is null once it can no longer be sent. */
+  private Wire.@Nullable Table unsent;
+
+  private long sendByNanos;
 
   /** Starts the thread as a child of a process. */
   TableThread(Env<?> parent, String name, Agent agent) {
@@ -40,6 +46,7 @@ final class TableThread {
   }
 
   private Behavior<Step> onStep(Step step) {
+
     if (step.nanos() > sliceNanos) {
       spend(step.nanos() - sliceNanos, step.next());
     } else {
@@ -48,24 +55,49 @@ final class TableThread {
     return Behaviors.same();
   }
 
+  /** Frees the table being written, if its deadline has passed. */
+  void dropLateTable() {
+    if (isLate()) {
+      unsent = null;
+    }
+  }
+
+  private boolean isLate() {
+    return agent.nowNanos() > sendByNanos;
+  }
+
   private void spend(long nanos, Runnable next) {
     self.tell(new Step(nanos, next));
   }
 
   /**
    * Copies the agent's table and encodes it, so that it is as old as that takes (sendLocalState,
-   * net.go). Serf lists its statuses under its lock (LocalState, delegate.go).
+   * net.go). Serf lists its statuses under its lock (LocalState, delegate.go). A table that misses
+   * its deadline costs the same, but is not kept.
    */
-  void write(Consumer<Wire.Table> then) {
+  void write(long untilNanos, Consumer<Wire.Table> onWritten, Runnable onLate) {
     agent.catchUp();
-    Wire.Table table = agent.memberlist.table();
+    sendByNanos = untilNanos;
+    unsent = isLate() ? null : agent.memberlist.table();
+    long encodingNanos = costs.entries(agent.memberlist.view().size());
     agent.lock.take();
     spend(
-        costs.statuses(table.statusCount()),
+        costs.statuses(agent.memberlist.intents().statuses()),
         () -> {
           agent.lock.release();
-          spend(costs.entries(table.memberCount()), () -> then.accept(table));
+          spend(encodingNanos, () -> written(onWritten, onLate));
         });
+  }
+
+  private void written(Consumer<Wire.Table> onWritten, Runnable onLate) {
+    Wire.Table table = unsent;
+    unsent = null;
+    if (table == null || isLate()) {
+      onLate.run();
+    } else {
+      agent.meter.sent(table);
+      onWritten.accept(table);
+    }
   }
 
   /** Decodes the members of another agent's table. */

@@ -18,6 +18,9 @@ final class Updates {
   /** The last alive message from a merged table, indexed by member. */
   private @Nullable Update[] undated = new @Nullable Update[0];
 
+  /** Two for each member: the last belief that it lives, and the last that it is dead. */
+  private @Nullable Belief[] beliefs = new @Nullable Belief[0];
+
   /** Own copies of other rosters' updates, by hash; a newer one takes the place of an older. */
   private @Nullable Update[] copies = new @Nullable Update[COPIES_PER_MEMBER];
 
@@ -46,8 +49,21 @@ final class Updates {
 
   Update news(int member, int rank, int metadata, int from, long bornNanos) {
     Address origin = roster.address(from);
-    Belief about = Belief.of(roster.address(member), rank, metadata);
-    return of(new News(about, origin, bornNanos), member, from);
+    return of(new News(belief(member, rank, metadata), origin, bornNanos), member, from);
+  }
+
+  /** Thousands of agents suspect a member, or declare it dead, each in news of its own. */
+  private Belief belief(int member, int rank, int metadata) {
+    int place = 2 * member + (Rank.is(rank, Rank.DEAD) ? 1 : 0);
+    if (place >= beliefs.length) {
+      beliefs = Arrays.copyOf(beliefs, 4 * roster.size());
+    }
+    Belief belief = beliefs[place];
+    if (belief == null || Rank.of(belief) != rank || belief.metadata() != metadata) {
+      belief = Belief.of(roster.address(member), rank, metadata);
+      beliefs[place] = belief;
+    }
+    return belief;
   }
 
   /** Returns the alive message for an entry of a table; joiners queue thousands of the same. */
