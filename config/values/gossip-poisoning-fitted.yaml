@@ -6,7 +6,7 @@
 #
 # FITTED values are not in the post-mortem. They were chosen so that evictions make 41,000 members
 # in about three hours, so that time is no finding.
-duration: 3h55m               # the cure is judged within 50 minutes of the evictions' end
+duration: 4h5m                # the cure is judged within 50 minutes of the evictions' end
 
 # ---- FITTED: nodes. A pod costs a daemon's four threads 98 s, so a node starts at most 0.04 a second.
 configuration.nodes: 120
@@ -14,25 +14,25 @@ configuration.cores: 12       # 17 workloads a node, and room for 20
 topology.development.zones: [a, b, c]   # each has its own queue of evictions
 
 # ---- FITTED: evictions, alike in development and production
-# Kubespray's "Fast Update and Fast Reaction" (docs/kubernetes-reliability.md); the default is 5m.
+# Kubespray's "Fast Update and Fast Reaction" in its guide to reliability; the default is 5m.
 topology.development.control.podEvictionTimeout: 30s
 topology.production.control.podEvictionTimeout: 30s
-# The defaults are 0.1/s and 0.01/s. Huawei's CCE accepts rates below 1/s, and warns that large ones can
-# overload a cluster (support.huaweicloud.com, "Node Eviction Rate" and "Secondary Node Eviction Rate").
+# The defaults are 0.1/s and 0.01/s. Public k3s configurations have --node-eviction-rate=0.5. With the same
+# secondary rate, evictions do not slow down in a disrupted zone; Huawei's CCE accepts both up to 1/s.
 configuration.eviction:
-  rate: 0.9/s
-  secondaryRate: 0.9/s
+  rate: 0.5/s
+  secondaryRate: 0.5/s
   largeClusterSizeThreshold: 20   # with the default of 50, a disrupted zone of 40 nodes evicts nobody
 
 # ---- FITTED: Kafka's outages, "intermittent" for "several hours"
 configuration.longFlapping: false
 method:
   network-upgrade: {duration: 16m}   # its backlog is still being read when evicted pods arrive
-  flap-2: {at: null, when: seconds() >= 26 * 60, after: 0s, duration: 10m, cooldown: 5m, times: 9}
+  flap-2: {at: null, when: seconds() >= 26 * 60, after: 0s, duration: 10m, cooldown: 5m, times: 10}
 
   # ---- operators. The time limit leaves room for the cure; workloads-stay tells if the members fell short.
   stop-evictions:
-    when: max(gauge('gossip_members_known{entry="consul"}')) >= 41000 || seconds() >= 185 * 60
+    when: max(gauge('gossip_members_known{entry="consul"}')) >= 41000 || seconds() >= 195 * 60
   unseal: {after: 5m}
   hand-out-key: {after: 24h}   # after the end, and with it the redeployment and the upgrade
 
