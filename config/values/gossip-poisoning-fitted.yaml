@@ -6,7 +6,7 @@
 #
 # FITTED values are not in the post-mortem. They were chosen so that evictions make 41,000 members
 # in about three hours, so that time is no finding.
-duration: 4h5m                # the cure is judged within 50 minutes of the evictions' end
+duration: 4h10m               # the cure is judged within 50 minutes of the evictions' end
 
 # ---- FITTED: nodes. A pod costs a daemon's four threads 98 s, so a node starts at most 0.04 a second.
 configuration.nodes: 120
@@ -32,7 +32,7 @@ method:
 
   # ---- operators. The time limit leaves room for the cure; workloads-stay tells if the members fell short.
   stop-evictions:
-    when: max(gauge('gossip_members_known{entry="consul"}')) >= 41000 || seconds() >= 195 * 60
+    when: max(gauge('gossip_members_known{entry="consul"}')) >= 41000 || seconds() >= 200 * 60
   unseal: {after: 5m}
   hand-out-key: {after: 24h}   # after the end, and with it the redeployment and the upgrade
 

@@ -64,6 +64,8 @@ final class DirectMesh implements Mesh {
               new DirectLink(member < base.self() ? connect(member) : accept(member), selector));
         }
       }
+      selector.selectNow(); // only that releases the ports of closed listeners
+
     } catch (IOException | ClosedSelectorException | CancelledKeyException failed) {
       throw broken(failed);
     }
@@ -78,12 +80,16 @@ final class DirectMesh implements Mesh {
       invitation.number(listener.socket().getLocalPort());
       invitation.bytes(password);
       base.send(member, invitation.take());
+      listener.configureBlocking(false).register(selector, SelectionKey.OP_ACCEPT);
       while (true) {
         SocketChannel channel = listener.accept();
-        if (shows(channel, password)) {
+        if (channel == null) {
+          await(member);
+        } else if (shows(channel, password)) {
           return owned(channel);
+        } else {
+          channel.close();
         }
-        channel.close();
       }
     }
   }
@@ -144,7 +150,7 @@ final class DirectMesh implements Mesh {
           link.fill();
           link.wakeOn(SelectionKey.OP_READ | (link == target ? SelectionKey.OP_WRITE : 0));
         }
-        sleep();
+        await(to);
       }
     } catch (IOException | ClosedSelectorException | CancelledKeyException failed) {
       throw broken(failed);
@@ -163,12 +169,8 @@ final class DirectMesh implements Mesh {
         for (DirectLink link : links.values()) {
           link.wakeOn(link == source ? SelectionKey.OP_READ : 0);
         }
-        boolean hasGoneOn = base.hasUnread(from); // as after a defect in the middle of a run
-        boolean isSilent = !sleep();
+        await(from);
         message = source.poll();
-        if (message == null && hasGoneOn && isSilent) {
-          base.end(name(from) + " has broken off its part of the run.");
-        }
       }
       return message;
     } catch (IOException | ClosedSelectorException | CancelledKeyException failed) {
@@ -190,13 +192,17 @@ final class DirectMesh implements Mesh {
     return message;
   }
 
-  /** Returns whether a socket has become ready. */
-  private boolean sleep() throws IOException {
+  /** Sleeps until a socket is ready; ends the mesh if the member has turned to something else. */
+  private void await(int member) throws IOException {
+    boolean hasGoneOn = base.hasUnread(member); // as after a defect in the middle of a run
     int ready = selector.select(key -> {}, SLEEP_MILLIS);
     if (Thread.currentThread().isInterrupted()) {
       throw new MeshBrokenException("The thread was interrupted while it waited for a member.");
     }
-    return ready > 0;
+    if (hasGoneOn && ready == 0) {
+      base.end(name(member) + " has broken off its part of the run.");
+      throw base.broken();
+    }
   }
 
   /** Waits for the cluster's reason, which names the JVM that was lost. */

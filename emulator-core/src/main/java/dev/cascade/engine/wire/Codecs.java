@@ -3,6 +3,7 @@ package dev.cascade.engine.wire;
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -11,16 +12,21 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonSerializable;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
+import com.fasterxml.jackson.databind.type.ResolvedRecursiveType;
 import java.io.IOException;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +68,9 @@ final class Codecs {
     if (raw.isEnum()) {
       return new OfEnum(List.of(raw.getEnumConstants()));
     }
+    if (hasObjectIds(type, new LinkedHashSet<>())) {
+      return whole(type);
+    }
     if (isPlainRecord(raw)) {
       return new RecordCodec(type);
     }
@@ -70,13 +79,42 @@ final class Codecs {
       return container;
     }
     Codec delegating = delegating(type);
-    if (delegating != null) {
-      return delegating;
+    return delegating == null ? whole(type) : delegating;
+  }
+
+  /** Whether Jackson writes the values of a type. */
+  static boolean isWhole(JavaType type) {
+    return of(type) instanceof Whole;
+  }
+
+  /** Jackson's object ids hold within one document, so what leads to them cannot be taken apart. */
+  private static boolean hasObjectIds(JavaType type, Set<Class<?>> seen) {
+    List<JavaType> parts = new ArrayList<>(type.getBindings().getTypeParameters());
+    if (type.isArrayType()) {
+      parts.add(type.getContentType());
     }
+    Class<?> raw = type.getRawClass();
+    if (raw.getClassLoader() != null && seen.add(raw)) {
+      parts.addAll(type.getInterfaces());
+      if (type.getSuperClass() != null) {
+        parts.add(type.getSuperClass());
+      }
+      for (Field field : raw.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers())) {
+          parts.add(WireFormat.MAPPER.constructType(field.getGenericType()));
+        }
+      }
+    }
+    parts.removeIf(part -> part instanceof ResolvedRecursiveType);
+    return raw.isAnnotationPresent(JsonIdentityInfo.class)
+        || parts.stream().anyMatch(part -> hasObjectIds(part, seen));
+  }
+
+  private static Codec whole(JavaType type) {
     // Jackson writes an element by its own class, as it does a component, but a root by the
     // declared one.
     JavaType list = WireFormat.MAPPER.getTypeFactory().constructCollectionType(List.class, type);
-    return new Whole(WireFormat.MAPPER.writerFor(list), WireFormat.MAPPER.readerFor(list));
+    return new Whole(WireFormat.MAPPER.writer().forType(list), WireFormat.MAPPER.readerFor(list));
   }
 
   private static boolean isPlainRecord(Class<?> type) {
@@ -164,7 +202,7 @@ final class Codecs {
 
     @Override
     public Object read(ValueReader from) throws IOException, ReflectiveOperationException {
-      return fromForm.invoke(null, form.read(from));
+      return fromForm.invoke(null, form.readTemporary(from));
     }
   }
 

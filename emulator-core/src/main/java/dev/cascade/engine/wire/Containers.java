@@ -24,7 +24,7 @@ final class Containers {
     if (raw == List.class || raw == Collection.class || raw == Set.class) {
       return new OfCollection(Codecs.of(type.getContentType()), raw == Set.class);
     }
-    if (raw == Map.class) {
+    if (raw == Map.class && !Codecs.isWhole(type.getKeyType())) { // Jackson writes keys as text
       return new OfMap(Codecs.of(type.getKeyType()), Codecs.of(type.getContentType()));
     }
     if (raw == Optional.class) {
@@ -34,6 +34,24 @@ final class Containers {
       return new OfArray(Codecs.of(type.getContentType()), raw.getComponentType());
     }
     return null;
+  }
+
+  /** Returns a copy of a read-only collection or map that can be changed; else the value itself. */
+  static @Nullable Object mutable(@Nullable Object value) {
+    if (value == null || value instanceof Optional || !Immutability.isReadOnly(value.getClass())) {
+      return value;
+    }
+    if (value instanceof Map<?, ?> map) {
+      Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>();
+      map.forEach((key, one) -> copy.put(key, mutable(one)));
+      return copy;
+    }
+    Collection<@Nullable Object> copy =
+        value instanceof Set ? new LinkedHashSet<>() : new ArrayList<>();
+    for (Object element : (Collection<?>) value) {
+      copy.add(mutable(element));
+    }
+    return copy;
   }
 
   private record OfCollection(Codec elements, boolean isSet) implements Codec {

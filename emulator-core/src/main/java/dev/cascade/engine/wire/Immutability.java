@@ -42,11 +42,11 @@ final class Immutability {
           BigDecimal.class,
           UUID.class);
 
+  /** A sublist is not among them: a table would keep its whole list in memory. */
   private static final List<Class<?>> FIXED_CONTAINERS =
       List.of(
           List.of().getClass(),
           List.of(0).getClass(),
-          List.of(0, 1).subList(0, 1).getClass(),
           Set.of().getClass(),
           Set.of(0).getClass(),
           Map.of().getClass(),

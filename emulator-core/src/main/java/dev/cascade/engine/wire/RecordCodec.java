@@ -3,6 +3,7 @@ package dev.cascade.engine.wire;
 import com.fasterxml.jackson.databind.JavaType;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
@@ -71,11 +72,36 @@ final class RecordCodec implements Codec {
 
   @Override
   public Object read(ValueReader from) throws IOException, ReflectiveOperationException {
+    @Nullable Object[] components = components(from);
+    try {
+      return constructor.newInstance(components);
+    } catch (InvocationTargetException failed) {
+      if (failed.getCause() instanceof UnsupportedOperationException) {
+        return withMutable(components); // it sorts a list, say, before it copies it
+      }
+      throw failed;
+    }
+  }
+
+  /** Reads a record that was made only to be written; its reader may change the collections. */
+  Object readTemporary(ValueReader from) throws IOException, ReflectiveOperationException {
+    return withMutable(components(from));
+  }
+
+  private Object withMutable(@Nullable Object[] components) throws ReflectiveOperationException {
+    for (int i = 0; i < components.length; i++) {
+      components[i] = Containers.mutable(components[i]);
+    }
+    return constructor.newInstance(components);
+  }
+
+  private @Nullable Object[] components(ValueReader from)
+      throws IOException, ReflectiveOperationException {
     @Nullable Object[] components = new @Nullable Object[accessors.length];
     for (int i = 0; i < components.length; i++) {
       components[i] = classes[i].isPrimitive() ? codec(i).read(from) : from.value(codec(i));
     }
-    return constructor.newInstance(components);
+    return components;
   }
 
   @Override

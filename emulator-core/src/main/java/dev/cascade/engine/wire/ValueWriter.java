@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -209,13 +210,16 @@ public final class ValueWriter {
   }
 
   void unnumbered(Codec codec, Object value) throws IOException, ReflectiveOperationException {
-    if (++depth > DEPTH_MAX) {
+    int levels =
+        codec instanceof Scalar || value instanceof Enum || value instanceof Optional ? 0 : 1;
+    depth += levels;
+    if (depth > DEPTH_MAX) {
       throw new IllegalStateException(
           "A value (%s) cannot cross hosts: it is nested more than %d levels deep. Maybe it contains itself?"
               .formatted(value.getClass().getName(), DEPTH_MAX));
     }
     out.number(UNNUMBERED);
     codec.write(value, this);
-    depth--;
+    depth -= levels;
   }
 }

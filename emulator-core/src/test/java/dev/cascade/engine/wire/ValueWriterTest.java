@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.annotation.ObjectIdGenerators;
+import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.cascade.mesh.InBytes;
 import dev.cascade.mesh.OutBytes;
 import dev.cascade.node.Address;
@@ -85,6 +88,48 @@ class ValueWriterTest {
       return new Form(text);
     }
   }
+
+  @JsonDeserialize(as = Derived.class)
+  private static class Base {
+    @JsonProperty int first;
+  }
+
+  private static final class Derived extends Base {
+    @JsonProperty int second;
+  }
+
+  private record OfBase(Base value) implements WireMessage {}
+
+  private record Sorted(List<String> words) implements WireMessage {
+    Sorted {
+      Collections.sort(words);
+      words = List.copyOf(words);
+    }
+  }
+
+  private static final class Key {
+    private final String text;
+
+    Key(String text) {
+      this.text = text;
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+
+  private record Keyed(Map<Key, Long> counts) implements WireMessage {}
+
+  @JsonIdentityInfo(generator = ObjectIdGenerators.IntSequenceGenerator.class)
+  private static final class Peer {
+    @JsonProperty int term;
+  }
+
+  private record Peers(List<Peer> all, Peer leader) implements WireMessage {}
+
+  private record Chain(Optional<Chain> next) implements WireMessage {}
 
   private final OutBytes out = new OutBytes();
   private ValueWriter writer = new ValueWriter(out);
@@ -186,6 +231,57 @@ class ValueWriterTest {
   @Test
   void jacksonsAnnotationsApply() {
     assertThat(cross(new Hidden("a", 1))).isEqualTo(new Hidden("a", 0));
+  }
+
+  @Test
+  void subclassKeepsItsFields() {
+    Derived sent = new Derived();
+    sent.first = 1;
+    sent.second = 2;
+
+    Derived read = (Derived) cross(new OfBase(sent)).value();
+
+    assertThat(List.of(read.first, read.second)).containsExactly(1, 2);
+  }
+
+  @Test
+  void constructorMaySortItsList() {
+    assertThat(cross(new Sorted(new ArrayList<>(List.of("b", "a")))).words())
+        .containsExactly("a", "b");
+  }
+
+  @Test
+  void mapKeyCrossesAsItsText() {
+    assertThat(cross(new Keyed(Map.of(new Key("a"), 1L))).counts()).hasToString("{a=1}");
+  }
+
+  @Test
+  void objectIdsHoldInAWholeMessage() {
+    Peer peer = new Peer();
+    peer.term = 3;
+
+    Peers read = cross(new Peers(List.of(peer), peer));
+
+    assertThat(read.leader()).isSameAs(read.all().get(0));
+    assertThat(read.leader().term).isEqualTo(3);
+  }
+
+  @Test
+  void sublistIsNotKept() {
+    Words words = words(List.of("a", "b", "c").subList(0, 1));
+    Words first = cross(words);
+
+    assertThat(cross(words).box()).isEqualTo(first.box()).isNotSameAs(first.box());
+  }
+
+  @Test
+  void optionalIsNoLevelOfNesting() {
+    Chain chain = new Chain(Optional.empty());
+    for (int i = 0; i < 510; i++) {
+      chain = new Chain(Optional.of(chain));
+    }
+
+    assertThat(cross(chain).next()).isPresent();
   }
 
   @Test
