@@ -74,7 +74,7 @@ final class DirectMesh implements Mesh {
   /** Listens until a member has connected, and has shown a password that only it was sent. */
   private SocketChannel accept(int member) throws IOException {
     try (ServerSocketChannel listener = owned(ServerSocketChannel.open())) {
-      listener.bind(new InetSocketAddress(HOST, 0));
+      listener.bind(loopback(0));
       byte[] password = ClusterKey.random().getBytes(StandardCharsets.UTF_8);
       OutBytes invitation = new OutBytes();
       invitation.number(listener.socket().getLocalPort());
@@ -94,6 +94,12 @@ final class DirectMesh implements Mesh {
     }
   }
 
+  @SuppressWarnings(
+      "AddressSelection") // a literal, which is the same in all JVMs whatever they prefer
+  private static InetSocketAddress loopback(int port) {
+    return new InetSocketAddress(HOST, port);
+  }
+
   private static boolean shows(SocketChannel channel, byte[] password) {
     try {
       channel.socket().setSoTimeout(PATIENCE_MILLIS);
@@ -107,7 +113,7 @@ final class DirectMesh implements Mesh {
   private SocketChannel connect(int member) throws IOException {
     InBytes invitation = new InBytes(base.receive(member));
     SocketChannel channel = owned(SocketChannel.open());
-    channel.connect(new InetSocketAddress(HOST, (int) invitation.number()));
+    channel.connect(loopback((int) invitation.number()));
     channel.write(ByteBuffer.wrap(invitation.bytes()));
     return channel;
   }

@@ -49,7 +49,7 @@ final class View {
             elements.add(key);
             elements.add(value);
           });
-      return elements;
+      return Collections.unmodifiableList(elements);
     }
     return Arrays.asList(((Collection<?>) container).toArray());
   }

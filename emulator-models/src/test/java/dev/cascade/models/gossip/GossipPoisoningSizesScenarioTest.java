@@ -140,6 +140,8 @@ class GossipPoisoningSizesScenarioTest {
     Scenario fitted = read(List.of(values("full"), values("fitted")));
 
     assertThat(servers(fitted)).isEqualTo(servers(trueSize()));
+    assertThat(servers(read(List.of(values("full"), values("fitted"), values("no-mesh")))))
+        .isEqualTo(servers(fitted));
   }
 
   @Tag("long")
