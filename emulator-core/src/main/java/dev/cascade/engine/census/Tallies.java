@@ -42,7 +42,10 @@ public final class Tallies {
   // Replicas have the same entries in their tables, and with many hosts each look-up in one misses
   // the CPU's caches. So the first entry for each slot is copied here, and a host needs only a bit.
   private final long[] sharedKeys = new long[Long.SIZE];
-  private final @Nullable Tally[] shared = new Tally[Long.SIZE];
+  private final @Nullable Used[] shared = new Used[Long.SIZE];
+
+  /** A key has only the subject's hash code, which "/Aa" shares with "/BB". */
+  private record Used(String subject, Tally tally) {}
 
   public Tallies(CensusPlan plan) {
     this.plan = plan;
@@ -50,7 +53,7 @@ public final class Tallies {
 
   /** The tallies that one host has used. */
   public static final class OfHost {
-    private final Long2ObjectHashMap<Tally> recent = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Used> recent = new Long2ObjectHashMap<>();
     private final LongHashSet messages = new LongHashSet();
     private final LongHashSet events = new LongHashSet();
     private long sharedSlots; // a bit for each shared entry that is also in recent
@@ -77,16 +80,15 @@ public final class Tallies {
             + what.ordinal() * 11L
             + purpose.ordinal();
     int slot = (int) (key & (Long.SIZE - 1));
-    Tally tally = shared[slot];
-    if (tally != null && sharedKeys[slot] == key && (host.sharedSlots & (1L << slot)) != 0) {
-      return tally;
+    boolean isShared = sharedKeys[slot] == key && (host.sharedSlots & (1L << slot)) != 0;
+    Used used = isShared ? shared[slot] : host.recent.get(key);
+    if (used != null && used.subject().equals(subject)) {
+      return used.tally();
     }
-    tally = host.recent.get(key);
-    if (tally == null) {
-      tally =
-          admitted(
-              host, what, places.get(host.senderPlace), places.get(receiver), subject, purpose);
-      remember(host, key, slot, tally);
+    Tally tally =
+        admitted(host, what, places.get(host.senderPlace), places.get(receiver), subject, purpose);
+    if (used == null) {
+      remember(host, key, slot, new Used(subject, tally));
     }
     return tally;
   }
@@ -105,17 +107,17 @@ public final class Tallies {
     return of(admits(host.messages, sign) ? sign : new Sign(what, from, to, OTHERS, purpose, ""));
   }
 
-  private void remember(OfHost host, long key, int slot, Tally tally) {
+  private void remember(OfHost host, long key, int slot, Used used) {
     if (host.recent.size() >= KINDS_MAX) {
       host.recent.clear();
       host.sharedSlots = 0;
     }
-    host.recent.put(key, tally);
+    host.recent.put(key, used);
     if (shared[slot] == null) {
       sharedKeys[slot] = key;
-      shared[slot] = tally;
+      shared[slot] = used;
     }
-    if (sharedKeys[slot] == key && tally.equals(shared[slot])) {
+    if (sharedKeys[slot] == key && used.equals(shared[slot])) {
       host.sharedSlots |= 1L << slot;
     }
   }

@@ -40,6 +40,16 @@ class TalliesTest {
   }
 
   @Test
+  void subjectsWithOneHashCodeAreCountedApart() {
+    Tally first = tally(host, "web-1/main", "db-1/main", "/Aa");
+    Tally second = tally(host, "web-1/main", "db-1/main", "/BB");
+
+    assertThat(second).isNotSameAs(first);
+    assertThat(tally(host, "web-1/main", "db-1/main", "/Aa")).isSameAs(first);
+    assertThat(tally(host, "web-1/main", "db-1/main", "/BB")).isSameAs(second);
+  }
+
+  @Test
   void fullHostGainsNoKindFromAnotherHostOfItsShard() {
     Tallies.OfHost other = new Tallies.OfHost();
     Tally ping = tally(other, "web-2/main", "db-1/main", "ping");
