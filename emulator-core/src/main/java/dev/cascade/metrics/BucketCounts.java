@@ -7,7 +7,6 @@ final class BucketCounts {
   private final long[][] groups = new long[DurationBuckets.GROUPS][];
   private final long[] inGroup = new long[DurationBuckets.GROUPS];
   private long total;
-  private long sumNanos;
 
   void add(int index, long count) {
     int group = index >>> DurationBuckets.HALF_MAGNITUDE;
@@ -28,19 +27,10 @@ final class BucketCounts {
       }
     }
     total = 0;
-    sumNanos = 0;
-  }
-
-  void addSum(long nanos) {
-    sumNanos += nanos;
   }
 
   long total() {
     return total;
-  }
-
-  long sumNanos() {
-    return sumNanos;
   }
 
   /**

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 public final class HistogramSeries extends Series {
   private final LongColumn counts = new LongColumn();
   private final LongColumn sums = new LongColumn();
+  private final DoubleColumn roughSums = new DoubleColumn();
   private final LongColumn ends = new LongColumn();
   private final VarBytes buckets = new VarBytes();
   private @Nullable BucketDelta gathered;
@@ -26,10 +27,16 @@ public final class HistogramSeries extends Series {
     return change < 0 ? 0 : counts.get(change);
   }
 
-  /** The sum of all durations since the start of the run, at a tick. */
+  /** The sum of all durations since the start of the run, at a tick; it overflows at 292 years. */
   public long sumNanosAt(int tick) {
     int change = changeAt(tick);
     return change < 0 ? 0 : sums.get(change);
+  }
+
+  /** The same sum without that limit. */
+  DurationSum sumAt(int tick) {
+    int change = changeAt(tick);
+    return change < 0 ? DurationSum.ZERO : new DurationSum(sums.get(change), roughSums.get(change));
   }
 
   /** The number of durations above a limit, after one tick and up to another. */
@@ -67,6 +74,7 @@ public final class HistogramSeries extends Series {
   }
 
   void append(int tick, BucketDelta delta) {
+    double roughNanos = changes() == 0 ? 0 : roughSums.get(changes() - 1);
     ticks.add(tick);
     counts.add(counts.last() + delta.count());
     sums.add(sums.last() + delta.sumNanos());
@@ -75,7 +83,9 @@ public final class HistogramSeries extends Series {
       buckets.put(delta.index(i) - before);
       buckets.put(delta.count(i));
       before = delta.index(i);
+      roughNanos += (double) delta.count(i) * DurationBuckets.lowest(delta.index(i));
     }
+    roughSums.add(roughNanos);
     ends.add(buckets.size());
   }
 
@@ -97,7 +107,6 @@ public final class HistogramSeries extends Series {
   /** Adds one change to counts, or takes it away. */
   void addTo(BucketCounts target, int change, int sign) {
     forEachBucket(change, (index, count) -> target.add(index, sign * count));
-    target.addSum(sign * sumNanosOf(change));
   }
 
   /** The bucket counts added by one change. */

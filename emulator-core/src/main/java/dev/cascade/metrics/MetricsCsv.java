@@ -82,7 +82,7 @@ public final class MetricsCsv {
       throws IOException {
     BucketDelta delta = histogram.delta(change);
     line(row, "count", Long.toString(histogram.countAt(tick)));
-    line(row, "sum", NumberText.seconds(histogram.sumNanosAt(tick)));
+    line(row, "sum", histogram.sumAt(tick).text());
     line(row, "p50", NumberText.seconds(delta.quantileNanos(0.5)));
     line(row, "p95", NumberText.seconds(delta.quantileNanos(0.95)));
     line(row, "p99", NumberText.seconds(delta.quantileNanos(0.99)));

@@ -212,7 +212,7 @@ public final class OpenMetrics {
           String all = Long.toString(histogram.countAt(tick));
           line(unbounded, all, tick);
           line(name + "_count" + labels, all, tick);
-          line(name + "_sum" + labels, NumberText.seconds(histogram.sumNanosAt(tick)), tick);
+          line(name + "_sum" + labels, histogram.sumAt(tick).text(), tick);
         });
   }
 

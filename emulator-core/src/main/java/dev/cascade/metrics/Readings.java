@@ -244,12 +244,12 @@ public final class Readings {
       return null;
     }
     int start = startOf(tick, windowNanos);
-    long sum = 0;
+    DurationSum sum = DurationSum.ZERO;
     for (Series series : matching(selector, MetricInfo.Kind.HISTOGRAM)) {
       HistogramSeries histogram = (HistogramSeries) series;
-      sum += histogram.sumNanosAt(tick) - histogram.sumNanosAt(start);
+      sum = sum.plus(histogram.sumAt(tick).minus(histogram.sumAt(start)));
     }
-    return (double) sum / NANOS_PER_SECOND / count;
+    return sum.seconds() / count;
   }
 
   /**

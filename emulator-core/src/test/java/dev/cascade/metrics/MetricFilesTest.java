@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.node.MetricInfo;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import org.HdrHistogram.HistogramLogReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MetricFilesTest {
   private final MetricRegistry registry = new MetricRegistry();
@@ -60,6 +63,33 @@ class MetricFilesTest {
             1,wait_seconds,,p99,0.010002431
             1,wait_seconds,,max,0.010002431
             """);
+  }
+
+  /** A long holds 9.2 billion seconds; these overflow it across series, across ticks, or in one. */
+  @ParameterizedTest
+  @ValueSource(ints = {3, 6, 40})
+  void sumsAndMeansOfCenturiesDoNotOverflow(int count) {
+    HostMetrics host = registry.forHost("a");
+    for (int second = 1; second <= 2; second++) {
+      for (int i = 0; i < 2 * count; i++) {
+        host.histogram("age_seconds", "of", "s" + i % 2).record(Duration.ofSeconds(1L << 30));
+      }
+      tickAtSeconds(second);
+    }
+    ByteArrayOutputStream file = new ByteArrayOutputStream();
+    SeriesFile.write(store, List.of(), file);
+    SeriesStore read = SeriesFile.read(new ByteArrayInputStream(file.toByteArray())).store();
+
+    StringBuilder text = new StringBuilder();
+    MetricsCsv.write(read, text);
+    OpenMetrics.write(read, List.of(), Instant.EPOCH, text);
+
+    long sum = 2 * count * (1L << 30);
+    assertThat(text.toString())
+        .contains("2,age_seconds,of=s0,sum," + sum + "\n", "_sum{of=\"s0\"} " + sum + " 2\n");
+    assertThat(
+            new Readings(read, 0).meanSeconds(Selector.parse("age_seconds"), 1, Readings.WHOLE_RUN))
+        .isEqualTo(0x1p30);
   }
 
   @Test
