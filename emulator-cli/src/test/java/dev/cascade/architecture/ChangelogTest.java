@@ -51,6 +51,7 @@ class ChangelogTest {
           "requests that hang beside fast ones",
           "starting replicas are no reason",
           "for a metric with more than 200 series",
+          "a histogram's mean and sum",
           // other commands, and the test kit
           "since 0.4, `audit --baseline` runs nothing",
           "an audit's comment, page and terminal",

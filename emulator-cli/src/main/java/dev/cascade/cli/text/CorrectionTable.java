@@ -701,6 +701,13 @@ public final class CorrectionTable {
                           run.mentions("program_pauses_total|program-paused|container-daemon-late"))
                       .noSetting()),
 
+          // ---- after 0.5: Consul
+          new Row(
+              FIFTH,
+              "Consul's removals",
+              "Consul's leader removes unknown nodes that are critical before those that are passing.",
+              run -> run.entries("consul").onlyIf(run.hostsMayFail()).noSetting()),
+
           // ---- after 0.5: gauges
           new Row(
               FIFTH,

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes with their serfHealth check, and the services that are registered on them. */
@@ -183,11 +184,13 @@ final class Catalog {
     return at == null ? null : at.health;
   }
 
-  /** Nodes that have a serfHealth check. */
+  /**
+   * Nodes that have a serfHealth check: the critical ones, then the passing, each by name. That is
+   * the order of the index "status" (ChecksInState, agent/consul/state/catalog.go).
+   */
   List<String> checked() {
-    return nodes.entrySet().stream()
-        .filter(entry -> entry.getValue().health != Health.UNCHECKED)
-        .map(Map.Entry::getKey)
+    return Stream.of(Health.CRITICAL, Health.PASSING)
+        .flatMap(state -> nodes.keySet().stream().filter(node -> health(node) == state).sorted())
         .toList();
   }
 

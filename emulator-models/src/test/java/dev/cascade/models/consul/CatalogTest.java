@@ -84,6 +84,16 @@ class CatalogTest {
   }
 
   @Test
+  void listsCriticalNodesBeforePassingOnesEachByName() {
+    catalog.set("vault-1", Catalog.Health.PASSING);
+    catalog.set("pod-2", Catalog.Health.CRITICAL);
+    catalog.set("others-1", Catalog.Health.PASSING);
+    catalog.set("pod-10", Catalog.Health.CRITICAL);
+
+    assertThat(catalog.checked()).containsExactly("pod-10", "pod-2", "others-1", "vault-1");
+  }
+
+  @Test
   void aSnapshotIsTheWholeCatalog() {
     catalog.register("a", "web");
     catalog.register("a", "db");
