@@ -32,6 +32,11 @@ class WindowMeshTest {
   }
 
   private List<Mesh> connect(boolean isLocal) throws Exception {
+    create(isLocal);
+    return inEach(members, Mesh::forWindows);
+  }
+
+  private void create(boolean isLocal) {
     for (int i = 0; i < NAMES.size(); i++) {
       members.add(
           new ClusterMesh(
@@ -46,7 +51,6 @@ class WindowMeshTest {
                 }
               }));
     }
-    return inEach(members, Mesh::forWindows);
   }
 
   private static <T> List<T> inEach(List<? extends Mesh> meshes, Function<Mesh, T> work)
@@ -105,6 +109,32 @@ class WindowMeshTest {
         .cause()
         .isInstanceOf(MeshBrokenException.class)
         .hasMessage("b has ended.");
+  }
+
+  @Test
+  void acceptEndsIfTheMemberBreaksOff() {
+    create(true);
+
+    members.get(1).send(0, new byte[1]);
+
+    assertThatThrownBy(members.get(0)::forWindows)
+        .hasMessage("b has broken off its part of the run.");
+  }
+
+  @Test
+  void blockedSendEndsIfTheMemberBreaksOff() throws Exception {
+    Mesh first = connect(true).get(0);
+    byte[] message = new byte[Lane.CHUNK_BYTES];
+
+    members.get(1).send(0, new byte[1]);
+
+    assertThatThrownBy(
+            () -> {
+              while (true) {
+                first.send(1, message); // until the socket's buffers are full
+              }
+            })
+        .hasMessage("b has broken off its part of the run.");
   }
 
   @Test

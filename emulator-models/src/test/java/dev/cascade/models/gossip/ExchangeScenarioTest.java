@@ -102,6 +102,25 @@ class ExchangeScenarioTest {
     }
   }
 
+  /**
+   * One thread writes for the first joiner from 10 to 14 s, and for the second from 19 to 27 s. The
+   * third joiner makes the server drop late tables, after the first one's deadline at 20 s.
+   */
+  @Test
+  void deadlineOfAnEarlierExchangeDropsNoLaterTable() {
+    String scenario =
+        SERVERS.formatted(1, "costs: {status: 4s}", "", 1)
+            + "  - {name: more, at: 19s, action: join, target: new, members: 2, gap: 2s}\n";
+    try (Emulation run = Scenarios.start(scenario)) {
+      run.advanceTo(Duration.ofSeconds(22));
+      assertThat(ofServers(run, "gossip_exchanges_open")).isEqualTo(2);
+
+      run.advanceTo(Duration.ofSeconds(32));
+      assertThat(exchanges(run, "done")).isEqualTo(3);
+      assertThat(exchanges(run, "failed")).isZero();
+    }
+  }
+
   /** The first joiner's exchange takes two seconds, and the second asks one second later. */
   @Test
   void aServerRefusesExchangesBeyondItsLimit() {
