@@ -110,6 +110,11 @@ final class ClusterMesh implements Mesh {
     return isLocal ? new DirectMesh(this) : this;
   }
 
+  @Override
+  public boolean hasDirectWindows() {
+    return isLocal;
+  }
+
   boolean hasUnread(int from) {
     return other(from).hasUnread();
   }

@@ -231,6 +231,11 @@ public final class Engine implements AutoCloseable {
     return eventsOfMembers;
   }
 
+  /** Whether several JVMs exchange their windows by sockets of their own. */
+  public boolean hasDirectWindows() {
+    return team.hasDirectWindows();
+  }
+
   // ---- real clients, with one shard
 
   /** Sets the receiver of the processes' outputs. */

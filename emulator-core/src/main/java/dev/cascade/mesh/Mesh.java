@@ -41,6 +41,11 @@ public interface Mesh extends AutoCloseable {
     return this;
   }
 
+  /** Whether {@link #forWindows} connects the members by sockets of their own. */
+  default boolean hasDirectWindows() {
+    return false;
+  }
+
   /**
    * Ends the work for all members: pending and later sends and receives throw a {@link
    * MeshBrokenException}.

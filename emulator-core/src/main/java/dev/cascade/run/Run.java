@@ -443,7 +443,13 @@ public final class Run implements AutoCloseable {
               engine.shards(),
               Runtime.getRuntime().availableProcessors());
       Slowdown slowdown =
-          Slowdown.of(sharing, engine.eventCount(), engine.threadTime(), now, endNanos);
+          Slowdown.of(
+              sharing,
+              engine.hasDirectWindows(),
+              engine.eventCount(),
+              engine.threadTime(),
+              now,
+              endNanos);
       if (slowdown != null) {
         mayWarn = false;
         listener.onSlowdown(slowdown);

@@ -20,8 +20,11 @@ public record Slowdown(Sharing sharing, double factor, double eventsInWindow, Du
   /** Time of an event in a warm JVM, as in healthcheck-storm: 3.7 million in some 10 s. */
   static final long EVENT_NANOS = 2_500;
 
-  /** Time of a window for each further JVM on the same machine; measured by JvmsRatio. */
+  /** Time of a window for each further JVM, over Artery on one machine; measured by JvmsRatio. */
   static final long JVM_NANOS = 90_000;
+
+  /** The same over the sockets of {@code --jvms}: 35 µs where events took 1.8 times as long. */
+  static final long DIRECT_NANOS = 20_000;
 
   /** Time of a window for shards that have a core each, and spin; measured by ShardsRatio. */
   static final long SPIN_NANOS = 2_000;
@@ -48,21 +51,27 @@ public record Slowdown(Sharing sharing, double factor, double eventsInWindow, Du
    * @param cores number of cores of this machine
    */
   public record Sharing(int jvms, int shards, int cores) {
-    long windowNanos() {
+    long windowNanos(boolean isDirect) {
       long threads = shards == 1 ? 0 : shards <= cores ? SPIN_NANOS : shards * YIELD_NANOS;
-      return threads + (jvms - 1) * JVM_NANOS;
+      return threads + (jvms - 1) * (isDirect ? DIRECT_NANOS : JVM_NANOS);
     }
   }
 
   /**
    * Judges a run so far.
    *
+   * @param isDirect whether the JVMs have sockets of their own for windows
    * @param nowNanos virtual time
    * @param endNanos virtual time at which the run ends
    * @return null unless sharing is known to cost much
    */
   static @Nullable Slowdown of(
-      Sharing sharing, long events, ThreadTime time, long nowNanos, long endNanos) {
+      Sharing sharing,
+      boolean isDirect,
+      long events,
+      ThreadTime time,
+      long nowNanos,
+      long endNanos) {
     if (time.windows() < WINDOWS_MIN
         || events == 0
         || time.totalNanos() < MEASURED_MIN * time.eventsNanos()) {
@@ -71,7 +80,7 @@ public record Slowdown(Sharing sharing, double factor, double eventsInWindow, Du
     double eventsInWindow = (double) events / time.windows();
     int threads = sharing.jvms() * Math.min(sharing.shards(), sharing.cores());
     double aloneNanos = eventsInWindow * EVENT_NANOS;
-    double sharedNanos = aloneNanos / threads + sharing.windowNanos();
+    double sharedNanos = aloneNanos / threads + sharing.windowNanos(isDirect);
     double windowsLeft = (double) time.windows() * (endNanos - nowNanos) / nowNanos;
     double factor = sharedNanos / aloneNanos;
     return factor < FACTOR_MIN || windowsLeft * (sharedNanos - aloneNanos) < LOSS_MIN_NANOS

@@ -18,7 +18,7 @@ class SlowdownTest {
 
   /** Judges the first second of twenty minutes. */
   private static @Nullable Slowdown of(Sharing sharing, long events, ThreadTime time) {
-    return Slowdown.of(sharing, events, time, SECOND, 1_200 * SECOND);
+    return Slowdown.of(sharing, false, events, time, SECOND, 1_200 * SECOND);
   }
 
   @Test
@@ -28,6 +28,15 @@ class SlowdownTest {
     assertThat(slowdown.eventsInWindow()).isEqualTo(3);
     assertThat(slowdown.factor())
         .isCloseTo(1 / 3.0 + 2.0 * Slowdown.JVM_NANOS / (3 * Slowdown.EVENT_NANOS), within(1e-9));
+  }
+
+  /** Ten events in a window, as in the large gossip mesh, which two JVMs slow by a quarter. */
+  @Test
+  void staysSilentIfDirectSocketsMakeWindowsCheap() {
+    Sharing two = new Sharing(2, 1, 2);
+
+    assertThat(of(two, 10_000, SYNCHRONIZING)).isNotNull();
+    assertThat(Slowdown.of(two, true, 10_000, SYNCHRONIZING, SECOND, 1_200 * SECOND)).isNull();
   }
 
   @Test
@@ -54,6 +63,6 @@ class SlowdownTest {
 
   @Test
   void staysSilentIfLittleOfTheRunIsLeft() {
-    assertThat(Slowdown.of(THREE_JVMS, 3_000, SYNCHRONIZING, SECOND, 10 * SECOND)).isNull();
+    assertThat(Slowdown.of(THREE_JVMS, false, 3_000, SYNCHRONIZING, SECOND, 10 * SECOND)).isNull();
   }
 }

@@ -143,6 +143,11 @@ public final class Team implements AutoCloseable {
     return ask(TeamMembers::size) == 1;
   }
 
+  /** Whether the JVMs exchange their windows by sockets of their own. */
+  public boolean hasDirectWindows() {
+    return members != null && members.hasDirectWindows();
+  }
+
   /** How the JVMs shared the run so far; null if there never was another one. */
   public @Nullable Teamwork teamwork() {
     return isAlone() && losses.isEmpty() ? null : new Teamwork(all(new Order.Report()), losses);

@@ -20,12 +20,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The coordinator's view of a run's JVMs, valid until one is lost. Most runs use only this JVM;
  * each order is then a plain method call.
  */
 public final class TeamMembers implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TeamMembers.class);
   private static final int DONE = 0;
   private static final int DEFECT = 1;
 
@@ -85,6 +88,8 @@ public final class TeamMembers implements AutoCloseable {
     } catch (MeshBrokenException broken) {
       throw broken;
     } catch (RuntimeException defect) {
+      // A coordinator that waits for a window never reads this answer, and takes the JVM as lost.
+      LOG.error("This JVM could not do its part of the run.", defect);
       out.number(DEFECT);
       out.bytes(Values.write(defect, Throwable.class));
     }
@@ -97,6 +102,10 @@ public final class TeamMembers implements AutoCloseable {
 
   int size() {
     return layout.members();
+  }
+
+  boolean hasDirectWindows() {
+    return mesh != null && mesh.hasDirectWindows();
   }
 
   ShardLayout layout() {
