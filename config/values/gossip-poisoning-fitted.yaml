@@ -4,8 +4,8 @@
 #     ./cascade run gossip-poisoning --seed 1 --no-metric-files \
 #         --values config/values/gossip-poisoning-full.yaml --values config/values/gossip-poisoning-fitted.yaml
 #
-# FITTED values are not in the post-mortem. They were chosen so that evictions make 41,000 members
-# in about three hours, so that time is no finding.
+# FITTED values are not in the post-mortem. They were chosen so that evictions make 41,000 agents
+# in about three hours, so that time is no finding. Overloaded Consul servers may admit fewer.
 duration: 4h10m               # the cure is judged within 50 minutes of the evictions' end
 
 # ---- FITTED: nodes. A pod costs a daemon's four threads 98 s, so a node starts at most 0.04 a second.
