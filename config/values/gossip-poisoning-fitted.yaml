@@ -1,4 +1,4 @@
-# After gossip-poisoning-full.yaml: from the healthy cluster to 41,000 members, and through the new key.
+# After gossip-poisoning-full.yaml: from the healthy cluster to 41,000 pods, and through the new key.
 # The redeployment is left out. docs/incidents/gossip-poisoning.md has the results.
 #
 #     ./cascade run gossip-poisoning --seed 1 --no-metric-files \
