@@ -23,8 +23,8 @@ public record Slowdown(Sharing sharing, double factor, double eventsInWindow, Du
   /** Time of a window for each further JVM, over Artery on one machine; measured by JvmsRatio. */
   static final long JVM_NANOS = 90_000;
 
-  /** The same over the sockets of {@code --jvms}: 35 µs where events took 1.8 times as long. */
-  static final long DIRECT_NANOS = 20_000;
+  /** The same over the direct sockets of {@code --jvms}. */
+  static final long DIRECT_NANOS = 35_000;
 
   /** Time of a window for shards that have a core each, and spin; measured by ShardsRatio. */
   static final long SPIN_NANOS = 2_000;

@@ -39,6 +39,13 @@ class SlowdownTest {
     assertThat(Slowdown.of(two, true, 10_000, SYNCHRONIZING, SECOND, 1_200 * SECOND)).isNull();
   }
 
+  /** Some 163,000 windows of two events, as in three-services, which two JVMs slow sevenfold. */
+  @Test
+  void warnsOfNearlyEmptyWindowsOverDirectSockets() {
+    assertThat(Slowdown.of(new Sharing(2, 1, 2), true, 1_900, SYNCHRONIZING, SECOND, 163 * SECOND))
+        .isNotNull();
+  }
+
   @Test
   void warnsOfShardsOnlyIfTheyOutnumberTheCores() {
     assertThat(of(new Sharing(1, 16, 2), 2_000, SYNCHRONIZING)).isNotNull();
