@@ -1,17 +1,20 @@
-# After gossip-poisoning-full.yaml: from the healthy cluster to 41,000 pods, and through the new key.
+# After gossip-poisoning-full.yaml: from the healthy cluster to 41,000 members, and through the new key.
 # The redeployment is left out. docs/incidents/gossip-poisoning.md has the results.
 #
-#     ./cascade run gossip-poisoning --seed 1 --no-metric-files \
+#     CASCADE_JAVA_OPTS=-Xmx12g ./cascade run gossip-poisoning --seed 1 --no-metric-files \
 #         --values config/values/gossip-poisoning-full.yaml --values config/values/gossip-poisoning-fitted.yaml
 #
 # FITTED values are not in the post-mortem. They were chosen so that evictions make 41,000 agents
-# in about three hours, so that time is no finding. Overloaded Consul servers may admit fewer.
+# in about three hours, so that time is no finding.
 duration: 4h10m               # the cure is judged within 50 minutes of the evictions' end
 
 # ---- FITTED: nodes. A pod costs a daemon's four threads 98 s, so a node starts at most 0.04 a second.
 configuration.nodes: 120
 configuration.cores: 12       # 17 workloads a node, and room for 20
 topology.development.zones: [a, b, c]   # each has its own queue of evictions
+
+# ---- FITTED: Consul's servers. With four cores, joins overload them for good at 33,000 members.
+configuration.serverCores: 6   # the reference architecture of Consul 1.2 has 4 to 8
 
 # ---- FITTED: evictions, alike in development and production
 # Kubespray's "Fast Update and Fast Reaction" in its guide to reliability; the default is 5m.
@@ -49,7 +52,8 @@ measurements:
   members_at_end: max(gauge('gossip_members_known{entry="consul"}'))
   vault_sealed_at_end: sum(gauge('vault_sealed'))
 
-# As the post-mortem has it. The other mitigations have not been run with these values.
+# As the post-mortem has it; with seed 1, deployments recover too late.
+# The other mitigations have not been run with these values.
 expect:
   base:
     workloads-stay: violated

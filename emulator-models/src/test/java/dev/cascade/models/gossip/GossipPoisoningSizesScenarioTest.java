@@ -136,10 +136,10 @@ class GossipPoisoningSizesScenarioTest {
   }
 
   @Test
-  void fittedValuesLeaveConsulAsAtTheTrueSize() {
+  void fittedValuesChangeOnlyTheCoresOfConsul() {
     Scenario fitted = read(List.of(values("full"), values("fitted")));
 
-    assertThat(servers(fitted)).isEqualTo(servers(trueSize()));
+    assertThat(servers(fitted)).isEqualTo(servers(trueSize("configuration.serverCores=6")));
     assertThat(servers(read(List.of(values("full"), values("fitted"), values("no-mesh")))))
         .isEqualTo(servers(fitted));
   }
