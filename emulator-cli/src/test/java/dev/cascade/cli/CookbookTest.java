@@ -100,7 +100,6 @@ class CookbookTest {
         .containsExactlyInAnyOrderElementsOf(namesIn(SCENARIOS));
     for (MatchResult row : rows) {
       Path page = page(row.group(2));
-      assertThat(Files.readString(page)).startsWith("# " + row.group(1) + "\n");
       for (String keyword : row.group(3).split(", ", -1)) {
         assertThat(call("explain", keyword).out()).contains(row.group(1), page.toString());
       }

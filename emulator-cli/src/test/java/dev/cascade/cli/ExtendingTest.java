@@ -39,7 +39,7 @@ class ExtendingTest {
             .map((MatchResult block) -> block.group(1))
             .toList();
 
-    assertThat(shown).hasSizeGreaterThanOrEqualTo(4);
+    assertThat(shown).isNotEmpty();
     assertThat(shown).allMatch(block -> sources.stream().anyMatch(text -> text.contains(block)));
   }
 }

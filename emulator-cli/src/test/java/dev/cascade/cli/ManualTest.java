@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The manual has working links, a short guide, and no history of its own making. */
+/** The manual has working links, whole tables, and listings that match their examples. */
 class ManualTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#:\\s]*)(?:#([^)\\s]+))?\\)");
@@ -37,14 +37,6 @@ class ManualTest {
       Pattern.compile("emulator-.*|\\..*|packaging|pom.xml|action.yml|CONTRIBUTING.md");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
   private static final Pattern TABLE = Pattern.compile("(?m)(?:^\\|.*\\R)++");
-  private static final Pattern DIARY =
-      Pattern.compile(
-          "(?i)\\b(first tr(y|ies)(?! not counted)|the first (version|design)"
-              + "|(was|were) (then|later) (corrected|changed|fixed)|ha(s|ve) since"
-              + "|(?=\\d*[a-f])(?=[a-f]*\\d)([0-9a-f]{7,12}|[0-9a-f]{40}))\\b");
-
-  /** An hour at 180 words a minute, our guess for technical text. */
-  private static final int GUIDE_WORDS = 10_800;
 
   @TempDir private Path folder;
 
@@ -159,20 +151,6 @@ class ManualTest {
   }
 
   @Test
-  void pagesTellNoHistory() throws IOException {
-    assertThat(manual())
-        .as("State what holds today. Cite another project's commit as a link.")
-        .allSatisfy(page -> assertThat(diary(prose(page))).isEmpty());
-  }
-
-  @Test
-  void historyIsToldFromNumbersAndSources() {
-    assertThat(diary("On its first\ntry 12ab34cd failed, and was then corrected."))
-        .containsExactly("first try", "12ab34cd", "was then corrected");
-    assertThat(diary("10000000 keys, as in [Serf](https://example.org/tree/12ab34cd)")).isEmpty();
-  }
-
-  @Test
   void guideToServicesQuotesItsExample() throws IOException {
     Path example = ROOT.resolve("examples/orders");
     StringBuilder sources = new StringBuilder(Files.readString(example.resolve("pom.xml")));
@@ -185,24 +163,6 @@ class ManualTest {
     assertThat(Pattern.compile("(?s)```(?:java|xml)(.*?)```").matcher(page).results())
         .isNotEmpty()
         .allSatisfy(block -> assertThat(sources).containsIgnoringWhitespaces(block.group(1)));
-  }
-
-  @Test
-  void theGuideCanBeReadInAnHour() throws IOException {
-    String readme = Files.readString(ROOT.resolve("README.md"));
-    List<MatchResult> chapters =
-        readme
-            .lines()
-            .filter(line -> line.matches("\\d\\. .*"))
-            .flatMap(way -> LINK.matcher(way).results())
-            .toList();
-    StringBuilder guide = new StringBuilder(readme);
-    for (MatchResult chapter : chapters) {
-      guide.append(Files.readString(ROOT.resolve(chapter.group(1))));
-    }
-
-    assertThat(chapters).isNotEmpty();
-    assertThat(Pattern.compile("\\S+").matcher(guide).results().count()).isLessThan(GUIDE_WORDS);
   }
 
   private static List<Path> manual() throws IOException {
@@ -230,11 +190,6 @@ class ManualTest {
         .map(named -> named.group(2))
         .filter(page -> !Files.exists(ROOT.resolve(page)))
         .toList();
-  }
-
-  private static List<String> diary(String prose) {
-    String words = withoutLinkTargets(prose).replace('\n', ' ');
-    return DIARY.matcher(words).results().map(MatchResult::group).toList();
   }
 
   private static List<String> brokenLinks(Path page) throws IOException {

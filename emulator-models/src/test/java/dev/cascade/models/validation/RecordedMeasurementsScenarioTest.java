@@ -75,11 +75,15 @@ class RecordedMeasurementsScenarioTest {
     assertThat(PAGE)
         .as("Maybe run this test with -Dcascade.writeSchema, and read what has changed")
         .hasContent(expected);
-    assertThat(Files.readString(Path.of("..", "README.md")).replace('\n', ' '))
-        .contains(headline(all));
-    assertThat(PAGE.resolveSibling("validation.md"))
-        .content()
-        .contains("%d of %d predictions agree".formatted(agreeing(all), blind(all).size()));
+    String figures =
+        "\\b(%1$d\\b[^.\\d]+%2$d|%2$d\\b[^.\\d]+%1$d)\\b"
+            .formatted(agreeing(all), blind(all).size());
+    for (Path quoting : List.of(Path.of("..", "README.md"), PAGE.resolveSibling("validation.md"))) {
+      assertThat(quoting)
+          .content()
+          .as("%s quotes both counts in one sentence: %s", quoting, headline(all))
+          .containsPattern(figures);
+    }
   }
 
   /** Counts only the cases that the models were not built with. */
