@@ -64,7 +64,11 @@ import picocli.CommandLine.Spec;
 /** The {@code cascade} command. */
 @Command(
     name = "cascade",
-    description = "Emulates distributed systems to reproduce outages.",
+    description = {
+      "Cascade finds the crash, pause or partition that breaks your distributed",
+      "system, and repeats it exactly in a JUnit test. It is an emulator: each part",
+      "of the system runs as an actor, and one seed gives one history."
+    },
     mixinStandardHelpOptions = true,
     versionProvider = CascadeMain.VersionProvider.class,
     footer = {
@@ -122,7 +126,7 @@ public final class CascadeMain implements Callable<Integer> {
       split = ",",
       paramLabel = "JAR",
       scope = ScopeType.INHERIT,
-      description = "Jars or folders with your own models or Pekko code.")
+      description = "Jars or folders with your own models or programs.")
   List<Path> models = new ArrayList<>();
 
   private CascadeMain() {}

@@ -10,10 +10,16 @@ final class CommandOverview {
       """
 
       Start here:
-        import       Write a scenario from manifests, compose files, traces, metrics.
-        init         Write a small starter scenario to edit.
         run          Run a scenario: the impact of its faults, and the cause.
-        audit        Try faults automatically: weak spots, and remedies for them.
+                     Five real incidents come with it: healthcheck-storm,
+                     torn-classifier, journald-restart, version-rollback and
+                     gossip-poisoning.
+        init         Start a JUnit test of your real program, with --program.
+                     Without that option, write a small scenario to edit.
+        explore      Search for faults, seeds or message orders that break a scenario.
+
+      Use several JVMs (run or explore with --jvms 2), or several machines:
+        node         Make this machine a worker for runs started elsewhere.
 
       Find what helps:
         compare      Rank all mitigations over several seeds, with a report.
@@ -29,7 +35,6 @@ final class CommandOverview {
         export       Write the run's metrics as CSV and for Prometheus.
 
       Test whether a result holds:
-        explore      Search many seeds or message orders for a run that fails.
         sensitivity  Vary each assumption, and list those that change the verdict.
         replay       Check that a saved run repeats exactly, event by event.
 
@@ -44,9 +49,12 @@ final class CommandOverview {
       Set up:
         doctor       Check Java, memory, cores, folders and terminal.
         completion   Print a shell completion script.
-        node         Make this machine a worker for runs started elsewhere.
         version      Print the versions of Cascade, Pekko and Java.
         help         Show the options of a command.
+
+      Experimental:
+        import       Write a scenario from manifests, compose files, traces, metrics.
+        audit        Try faults automatically: weak spots, and remedies for them.
 
       """;
 
@@ -54,9 +62,9 @@ final class CommandOverview {
       """
 
       Examples:
-        ./cascade run three-services --what-helps  # an outage, its cause, remedies
-        ./cascade import .                         # a scenario from this repository
-        ./cascade audit . --baseline origin/main   # does my change add a weak spot?
+        ./cascade run healthcheck-storm --seed 1  # reproduce a real outage
+        ./cascade init tickets --program          # test a real program in JUnit
+        ./cascade run four-data-centers --jvms 2  # one run on two JVMs; takes minutes
       """;
 
   private CommandOverview() {}

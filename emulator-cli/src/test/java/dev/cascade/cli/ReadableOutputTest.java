@@ -25,6 +25,7 @@ class ReadableOutputTest {
   @ValueSource(
       strings = {
         "--help",
+        "init --help",
         "explain",
         "explain faults",
         "explain actions",
@@ -49,7 +50,8 @@ class ReadableOutputTest {
 
     assertThat(listed)
         .as("the commands in CommandOverview")
-        .startsWith("import", "init", "run", "audit")
+        .startsWith("run", "init", "explore")
+        .endsWith("import", "audit")
         .containsExactlyInAnyOrderElementsOf(
             CascadeMain.COMMANDS.stream()
                 .map(type -> Objects.requireNonNull(type.getAnnotation(Command.class)))
