@@ -8,6 +8,7 @@ import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -118,6 +119,40 @@ class HandlingTest {
     assertThat(project.resolve("src/test/java/com/example/MyShopScenarioTest.java"))
         .content()
         .contains("class MyShopScenarioTest", "@EmulationTest(\"my-shop.yaml\")");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--program", "--program --junit"})
+  void initWritesAProgramAndItsTest(String options) {
+    List<String> words = new ArrayList<>(List.of("init", "my-shop", "--dir", folder.toString()));
+    words.addAll(List.of(options.split(" ")));
+    Cli.Said said = cli.call(words.toArray(String[]::new));
+
+    Path project = folder.resolve("my-shop");
+    String sync = "file.getFD().sync();";
+    assertThat(said.code()).as(said.err()).isZero();
+    assertThat(said.out())
+        .containsSubsequence(
+            "mvn install", "mvn test -f ", "pom.xml", sync, "MyShopProgramTest.java", "services.md")
+        .doesNotContain("cascade run", ".yaml");
+    assertThat(project.resolve("src/main/java/com/example/TicketServer.java"))
+        .content()
+        .containsOnlyOnce(sync)
+        .doesNotContainIgnoringCase("cascade");
+    assertThat(project.resolve("src/test/java/com/example/MyShopProgramTest.java"))
+        .content()
+        .contains("class MyShopProgramTest", "named(\"my-shop\")", "TicketServer.class");
+  }
+
+  @Test
+  void initWritesNoProgramIntoAnExistingProject() throws IOException {
+    Path pom = Files.createDirectory(folder.resolve("shop")).resolve("pom.xml");
+    Files.writeString(pom, "mine");
+
+    assertThat(cli.call("init", "shop", "--program", "--dir", folder.toString()).code())
+        .isEqualTo(2);
+    assertThat(pom).hasContent("mine");
+    assertThat(pom.resolveSibling("src")).doesNotExist();
   }
 
   @ParameterizedTest

@@ -30,27 +30,39 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes a starter scenario. */
+/** Writes a starter scenario, or a Maven project that tests a scenario or a JVM program. */
 @Command(
     name = "init",
-    description = "Writes a starter scenario: three services, a fault, properties.",
+    description = {
+      "Writes a starter scenario: three services, a fault, properties.",
+      "With --program, writes a JUnit test of a real JVM program instead."
+    },
     mixinStandardHelpOptions = true,
     sortOptions = false,
     footer = {
       "",
       "  ./cascade init shop            writes shop.yaml",
-      "  ./cascade init shop --junit    writes shop/: the scenario, a pom.xml, a test"
+      "  ./cascade init shop --junit    writes shop/: the scenario, a pom.xml, a test",
+      "  ./cascade init shop --program  writes shop/: a server, a pom.xml, a test"
     })
 public final class InitCommand implements Callable<Integer> {
   private static final String NAME = "[a-z][a-z0-9]*(-[a-z0-9]+)*";
+  private static final String SERVER = "TicketServer.java";
+  private static final String SYNC = "file.getFD().sync();";
 
   @Parameters(
       paramLabel = "NAME",
-      description = "Name of the scenario: lower-case letters, digits and hyphens.")
+      description = "Name of the scenario or project: lower-case letters, digits and hyphens.")
   String name = "";
 
   @Option(names = "--junit", description = "Writes a folder NAME with a Maven project and a test.")
   boolean junit;
+
+  @Option(
+      names = "--program",
+      description =
+          "Writes that project with a small Java server in place of the scenario. Its test searches for faults that break the server. Implies --junit.")
+  boolean program;
 
   @Option(names = "--force", description = "Overwrites existing files.")
   boolean force;
@@ -75,7 +87,7 @@ public final class InitCommand implements Callable<Integer> {
           "The name (%s) must be lower-case letters and digits, with single hyphens between words. Maybe %s%s?"
               .formatted(name, last.matches(NAME) ? last : "shop", option));
     }
-    Map<Path, String> files = junit ? project() : scenario(folder);
+    Map<Path, String> files = isProject() ? project() : scenario(folder);
     List<Path> taken = files.keySet().stream().filter(Files::exists).toList();
     if (!taken.isEmpty() && !force) {
       throw new UsageException(
@@ -95,14 +107,28 @@ public final class InitCommand implements Callable<Integer> {
     return files;
   }
 
+  private boolean isProject() {
+    return junit || program;
+  }
+
+  /** Returns the scenario or the server, then the pom, then the test. */
   private Map<Path, String> project() {
     Path root = folder.resolve(name).normalize();
-    Map<Path, String> files = new LinkedHashMap<>(scenario(root));
+    Map<Path, String> files = new LinkedHashMap<>(program ? server(root) : scenario(root));
     files.put(root.resolve("pom.xml"), template("pom.xml"));
     files.put(
-        root.resolve("src/test/java/com/example").resolve(className() + "ScenarioTest.java"),
-        template("ScenarioTest.java.txt"));
+        root.resolve("src/test/java/com/example").resolve(className() + testSuffix()),
+        template(testSuffix() + ".txt"));
     return files;
+  }
+
+  private Map<Path, String> server(Path root) {
+    return Map.of(
+        root.resolve("src/main/java/com/example").resolve(SERVER), template(SERVER + ".txt"));
+  }
+
+  private String testSuffix() {
+    return program ? "ProgramTest.java" : "ScenarioTest.java";
   }
 
   private String className() {
@@ -181,8 +207,10 @@ public final class InitCommand implements Callable<Integer> {
     PrintWriter out = output.screen().out();
     files.forEach(file -> out.println("  wrote    " + file));
     List<String> next = new ArrayList<>();
-    next.add("./cascade run " + Shell.quoted(files.get(0).toString()));
-    if (junit) {
+    if (!program) {
+      next.add("./cascade run " + Shell.quoted(files.get(0).toString()));
+    }
+    if (isProject()) {
       Path sources = Home.repository().resolveSibling("pom.xml").normalize();
       if (Files.exists(sources)) { // a clone has no repository with the test kit
         next.add("mvn install -DskipTests -f " + Shell.quoted(sources.toString()));
@@ -190,6 +218,25 @@ public final class InitCommand implements Callable<Integer> {
       next.add("mvn test -f " + Shell.quoted(files.get(1).toString()));
     }
     next.forEach(command -> out.println("  next     " + command));
+    if (program) {
+      programAdvice().lines().forEach(out::println);
+    }
     out.flush();
+  }
+
+  private String programAdvice() {
+    return """
+
+      The test passes. To see the search find a bug, delete this line of
+      %s and run the test again:
+          %s
+
+      To test your own program, put its main class in place of TicketServer.class
+      in %s, and follow the numbered comments there.
+      For a service with Kafka or SQL, see
+          %s
+    """
+        .formatted(
+            SERVER, SYNC, className() + testSuffix(), Home.manual().resolve("guide/services.md"));
   }
 }
