@@ -1,5 +1,6 @@
 package dev.cascade.jvm.jdk;
 
+import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
@@ -16,6 +17,9 @@ public final class ClockHooks {
 
   static final long START_NANOS = TimeUnit.SECONDS.toNanos(Sentry.Emulator.START.getEpochSecond());
 
+  private static final String CONDITION =
+      "java/util/concurrent/locks/AbstractQueuedSynchronizer$ConditionObject.";
+
   private ClockHooks() {}
 
   /** Precedes the program's own readings. Those of the JDK may happen only in a first run. */
@@ -24,6 +28,19 @@ public final class ClockHooks {
     GuestThread thread = GuestThread.current();
     thread.spin();
     thread.jvm().countClockReading(READING_NANOS);
+  }
+
+  /**
+   * A wait of no time never parks, and the JDK's KeepAliveStreamCleaner repeats one until the clock
+   * moves.
+   */
+  @Hook(
+      at = BEFORE,
+      of = {CONDITION + "await(J", CONDITION + "awaitNanos"})
+  public static void awaits(Object condition, long time) {
+    if (time <= 0) {
+      GuestThread.current().spin();
+    }
   }
 
   /** Its origin differs between processes, by up to 13 days. */

@@ -4,7 +4,11 @@ import static dev.cascade.models.jvm.ConcurrencyProbes.go;
 import static dev.cascade.models.jvm.ConcurrencyProbes.nap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.cascade.run.Verdict;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +85,31 @@ class StuckProgramsScenarioTest {
       return inner.size();
     }
 
+    /** The JDK's thread that drains a response ends only after more than its timeout of 5 s. */
+    public static Object halfReadResponse() throws IOException {
+      HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
+      server.createContext(
+          "/",
+          exchange -> {
+            exchange.sendResponseHeaders(200, 2);
+            exchange.getResponseBody().write('a');
+            exchange.getResponseBody().flush();
+            nap(100);
+            exchange.getResponseBody().write('b');
+            exchange.close();
+          });
+      server.start();
+      URI.create("http://localhost:8080/").toURL().openStream().close();
+      boolean wasDraining = isDraining();
+      nap(6000);
+      return wasDraining + " " + isDraining();
+    }
+
+    private static boolean isDraining() {
+      return Thread.getAllStackTraces().keySet().stream()
+          .anyMatch(thread -> thread.getName().equals("Keep-Alive-SocketCleaner"));
+    }
+
     public static Object endlessLoop() {
       long sum = 2;
       while (sum != 1) {
@@ -130,6 +159,11 @@ class StuckProgramsScenarioTest {
   void deadlockIsAViolationWithoutASearch() {
     assertThat(Probes.run(Probes.program("app", 1, Programs.class, "deadlock")).verdict())
         .isEqualTo(Verdict.FAIL);
+  }
+
+  @Test
+  void timePassesWhileTheJdkRepeatsAWaitOfZero() {
+    Probes.assertGives(Programs.class, "halfReadResponse", "true false");
   }
 
   @Test
