@@ -75,8 +75,11 @@ public final class ClassSharing {
     String failure = failureOf(shared);
     if (!failure.isEmpty() && !failure.equals(failureOf(fresh))) {
       return Optional.of(
-          "The run with %s fails only with shared ones:\n%s"
-              .formatted(shared.plan().words(), failure.indent(2).stripTrailing()));
+          "The run with %s fails %s with shared ones:\n%s"
+              .formatted(
+                  shared.plan().words(),
+                  failureOf(fresh).isEmpty() ? "only" : "with another message",
+                  failure.indent(2).stripTrailing()));
     }
     return Optional.ofNullable(differingPart(shared, fresh))
         .map(
