@@ -20,8 +20,11 @@ class FaultSearchIT {
     Cli cli = new Cli(folder);
     String file = cli.file("bank.yaml", ViolatedCheckTest.DRAWING);
 
-    assertThat(
-            answer(cli.keeping("explore", file, "--no-report", "-q", "-o", "json", "--jvms", "2")))
+    Cli.Said two = cli.keeping("explore", file, "--no-report", "-o", "json", "--jvms", "2");
+
+    assertThat(two.err())
+        .containsPattern("This JVM did [1-9]\\d* runs?, and other JVMs did \\d+ run");
+    assertThat(answer(two))
         .isEqualTo(answer(cli.keeping("explore", file, "--no-report", "-q", "-o", "json")));
     Cli.Said replay = cli.keeping("replay", "bank", "-q");
     assertThat(replay.code()).as(replay.out() + replay.err()).isZero();

@@ -93,7 +93,7 @@ public final class JvmsOption {
     return RunPool.of(options, open(output), new Notices(output));
   }
 
-  /** Reports events that delay runs. */
+  /** Reports where runs were done, and events that delay them. */
   private record Notices(OutputOptions output) implements RunPool.Listener {
     @Override
     public void onLost(int runs, String reason) {
@@ -106,6 +106,17 @@ public final class JvmsOption {
     public void onReturned(String scenario, String reason) {
       if (output.verbose) {
         tell("Running (%s) in this JVM only: %s".formatted(scenario, reason), output);
+      }
+    }
+
+    @Override
+    public void onClosed(int runsHere, int runsElsewhere) {
+      if (runsHere + runsElsewhere > 0) {
+        output.screen().eraseProgress();
+        tell(
+            "This JVM did %s, and other JVMs did %s."
+                .formatted(Figures.count(runsHere, "run"), Figures.count(runsElsewhere, "run")),
+            output);
       }
     }
   }

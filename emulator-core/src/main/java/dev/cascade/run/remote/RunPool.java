@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +49,10 @@ public final class RunPool implements AutoCloseable {
   private final List<RunClient> clients = new ArrayList<>();
   private boolean isClosed;
 
-  /** Receives notice of problems that delay runs but do not change their results. */
+  private final AtomicInteger runsHere = new AtomicInteger();
+  private final AtomicInteger runsElsewhere = new AtomicInteger();
+
+  /** Receives notice of where runs are done, which does not change their results. */
   public interface Listener {
     /** Ignores everything. */
     Listener NONE = new Listener() {};
@@ -63,6 +67,9 @@ public final class RunPool implements AutoCloseable {
 
     /** Another JVM could not do a run, so this one does it. */
     default void onReturned(String scenario, String reason) {}
+
+    /** A pool with other JVMs has closed. The counts include runs that were begun ahead of need. */
+    default void onClosed(int runsHere, int runsElsewhere) {}
   }
 
   /** Lets a job run one emulation. */
@@ -141,7 +148,9 @@ public final class RunPool implements AutoCloseable {
   @Override
   public void close() {
     List<RunClient> left;
+    boolean wasOpen;
     synchronized (this) {
+      wasOpen = !isClosed;
       isClosed = true;
       left = List.copyOf(clients);
       notifyAll();
@@ -150,6 +159,9 @@ public final class RunPool implements AutoCloseable {
     threads.shutdown();
     if (jvms != null) {
       jvms.close();
+      if (wasOpen) {
+        listener.onClosed(runsHere.get(), runsElsewhere.get());
+      }
     }
   }
 
@@ -171,6 +183,7 @@ public final class RunPool implements AutoCloseable {
       while (other != null) {
         try {
           byte[] result = other.run(emulation);
+          runsElsewhere.incrementAndGet();
           // The other JVM goes on with another run while this thread reads the result.
           leave();
           RunTask task = emulation.task();
@@ -186,6 +199,7 @@ public final class RunPool implements AutoCloseable {
         }
         other = client;
       }
+      runsHere.incrementAndGet();
       return emulation.run();
     }
 
