@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.run.result.RunJson;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,7 +13,6 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -24,10 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** Every recipe in docs/cookbook runs as its page says, and {@code explain} leads to it. */
 class CookbookTest {
@@ -207,27 +200,10 @@ class CookbookTest {
 
   /** Compiles a test class, and lets JUnit run it with the scenarios as its resources. */
   private void checkJunitClass(String source) throws IOException, ClassNotFoundException {
-    String name = matches("class (\\w+)", source).get(0).group(1);
-    String file = new Cli(folder).file(name + ".java", source);
-    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", file))
-        .isZero();
+    var tests = Listings.runTests(source, folder, SCENARIOS);
 
-    var listener = new SummaryGeneratingListener();
-    ClassLoader before = Thread.currentThread().getContextClassLoader();
-    URL[] classPath = {folder.toUri().toURL(), SCENARIOS.toUri().toURL()};
-    try (var loader = new URLClassLoader(classPath, before)) {
-      Thread.currentThread().setContextClassLoader(loader);
-      var tests = DiscoverySelectors.selectClass(loader.loadClass(name));
-      LauncherFactory.create()
-          .execute(LauncherDiscoveryRequestBuilder.request().selectors(tests).build(), listener);
-    } finally {
-      Thread.currentThread().setContextClassLoader(before);
-    }
-    assertThat(listener.getSummary().getFailures())
-        .map(failure -> failure.getException().toString())
-        .isEmpty();
-    assertThat(listener.getSummary().getTestsSucceededCount())
-        .isEqualTo(matches("@Test", source).size());
+    assertThat(Listings.failures(tests)).isEmpty();
+    assertThat(tests.getTestsSucceededCount()).isEqualTo(matches("@Test", source).size());
   }
 
   private Cli.Said call(String... arguments) {

@@ -150,21 +150,6 @@ class ManualTest {
     return row.split("(?<!\\\\)\\|", -1).length;
   }
 
-  @Test
-  void guideToServicesQuotesItsExample() throws IOException {
-    Path example = ROOT.resolve("examples/orders");
-    StringBuilder sources = new StringBuilder(Files.readString(example.resolve("pom.xml")));
-    for (String name : List.of("OrdersTest", "Customer", "Audit")) {
-      sources.append(
-          Files.readString(example.resolve("src/test/java/com/example/orders/" + name + ".java")));
-    }
-    String page = Files.readString(ROOT.resolve("docs/guide/services.md"));
-
-    assertThat(Pattern.compile("(?s)```(?:java|xml)(.*?)```").matcher(page).results())
-        .isNotEmpty()
-        .allSatisfy(block -> assertThat(sources).containsIgnoringWhitespaces(block.group(1)));
-  }
-
   private static List<Path> manual() throws IOException {
     List<Path> pages = new ArrayList<>(List.of(ROOT.resolve("README.md")));
     pages.addAll(filesIn("docs", ".*\\.md"));

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The README shows real output, commands and code. */
 class ReadmeTest {
   private static final Path ROOT = Path.of("").toAbsolutePath().getParent();
-  private static final Pattern BLOCK = Pattern.compile("```\\n(.*?)```", Pattern.DOTALL);
-  private static final Pattern JAVA = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
+  private static final Pattern BLOCK = Pattern.compile("\\n\\n```\\n(.*?)```", Pattern.DOTALL);
+
   private static final Pattern COMMAND = Pattern.compile("(?m)^ {4}\\./cascade (.*?) *(#.*)?$");
 
   @TempDir private Path folder;
@@ -91,30 +91,17 @@ class ReadmeTest {
   }
 
   @Test
-  void javaIsATestOfTheBuild() throws IOException {
-    Path test =
-        ROOT.resolve(
-            "emulator-models/src/test/java/dev/cascade/models/ThreeServicesScenarioTest.java");
-    List<String> shown = JAVA.matcher(readme()).results().map(one -> one.group(1)).toList();
-
-    assertThat(shown).hasSize(1);
-    assertThat(Files.readString(test)).contains(shown);
+  void failureIsTheOneOfTheGuide() throws IOException {
+    assertThat(Listings.output("README.md")).isEqualTo(Listings.output("docs/guide/services.md"));
   }
 
   @Test
   void theArchiveListsTheSameGuide() throws IOException {
-    String fromGuide = readme().substring(readme().indexOf("## The guide"));
+    String fromGuide = readme().substring(readme().indexOf("## Which way to take"));
 
     assertThat(ROOT.resolve("emulator-cli/src/main/assembly/README.md"))
         .content()
         .contains(fromGuide.substring(0, fromGuide.indexOf("(docs/README.md)")));
-  }
-
-  @Test
-  void beginsWithTheFirstStepsAndStaysShort() throws IOException {
-    assertThat(String.join("\n", readme().lines().limit(24).toList()))
-        .contains("./cascade run healthcheck-storm", "mvn verify");
-    assertThat(readme().lines()).hasSizeLessThan(100);
   }
 
   @Test

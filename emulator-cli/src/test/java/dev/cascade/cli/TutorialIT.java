@@ -121,7 +121,8 @@ class TutorialIT {
               .filter(line -> !line.isBlank() && !line.strip().equals("…"))
               .toList();
       assertThat(said.code()).as(lines.get(0) + said.err()).isZero();
-      assertThat(said.out().lines().toList()).as(lines.get(0)).containsSubsequence(shown);
+      String out = said.out().replaceAll("\\.\\./examples/(\\S+)\\.yaml", "$1");
+      assertThat(out.lines().toList()).as(lines.get(0)).containsSubsequence(shown);
       printed.append(said.out());
     }
     return transcripts.size();
@@ -132,6 +133,7 @@ class TutorialIT {
     String[] arguments =
         Stream.of(words)
             .map(word -> word.equals(SCENARIO) ? folder.resolve(SCENARIO).toString() : word)
+            .map(word -> word.replaceFirst("^cookbook/.*", "../examples/$0.yaml"))
             .toArray(String[]::new);
     return switch (words[0]) {
       case "validate", "plan" -> cli.call(arguments);

@@ -6,7 +6,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.testkit.EmulationTest;
 import org.junit.jupiter.api.Test;
 
-/** The example of the README. */
+/** A bundled scenario as a JUnit test, with and without its mitigation. */
 @EmulationTest("../config/scenarios/three-services.yaml")
 class ThreeServicesScenarioTest {
   @Test
