@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -95,7 +96,12 @@ class TutorialIT {
     String scenario = DOCS.resolveSibling("config/scenarios/three-services.yaml").toString();
     assertThat(cli.keeping("run", scenario, "-q", "--no-report").code()).isZero();
 
-    assertThat(transcriptsThatHold(cli, "reference/run/causes.md")).isPositive();
+    String home = System.setProperty("cascade.home", ".."); // to find the cookbook by name
+    try {
+      assertThat(transcriptsThatHold(cli, "reference/run/causes.md")).isPositive();
+    } finally {
+      System.setProperty("cascade.home", Objects.requireNonNullElse(home, "."));
+    }
   }
 
   @Test
@@ -121,8 +127,7 @@ class TutorialIT {
               .filter(line -> !line.isBlank() && !line.strip().equals("…"))
               .toList();
       assertThat(said.code()).as(lines.get(0) + said.err()).isZero();
-      String out = said.out().replaceAll("\\.\\./examples/(\\S+)\\.yaml", "$1");
-      assertThat(out.lines().toList()).as(lines.get(0)).containsSubsequence(shown);
+      assertThat(said.out().lines().toList()).as(lines.get(0)).containsSubsequence(shown);
       printed.append(said.out());
     }
     return transcripts.size();
@@ -133,7 +138,6 @@ class TutorialIT {
     String[] arguments =
         Stream.of(words)
             .map(word -> word.equals(SCENARIO) ? folder.resolve(SCENARIO).toString() : word)
-            .map(word -> word.replaceFirst("^cookbook/.*", "../examples/$0.yaml"))
             .toArray(String[]::new);
     return switch (words[0]) {
       case "validate", "plan" -> cli.call(arguments);
