@@ -65,6 +65,9 @@ final class RaftLog {
       List<String> fields = Fields.split(storage.read(ENTRY + index).orElseThrow());
       entries.add(new LogEntry(Long.parseLong(fields.get(0)), fields.get(1)));
     }
+    if (snapshotIndex > lastIndex() || termAt(snapshotIndex) != snapshotTerm) {
+      beginAfterSnapshot(); // a crash has interrupted replace
+    }
   }
 
   // ---- term, vote, configuration
@@ -168,18 +171,23 @@ final class RaftLog {
     }
     long lastTerm = termAt(last);
     entries.subList(0, (int) (last - baseIndex)).clear();
-    for (long gone = baseIndex + 1; gone <= last; gone++) {
+    long first = baseIndex + 1;
+    base(last, lastTerm); // first, so that a start after a crash looks for no deleted entry
+    for (long gone = first; gone <= last; gone++) {
       storage.delete(ENTRY + gone);
     }
-    base(last, lastTerm);
   }
 
   /** Replaces the whole log with the leader's snapshot. */
   void replace(long index, long indexTerm, String state) {
+    keep(index, indexTerm, state); // first, so that a crash loses no confirmed entry
+    beginAfterSnapshot();
+  }
+
+  private void beginAfterSnapshot() {
     truncateFrom(baseIndex + 1);
-    keep(index, indexTerm, state);
-    base(index, indexTerm);
-    storage.write(LAST, Long.toString(index));
+    base(snapshotIndex, snapshotTerm);
+    storage.write(LAST, Long.toString(snapshotIndex));
   }
 
   private void base(long index, long indexTerm) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.models.machine.Storage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 class RaftLogTest {
   private static final class Texts implements Storage {
     final TreeMap<String, String> files = new TreeMap<>();
+    final List<TreeMap<String, String>> afterEachChange = new ArrayList<>();
 
     @Override
     public Optional<String> read(String file) {
@@ -22,11 +24,13 @@ class RaftLogTest {
     @Override
     public void write(String file, String text) {
       files.put(file, text);
+      afterEachChange.add(new TreeMap<>(files));
     }
 
     @Override
     public void delete(String file) {
       files.remove(file);
+      afterEachChange.add(new TreeMap<>(files));
     }
 
     @Override
@@ -125,6 +129,38 @@ class RaftLogTest {
     assertThat(other.lastTerm()).isEqualTo(4);
     assertThat(other.snapshot()).isEqualTo("new");
     assertThat(texts.files()).noneMatch(file -> file.startsWith("raft-entry"));
+  }
+
+  private List<RaftLog> afterEachCrashIn(Runnable change) {
+    texts.afterEachChange.clear();
+    change.run();
+    List<RaftLog> restarted = new ArrayList<>();
+    for (TreeMap<String, String> files : texts.afterEachChange) {
+      Texts left = new Texts();
+      left.files.putAll(files);
+      restarted.add(new RaftLog(left));
+    }
+    return restarted;
+  }
+
+  @Test
+  void crashWhileCompactingKeepsLaterEntries() {
+    append("a", "b", "c");
+
+    assertThat(afterEachCrashIn(() -> log.compact(2, "state", 0)))
+        .map(one -> one.entry(3).command())
+        .containsOnly("c");
+  }
+
+  @Test
+  void crashWhileReplacingLeavesTheNewSnapshot() {
+    append("a", "b", "c");
+
+    for (long index : new long[] {2, 10}) { // inside the log, with another term; beyond it
+      assertThat(afterEachCrashIn(() -> log.replace(index, 7, "new")))
+          .map(one -> List.of(one.snapshotIndex(), one.lastIndex(), one.lastTerm()))
+          .containsOnly(List.of(index, index, 7L));
+    }
   }
 
   @Test
