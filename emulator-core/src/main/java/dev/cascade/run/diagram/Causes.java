@@ -135,6 +135,16 @@ final class Causes {
     return !consequences.isEmpty();
   }
 
+  /** Adds what each crashed process did with the followed operations. */
+  void followUntilCrashes(List<SpaceTime.Band> faults) {
+    for (SpaceTime.Band fault : faults) {
+      for (String process : fault.isCrash() ? fault.processes() : List.<String>of()) {
+        consequences.addAll(
+            Consequences.beforeCrash(process, fault.fromNanos(), consequences, tape));
+      }
+    }
+  }
+
   /** The other side of a race; null if none is known. */
   @Nullable Overlap overlap() {
     return overlap;

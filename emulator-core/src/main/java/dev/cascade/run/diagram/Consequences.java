@@ -20,7 +20,41 @@ final class Consequences {
   /** Enough for an outbox and two deliveries, each with a retry. */
   private static final int CARRIERS_MAX = 24;
 
+  /** Enough for a commit in a database, and one of an offset. */
+  private static final int BEFORE_CRASH_MAX = 2;
+
   private Consequences() {}
+
+  /**
+   * Returns what a process sent between the last followed message that it received and its crash.
+   * Such a message need not carry the id: the commit of an offset does not.
+   */
+  static List<Taped> beforeCrash(String process, long crashNanos, List<Taped> followed, Tape tape) {
+    long receivedNanos = -1;
+    long sentNanos = -1;
+    for (Taped one : followed) {
+      if (Labels.process(one.to()).equals(process)
+          && one.handled() != null
+          && one.handledNanos() <= crashNanos) {
+        receivedNanos = Math.max(receivedNanos, one.handledNanos());
+      } else if (isSentBy(one, process, crashNanos)) {
+        sentNanos = Math.max(sentNanos, one.sentNanos());
+      }
+    }
+    if (sentNanos >= receivedNanos) {
+      return List.of(); // it took no part, or its reaction is followed already
+    }
+    long sinceNanos = receivedNanos;
+    return tape.messages().stream()
+        .filter(one -> one.sentNanos() >= sinceNanos && isSentBy(one, process, crashNanos))
+        .filter(Predecessors::isOwn)
+        .limit(BEFORE_CRASH_MAX)
+        .toList();
+  }
+
+  private static boolean isSentBy(Taped message, String process, long untilNanos) {
+    return message.sentNanos() <= untilNanos && Labels.process(message.from()).equals(process);
+  }
 
   /** Returns the first messages that are no routine, in the order of their sending. */
   static List<Taped> of(RecordedOperation operation, Tape tape, Predecessors predecessors) {

@@ -80,6 +80,7 @@ final class Selection {
     messages.forEach(one -> counts.merge(Route.of(one), 1, Integer::sum));
     this.processes = processes(bands);
     this.faults = bands.on(processes);
+    causes.followUntilCrashes(faults);
     faultEdges.add(0L);
     faults.forEach(band -> faultEdges.addAll(List.of(band.fromNanos(), band.untilNanos())));
   }

@@ -138,6 +138,41 @@ class DecoderScenarioTest {
         .doesNotContain("got apple", "put plum");
   }
 
+  /** The first host acknowledges a word late, without naming it, and would store it later still. */
+  static void hasty() throws Exception {
+    if (Driver.number() == 1) {
+      Socket peer = new ServerSocket(7000).accept();
+      String word = new DataInputStream(peer.getInputStream()).readUTF();
+      Thread.sleep(1000);
+      new DataOutputStream(peer.getOutputStream()).writeUTF("commit");
+      Thread.sleep(10_000);
+      Driver.effect("stored", word);
+    } else {
+      Thread.sleep(2000);
+      DataOutputStream out = new DataOutputStream(new Socket("app-1", 7000).getOutputStream());
+      Invocation<Object> sent = Driver.send("key", "apple");
+      out.writeUTF("apple");
+      sent.ok();
+    }
+    Thread.sleep(Long.MAX_VALUE);
+  }
+
+  @Test
+  void lostMessageIsFollowedToTheCrashOfItsReceiver() {
+    Emulation emulation =
+        Programs.emulation(
+            Programs.of(2, DecoderScenarioTest.class, "hasty").decoding(Words.class));
+    assertThat(
+            Programs.failureOf(
+                () ->
+                    EmulationAssertions.assertThat(emulation)
+                        .under()
+                        .withoutProgress()
+                        .checking(MessageCheck.noneLost("stored"))
+                        .holdsWith(1, "{at: 8s, action: crash, target: app-1, duration: 1s}")))
+        .containsSubsequence("app-2 -> app-1 apple", "app-1 -> app-2 commit");
+  }
+
   /**
    * The third host sends twelve orders to the second. Much later that relays them to the first, in
    * pieces, and then repeats one.
