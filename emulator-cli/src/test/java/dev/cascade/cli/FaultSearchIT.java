@@ -22,8 +22,7 @@ class FaultSearchIT {
 
     Cli.Said two = cli.keeping("explore", file, "--no-report", "-o", "json", "--jvms", "2");
 
-    assertThat(two.err())
-        .containsPattern("This JVM did [1-9]\\d* runs?, and other JVMs did \\d+ run");
+    assertThat(two.err()).containsPattern("Other JVMs did \\d+ of the [1-9]\\d* runs? begun");
     assertThat(answer(two))
         .isEqualTo(answer(cli.keeping("explore", file, "--no-report", "-q", "-o", "json")));
     Cli.Said replay = cli.keeping("replay", "bank", "-q");

@@ -253,7 +253,9 @@ public record SearchAnswer(
   private String ended(SearchOptions asked) {
     return switch (end) {
       case FOUND ->
-          asked.deviations == 1 ? "with the first" : "with " + asked.deviations + " of them";
+          asked.deviations == 1
+              ? "with the first run that deviates"
+              : "with " + asked.deviations + " runs that deviate";
       case RUNS -> "with the last run";
       case TIME -> "by --time, " + asked.time;
       case INTERRUPTED -> "early, by Ctrl-C";

@@ -158,6 +158,13 @@ public final class ExploreCommand implements Callable<Integer> {
       SearchAnswer answer, ScenarioFile file, Search search, @Nullable Look hit) {
     if (output.isText()) {
       answer.print(asked, output);
+      if (hit != null && shrink == null && answer.coverage().drawn() > 0) {
+        output
+            .screen()
+            .out()
+            .println(
+                "    shrink       add --shrink small.yaml to keep only the faults that matter");
+      }
     }
     SavedRun first = null;
     SavedRun smallest = null;

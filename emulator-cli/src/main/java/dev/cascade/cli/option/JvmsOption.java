@@ -90,11 +90,11 @@ public final class JvmsOption {
 
   /** Returns a run pool over this JVM and the requested ones. The caller must close it. */
   public RunPool pool(RunOptions options, OutputOptions output) {
-    return RunPool.of(options, open(output), new Notices(output));
+    return RunPool.of(options, open(output), new Notices(output, cluster != null || sharesCores()));
   }
 
   /** Reports where runs were done, and events that delay them. */
-  private record Notices(OutputOptions output) implements RunPool.Listener {
+  private record Notices(OutputOptions output, boolean hasOthers) implements RunPool.Listener {
     @Override
     public void onLost(int runs, String reason) {
       tell(
@@ -111,11 +111,11 @@ public final class JvmsOption {
 
     @Override
     public void onClosed(int runsHere, int runsElsewhere) {
-      if (runsHere + runsElsewhere > 0) {
+      if (hasOthers && runsHere + runsElsewhere > 0) {
         output.screen().eraseProgress();
         tell(
-            "This JVM did %s, and other JVMs did %s."
-                .formatted(Figures.count(runsHere, "run"), Figures.count(runsElsewhere, "run")),
+            "Other JVMs did %d of the %s begun."
+                .formatted(runsElsewhere, Figures.count(runsHere + runsElsewhere, "run")),
             output);
       }
     }

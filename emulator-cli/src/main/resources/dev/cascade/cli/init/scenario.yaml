@@ -64,6 +64,9 @@ spec:
   method:          # the timeline of faults; ./cascade list faults
     - {name: database-slows-down, at: 2m, action: cpu, target: database, percent: 60%, duration: 1m}   # 40 queries a second are left
 
+  # To let ./cascade explore draw faults, see docs/reference/run/explore.md:
+  # survives: {kinds: [pause, crash, partition]}
+
   properties:      # what must hold, and when; ./cascade explain properties
     - name: pages-work
       always: success() > 95%            # of the requests in the last 10 s

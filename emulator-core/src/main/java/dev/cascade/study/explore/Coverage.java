@@ -285,7 +285,7 @@ public final class Coverage {
                 ? "none were searched: "
                     + (scenario.faults() != null && !scenario.faults().draw()
                         ? "survives.draw is false"
-                        : "no kinds are named (docs/guide/protocols.md)")
+                        : "no kinds are named under survives (docs/reference/run/explore.md)")
                 : "%s; %d right after a send, write or event, %d inside a turn"
                     .formatted(kinds, cued, inside)));
     List<String> met = new ArrayList<>();
@@ -319,7 +319,8 @@ public final class Coverage {
                                 ? ""
                                 : ". In others: " + judged.reason))));
     if (scenario.faults() != null && !checksProgress()) {
-      lines.add(new Line("not checked", "progress, by operations or by eventually"));
+      lines.add(
+          new Line("not checked", "progress, which needs recorded operations or an eventually"));
     }
     lines.addAll(notes);
     return lines;
