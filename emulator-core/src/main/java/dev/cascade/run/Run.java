@@ -153,7 +153,10 @@ public final class Run implements AutoCloseable {
     this.control = control;
     this.isLocal = workforce == null;
     this.arrivals = new ArrivalLog(scenario);
-    String serial = Design.needsOneShard(scenario);
+    String serial =
+        scenario.timing().schedule() != null
+            ? "A run with a schedule"
+            : Design.needsOneShard(scenario);
     if (serial != null && workforce != null) {
       throw new UnsupportedScenarioException(
           serial + " needs all hosts in one JVM. Maybe leave out --jvms or --cluster?");
