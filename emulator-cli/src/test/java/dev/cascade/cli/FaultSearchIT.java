@@ -22,11 +22,23 @@ class FaultSearchIT {
 
     Cli.Said two = cli.keeping("explore", file, "--no-report", "-o", "json", "--jvms", "2");
 
-    assertThat(two.err()).containsPattern("Other JVMs did \\d+ of the [1-9]\\d* runs? begun");
+    assertThat(two.err()).containsPattern("Other JVMs did \\d+ of [1-9]\\d* run");
     assertThat(answer(two))
         .isEqualTo(answer(cli.keeping("explore", file, "--no-report", "-q", "-o", "json")));
     Cli.Said replay = cli.keeping("replay", "bank", "-q");
     assertThat(replay.code()).as(replay.out() + replay.err()).isZero();
+  }
+
+  @Test
+  void refusesToSplitARunWhoseFileHasASchedule(@TempDir Path folder) throws IOException {
+    Cli cli = new Cli(folder);
+
+    Cli.Said said =
+        cli.keeping(
+            "run", cli.queue(), "--set", "schedule=pct:depth=3,steps=400,seed=7", "--jvms", "2");
+
+    assertThat(said.code()).isEqualTo(ExitCode.USAGE.code);
+    assertThat(said.err()).contains("A run with a schedule needs all hosts in one JVM");
   }
 
   private static ObjectNode answer(Cli.Said said) throws IOException {

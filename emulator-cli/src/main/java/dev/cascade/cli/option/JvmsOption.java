@@ -114,7 +114,7 @@ public final class JvmsOption {
       if (hasOthers && runsHere + runsElsewhere > 0) {
         output.screen().eraseProgress();
         tell(
-            "Other JVMs did %d of the %s begun."
+            "Other JVMs did %d of %s, spare ones included."
                 .formatted(runsElsewhere, Figures.count(runsHere + runsElsewhere, "run")),
             output);
       }

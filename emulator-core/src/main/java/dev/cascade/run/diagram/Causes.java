@@ -135,12 +135,17 @@ final class Causes {
     return !consequences.isEmpty();
   }
 
-  /** Adds what each crashed process did with the followed operations. */
+  /**
+   * Adds what each crashed process did with the followed operations; a client only goes on to
+   * others.
+   */
   void followUntilCrashes(List<SpaceTime.Band> faults) {
     for (SpaceTime.Band fault : faults) {
       for (String process : fault.isCrash() ? fault.processes() : List.<String>of()) {
-        consequences.addAll(
-            Consequences.beforeCrash(process, fault.fromNanos(), consequences, tape));
+        if (!isClient(process)) {
+          consequences.addAll(
+              Consequences.beforeCrash(process, fault.fromNanos(), consequences, tape));
+        }
       }
     }
   }

@@ -199,8 +199,9 @@ public final class RunPool implements AutoCloseable {
         }
         other = client;
       }
+      RunResult own = emulation.run();
       runsHere.incrementAndGet();
-      return emulation.run();
+      return own;
     }
 
     private void move(boolean toHere) {

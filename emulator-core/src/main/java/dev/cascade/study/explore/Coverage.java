@@ -285,7 +285,7 @@ public final class Coverage {
                 ? "none were searched: "
                     + (scenario.faults() != null && !scenario.faults().draw()
                         ? "survives.draw is false"
-                        : "no kinds are named under survives (docs/reference/run/explore.md)")
+                        : "name kinds with survives in a file, or under(...) in a test")
                 : "%s; %d right after a send, write or event, %d inside a turn"
                     .formatted(kinds, cued, inside)));
     List<String> met = new ArrayList<>();
