@@ -10,6 +10,7 @@ import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.pekko.ClusterCheck;
 import dev.cascade.models.pekko.PekkoNodes;
 import dev.cascade.models.pekko.store.PekkoStore;
+import dev.cascade.models.pekko.store.PekkoStoreConfig;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -23,12 +24,13 @@ class DoubleDepositSearch {
         .store("db")
         .onStart(Customer.class)
         .checking(ClusterCheck.CONVERGES);
-    var scenario = Scenario.named("bank").warmup(ofSeconds(15)).duration(ofSeconds(150))
-        .entry(PekkoStore.entry("db")).entry(bank.entry());
+    var journal = PekkoStoreConfig.defaults().toleratingTwoWriters();
+    var scenario = Scenario.named("bank").warmup(ofSeconds(15)).duration(ofSeconds(210))
+        .entry(PekkoStore.entry("db", journal)).entry(bank.entry());
 
     assertThat(Emulation.of(scenario))
-        .under(crashes("bank"), pauses(), partitions())
-        .progressWithin(ofSeconds(90)).perRun(1).shrinkingIn(3)
+        .under(crashes("bank"), pauses(), partitions()).atOnce(1)
+        .progressWithin(ofSeconds(90)).perRun(4).shrinkingIn(5)
         .holdsIn(50);
   }
 }
