@@ -161,11 +161,13 @@ final class PropertyMonitor {
 
   private void judge(TickView moment, long fromNanos, long timeNanos) {
     boolean asked = isAsked(armedTrigger, fromNanos, timeNanos) && timeNanos >= judgedFromNanos;
+    boolean beginsAtTrigger =
+        isAsked(triggerAtTick, fromNanos, timeNanos) && timeNanos >= judgedFromNanos;
     switch (property.spec().mode()) {
       case ALWAYS, NEVER -> {
         if (asked) {
           safety.tick(timeNanos, ofEvents ? Truth.TRUE : noted(moment, safe(moment)));
-        } else if (isAsked(triggerAtTick, fromNanos, timeNanos) && timeNanos >= judgedFromNanos) {
+        } else if (beginsAtTrigger) {
           TickView end = moment.lastInstant(); // the gauges' first values are from before it
           safety.tick(timeNanos, ofEvents ? Truth.TRUE : noted(end, safe(end)));
         } else {
@@ -184,7 +186,7 @@ final class PropertyMonitor {
       case SOMETIMES -> {
         if (!ofEvents && property.trigger() != null) {
           afterFirstTrigger(moment, reached(moment)).ifPresent(sometimes::tick);
-        } else if (asked) {
+        } else if (asked || beginsAtTrigger) {
           sometimes.tick(ofEvents ? Truth.FALSE : noted(moment, reached(moment)));
         }
       }

@@ -404,6 +404,16 @@ class PropertyWatchTest {
   }
 
   @Test
+  void sometimesJudgesTheTickThatBeginsAtItsTrigger() {
+    Emulated run =
+        new Emulated(0)
+            .watching(
+                PropertySpec.sometimes("a", "event('node-ready')").when("event('leader-lost')"));
+    run.ticks(2).event(0, "leader-lost").tick();
+    assertThat(run.finish().result()).isEqualTo(Result.VIOLATED);
+  }
+
+  @Test
   void anEventMayBePartOfALargerExpression() {
     Emulated run =
         new Emulated(0)

@@ -708,7 +708,12 @@ public final class CorrectionTable {
               "Consul's leader removes unknown nodes that are critical before those that are passing.",
               run -> run.entries("consul").onlyIf(run.hostsMayFail()).noSetting()),
 
-          // ---- after 0.5: gauges
+          // ---- after 0.5: gauges and properties
+          new Row(
+              FIFTH,
+              "the tick after a trigger",
+              "sometimes judges the tick that begins at its trigger.",
+              run -> run.spec().each("properties").having("sometimes").having("when").noSetting()),
           new Row(
               FIFTH,
               "gauges within a tick",
