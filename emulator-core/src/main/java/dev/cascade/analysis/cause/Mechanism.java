@@ -99,12 +99,13 @@ public final class Mechanism {
     changes.forEach(MessageLinks::dropNextAttempts);
     changes.forEach(new WaitLinks(records, changes, messages)::link);
     changes.removeAll(idleCandidates());
-    // At one instant, a cause stands before its effect.
+    // At one instant, a cause stands before its effect, and a queue before what it holds up.
     Map<Change, Integer> depths = new LinkedHashMap<>();
     changes.forEach(one -> depths.put(one, one.ancestors().size()));
     changes.sort(
         Comparator.comparingLong((Change one) -> one.atNanos)
-            .thenComparing(one -> depths.getOrDefault(one, 0)));
+            .thenComparing(one -> depths.getOrDefault(one, 0))
+            .thenComparing(one -> !one.is(Sort.WAITER)));
   }
 
   private Change change(DoneStep step) {
