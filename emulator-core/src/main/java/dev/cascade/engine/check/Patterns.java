@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 public final class Patterns {
   /** Patterns of one run; a small Raft has some hundreds. */
   private static final int SIGHTINGS_MAX = 2_000;
+
+  /** Crash points that are noted; a search needs nine runs for each. */
+  public static final int CRASH_POINTS_MAX = 500;
 
   /** Elements of logs that one run may read; some tens of milliseconds. */
   private static final int ELEMENTS_MAX = 2_000_000;
@@ -32,6 +36,7 @@ public final class Patterns {
   private final Map<Address, Long> starts = new LinkedHashMap<>();
   private final HostComparison comparison = new HostComparison();
   private final Map<Long, Sighting> sightings = new LinkedHashMap<>();
+  private final Map<Integer, Sighting> crashPoints = new LinkedHashMap<>();
   private final TurnShapes turns = new TurnShapes(this::add);
   private final long fromNanos;
   private long untilNanos;
@@ -116,11 +121,25 @@ public final class Patterns {
     }
   }
 
+  /** Whether a new crash point would be noted. */
+  public boolean takesCrashPoints(long nowNanos) {
+    return nowNanos > fromNanos && nowNanos < untilNanos && crashPoints.size() < CRASH_POINTS_MAX;
+  }
+
+  public boolean hasCrashPoint(int point) {
+    return crashPoints.containsKey(point);
+  }
+
+  /** A host has reached a new crash point. */
+  public void addCrashPoint(long nowNanos, String host, int point) {
+    crashPoints.put(point, new Sighting(Sighting.Source.CRASH_POINTS, point, nowNanos, host));
+  }
+
   /** The patterns so far. */
   public List<Sighting> sightings() {
     settle();
     turns.end();
-    return List.copyOf(sightings.values());
+    return Stream.concat(sightings.values().stream(), crashPoints.values().stream()).toList();
   }
 
   /** Compares once for all changes of an instant. */

@@ -13,6 +13,9 @@ public record Sighting(Source source, long pattern, long timeNanos, String host)
     STATES,
 
     /** The shapes of turns. */
-    TURNS
+    TURNS,
+
+    /** The sorts of effect before which a host may crash; each gets one branch. */
+    CRASH_POINTS
   }
 }

@@ -43,14 +43,10 @@ final class EffectLottery {
    * @param earlier the effects of this instant
    */
   boolean picks(long nowNanos, TurnEffect effect, List<TurnEffect> earlier) {
-    if (left == 0 || nowNanos < countsFromNanos) {
+    if (left <= 0 || nowNanos < countsFromNanos) {
       return false;
     }
-    long sort = mix(salt, effect);
-    for (TurnEffect other :
-        earlier.subList(Math.max(0, earlier.size() - CONTEXT_MAX), earlier.size())) {
-      sort = other.process().equals(effect.process()) ? mix(sort, other) : sort;
-    }
+    long sort = sortOf(salt, effect, earlier);
     int count = ++seen[(int) sort & (SORTS - 1)];
     return nowNanos >= fromNanos
         && Long.numberOfLeadingZeros(sort) >= ignoredBits
@@ -69,6 +65,16 @@ final class EffectLottery {
 
   RandomStream random() {
     return random;
+  }
+
+  /** Hashes an effect with the last ones of its process in this instant. */
+  static long sortOf(long salt, TurnEffect effect, List<TurnEffect> earlier) {
+    long sort = mix(salt, effect);
+    for (TurnEffect other :
+        earlier.subList(Math.max(0, earlier.size() - CONTEXT_MAX), earlier.size())) {
+      sort = other.process().equals(effect.process()) ? mix(sort, other) : sort;
+    }
+    return sort;
   }
 
   private static long mix(long sort, TurnEffect effect) {

@@ -44,6 +44,15 @@ final class FailedHosts {
 
   /** The hosts that count for {@code atOnce}, beside one for each rolling restart. */
   Set<String> at(long nowNanos) {
+    return failed(nowNanos, wereReady);
+  }
+
+  /** The same as {@link #at}, but no later answer depends on this call. */
+  Set<String> peek(long nowNanos) {
+    return failed(nowNanos, new TreeSet<>(wereReady));
+  }
+
+  private Set<String> failed(long nowNanos, Set<String> seenReady) {
     Set<String> failed =
         hostsOf(
             fault ->
@@ -52,7 +61,7 @@ final class FailedHosts {
                     && FaultChoice.endOf(fault) >= nowNanos);
     if (space.atOnce() != null) {
       List<String> rolling = new ArrayList<>(rolling(nowNanos));
-      for (HostInfo host : unready(hostsOf(fault -> fault.kind().failsHosts()))) {
+      for (HostInfo host : unready(hostsOf(fault -> fault.kind().failsHosts()), seenReady)) {
         if (!failed.contains(host.name()) && !rolling.remove(host.entry())) {
           failed.add(host.name());
         }
@@ -108,14 +117,14 @@ final class FailedHosts {
    *
    * @param hit those that a fault has ever made fail
    */
-  private List<HostInfo> unready(Set<String> hit) {
+  private List<HostInfo> unready(Set<String> hit, Set<String> seenReady) {
     List<HostInfo> found = new ArrayList<>();
     byEntry.forEach(
         (entry, isReady) -> {
           for (HostInfo host : engine.hosts(entry)) {
             if (isReady.test(host, engine.inspection().world())) {
-              wereReady.add(host.name());
-            } else if (hit.contains(host.name()) || wereReady.contains(host.name())) {
+              seenReady.add(host.name());
+            } else if (hit.contains(host.name()) || seenReady.contains(host.name())) {
               found.add(host);
             }
           }

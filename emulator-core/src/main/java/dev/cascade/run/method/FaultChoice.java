@@ -128,8 +128,13 @@ final class FaultChoice {
   /** Draws by the weights of a storm from now on. */
   void follow(Storm newStorm) {
     storm = newStorm;
+    drawOnly(newStorm.kinds());
+  }
+
+  /** Draws these kinds from now on. */
+  void drawOnly(List<FaultKind> newKinds) {
     kinds.clear();
-    kinds.addAll(newStorm.kinds());
+    kinds.addAll(newKinds);
   }
 
   @Nullable Storm storm() {
@@ -271,13 +276,8 @@ final class FaultChoice {
     random = choices;
     FaultKind kind = random.pick(fitting);
     FaultKind.Type type = kind.kind();
-    Set<String> failed = failures.at(nowNanos);
-    int room = failures.room(type, nowNanos, failed, hosts);
     List<HostInfo> ends = endsOf(effect, kind);
-    List<HostInfo> free =
-        free(kind, nowNanos, ends).stream()
-            .filter(host -> FailedHosts.fits(host, room, failed))
-            .toList();
+    List<HostInfo> free = freeEnds(kind, nowNanos, hosts, effect, failures.at(nowNanos));
     boolean isShare = type == FaultKind.Type.LOSS || type == FaultKind.Type.DUPLICATE;
     boolean isBrief = isShare || (type.isOfLinks() && random.chance(0.5));
     long length = Math.min(length(kind, nowNanos), isBrief ? BRIEF_NANOS : Long.MAX_VALUE);
@@ -307,6 +307,19 @@ final class FaultChoice {
     return drawn.get(drawn.size() - 1);
   }
 
+  /** Whether the limits now let a kind of fault meet an effect. Asking changes no draw. */
+  boolean allows(FaultKind kind, long nowNanos, List<HostInfo> hosts, TurnEffect effect) {
+    return !freeEnds(kind, nowNanos, hosts, effect, failures.peek(nowNanos)).isEmpty();
+  }
+
+  private List<HostInfo> freeEnds(
+      FaultKind kind, long nowNanos, List<HostInfo> hosts, TurnEffect effect, Set<String> failed) {
+    int room = failures.room(kind.kind(), nowNanos, failed, hosts);
+    return free(kind, nowNanos, endsOf(effect, kind)).stream()
+        .filter(host -> FailedHosts.fits(host, room, failed))
+        .toList();
+  }
+
   /** The hosts at which a kind of fault can meet an effect. */
   private static List<HostInfo> endsOf(TurnEffect effect, FaultKind kind) {
     if (kind.kind().isOfLinks() && effect.crossesLink()) {
@@ -325,7 +338,7 @@ final class FaultChoice {
     return mayDraw(FaultKind.Type.KILL) && mayDraw(FaultKind.Type.CRASH);
   }
 
-  private static boolean restarts(FaultKind kind) {
+  static boolean restarts(FaultKind kind) {
     return kind.kind() == FaultKind.Type.CRASH || kind.kind() == FaultKind.Type.KILL;
   }
 

@@ -49,6 +49,7 @@ final class FaultDraw {
   private final Consumer<MethodStep> perform;
   private final FaultSpace space;
   private final FaultChoice choice;
+  private final CrashPoints points;
   private final List<String> transactional;
   private final long periodNanos;
   private final long untilNanos;
@@ -56,12 +57,16 @@ final class FaultDraw {
   /** The branches that have not begun. */
   private final Deque<Branch> branches = new ArrayDeque<>();
 
+  /** The branch that has begun, and waits for its crash point. */
+  private @Nullable Branch aim;
+
   private RandomStream random;
   private EffectLottery lottery;
   private CueLottery cues;
   private int place = FIRST_PLACE;
   private long interruptedNanos = -1;
   private final boolean awaitsRestarts;
+  private final boolean isIndependent;
   private boolean isSystemUp;
 
   FaultDraw(
@@ -83,7 +88,8 @@ final class FaultDraw {
             new Branch(
                 Duration.ofNanos(atNanos),
                 branch.seed(),
-                atNanos > fromNanos ? branch.host() : ""));
+                atNanos > fromNanos ? branch.host() : "",
+                atNanos > fromNanos && branch.isCrashPoint()));
         agenda.addStep(atNanos, place++, this::branch);
       }
     }
@@ -94,8 +100,10 @@ final class FaultDraw {
               new Patterns(
                   branches.isEmpty() ? fromNanos : branches.getLast().at().toNanos(), untilNanos));
     }
+    this.isIndependent = branches.isEmpty();
     this.choice =
         new FaultChoice(scenario, random, calm, engine, periodNanos, untilNanos, branches);
+    this.points = new CrashPoints(space, engine, choice);
     this.lottery = new EffectLottery(engine.random("drawn effects"), fromNanos, periodNanos);
 
     this.awaitsRestarts = engine.random("drawn waits").chance(2.0 / 3);
@@ -140,10 +148,19 @@ final class FaultDraw {
     }
   }
 
-  /** Begins the next branch: with faults near a host's rare state, or else with a storm. */
+  /**
+   * Begins the next branch: at a crash point, with faults near a host's rare state, or with a
+   * storm.
+   */
   private void branch() {
     Branch branch = branches.remove();
     long nowNanos = branch.at().toNanos();
+    aim = branch.isCrashPoint() ? branch : null;
+    if (aim != null) {
+      cues.spendAll();
+      lottery.spendAll();
+      return;
+    }
     random = RandomStream.of(branch.seed());
     lottery = new EffectLottery(random.fork("effects"), nowNanos, periodNanos);
     cues =
@@ -246,7 +263,7 @@ final class FaultDraw {
         || mustWait(nowNanos)
         || splitsTransaction(effect, earlier)
         || syncsOneWrite(effect, earlier)
-        || !lottery.picks(nowNanos, effect, earlier)) {
+        || !picks(nowNanos, effect, earlier)) {
       return null;
     }
     DrawnFault fault = choice.inside(lottery.random(), nowNanos, engine.hosts(), effect, passed);
@@ -255,8 +272,21 @@ final class FaultDraw {
     }
     interruptedNanos = nowNanos;
     lottery.spend();
+    aim = null;
     planFollowers(fault);
     return fault.step(DrawnSteps.name(drawn().size() - 1), scenario);
+  }
+
+  private boolean picks(long nowNanos, TurnEffect effect, List<TurnEffect> earlier) {
+    if (isIndependent) {
+      points.note(nowNanos, effect, earlier);
+    }
+    List<FaultKind> aimed = aim == null ? List.of() : points.aimedBy(aim, effect, earlier);
+    if (aimed.isEmpty()) {
+      return lottery.picks(nowNanos, effect, earlier);
+    }
+    choice.drawOnly(aimed);
+    return true;
   }
 
   /**

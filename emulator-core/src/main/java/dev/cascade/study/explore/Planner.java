@@ -31,8 +31,8 @@ final class Planner {
   private static final int GENERATION_MIN = 16;
   private static final int GENERATION_MAX = 512;
 
-  /** Seeds of branches have at most nine digits. */
-  private static final int SEEDS = 1_000_000_000;
+  /** A run at a crash point follows this many others, and does not change them; a guess. */
+  private static final int RUNS_PER_CRASH_POINT = 8;
 
   /**
    * The earliest way to a pattern.
@@ -54,15 +54,20 @@ final class Planner {
   }
 
   /** All that a later search needs to go on. */
-  record State(long runs, long nextSeed, List<Way> ways) {
+  record State(long runs, long nextSeed, List<Way> ways, CrashPointQueue.State points) {
     State {
       ways = List.copyOf(ways);
+      Objects.requireNonNull(points);
     }
   }
 
   private final Map<Long, Way> ways = new LinkedHashMap<>();
+  private final CrashPointQueue points;
   private final long untilNanos;
+
+  /** The runs so far, without those at crash points. */
   private long runs;
+
   private long nextSeed;
   private long ignored;
 
@@ -73,7 +78,8 @@ final class Planner {
    */
   Planner(State state, long untilNanos) {
     this.untilNanos = untilNanos;
-    this.runs = state.runs();
+    this.points = new CrashPointQueue(state.points());
+    this.runs = state.runs() - points.tried();
     this.nextSeed = state.nextSeed();
     state.ways().stream()
         .limit(PATTERNS_MAX)
@@ -81,12 +87,12 @@ final class Planner {
   }
 
   State state() {
-    return new State(runs, nextSeed, List.copyOf(ways.values()));
+    return new State(runs + points.tried(), nextSeed, List.copyOf(ways.values()), points.state());
   }
 
   /** The sightings of new patterns for which there was no room. */
   long ignored() {
-    return ignored;
+    return ignored + points.ignored();
   }
 
   int patterns() {
@@ -102,27 +108,34 @@ final class Planner {
             ? GENERATION_MAX
             : runs < PLAIN_RUNS ? PLAIN_RUNS - runs : Math.max(GENERATION_MIN, runs / 16);
     List<Plan> plans = new ArrayList<>();
+    Iterator<Plan> untried = points.untried().iterator();
     long seed = nextSeed;
-    for (int i = 0; i < Math.min(size, Math.min(most, GENERATION_MAX)); i++) {
+    for (int i = 0; i < Math.min(size, GENERATION_MAX) && plans.size() < most; i++) {
       long number = runs + i;
       RandomStream random = RandomStream.of(Hash64.combine(Hash64.mix(seed), number));
-      // A third stays plain, so no bug takes more than three times its plain runs.
+      // A third stays plain, so no bug takes much more than three times its plain runs.
       if (untilNanos == 0 || number < PLAIN_RUNS || number % 3 == 0) {
         plans.add(new Plan(seed++, List.of()));
       } else if (ways.isEmpty() || random.chance(STORMS)) {
         plans.add(
             new Plan(
-                random.nextInt(SEEDS),
-                List.of(new Branch(Duration.ZERO, random.nextInt(SEEDS), ""))));
+                random.nextInt(Branch.SEEDS),
+                List.of(new Branch(Duration.ZERO, random.nextInt(Branch.SEEDS), ""))));
       } else {
         plans.add(branch(random));
+      }
+      if (number >= PLAIN_RUNS
+          && number % RUNS_PER_CRASH_POINT == 0
+          && plans.size() < most
+          && untried.hasNext()) {
+        plans.add(untried.next());
       }
     }
     return plans;
   }
 
   private Plan branch(RandomStream random) {
-    Sighting.Source source = random.pick(List.of(Sighting.Source.values()));
+    Sighting.Source source = random.pick(List.of(Sighting.Source.STATES, Sighting.Source.TURNS));
     List<Way> ofSource =
         ways.values().stream().filter(way -> way.sighting().source() == source).toList();
     Collection<Way> candidates = ofSource.isEmpty() ? ways.values() : ofSource;
@@ -141,7 +154,7 @@ final class Planner {
     ways.put(sighting.pattern(), new Way(sighting, way.plan(), way.uses() + 1));
     // A fault at the time of a turn comes before it, and so meets its messages.
     Duration at = Duration.ofNanos(sighting.timeNanos() + random.nextInt(2));
-    return way.plan().with(new Branch(at, random.nextInt(SEEDS), sighting.host()));
+    return way.plan().with(new Branch(at, random.nextInt(Branch.SEEDS), sighting.host()));
   }
 
   /** Prefers rare patterns, and those that leave time for further faults. */
@@ -152,12 +165,19 @@ final class Planner {
 
   /** Takes the result of the next planned run. */
   void add(Plan plan, List<Sighting> sightings) {
+    if (points.markTried(plan)) {
+      return;
+    }
     runs++;
     nextSeed += plan.branches().isEmpty() ? 1 : 0;
     if (untilNanos == 0 || plan.branches().size() == Branch.MAX) {
       return;
     }
     for (Sighting sighting : sightings) {
+      if (sighting.source() == Sighting.Source.CRASH_POINTS) {
+        points.add(plan, sighting);
+        continue;
+      }
       Way old = ways.get(sighting.pattern());
       if (old == null && ways.size() == PATTERNS_MAX) {
         ignored++;

@@ -112,7 +112,7 @@ final class Searching {
   }
 
   private Planner.State anew() {
-    return new Planner.State(0, terms.firstSeed(), List.of());
+    return new Planner.State(0, terms.firstSeed(), List.of(), CrashPointQueue.State.EMPTY);
   }
 
   /** A search that counts deviations needs independent runs, and so has no branches. */
@@ -159,7 +159,7 @@ final class Searching {
         new Coverage.Line("kept", "went on after %d runs%s".formatted(state.runs(), failures)));
     return earlier.firstSeed() == terms.firstSeed()
         ? state
-        : new Planner.State(state.runs(), terms.firstSeed(), state.ways());
+        : new Planner.State(state.runs(), terms.firstSeed(), state.ways(), state.points());
   }
 
   private void repeat(List<Plan> plans) {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BranchingScenarioTest {
   private static final Search LADDER = Ladder.search(7, FaultKind.crashes());
@@ -49,6 +50,26 @@ class BranchingScenarioTest {
     assertThat(found.samples()).isBetween(found.runs() / 3, found.runs() - 1);
     assertThat(plain.hits()).isEmpty();
     assertThat(plain.samples()).isEqualTo(plain.runs());
+  }
+
+  /** After the 32 independent runs, every ninth run tries one of the 30 points. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 1000, 2000})
+  void findsACrashBeforeTheLastOfManyWrites(long seed) {
+    Search search = ManyWrites.search(30);
+
+    Tally found =
+        search
+            .run(Runner.inCallingThread(), new Search.Terms(seed, 32 + 9 * 30, 1), tally -> {})
+            .tally();
+
+    assertThat(found.hits()).hasSize(1);
+    Plan plan = found.hits().get(0).plan();
+    assertThat(Schedule.parse(search.scheduleOf(plan).toString()).branches())
+        .isEqualTo(plan.branches());
+    RunResult run = search.repeat(plan);
+    assertThat(FaultShrinking.runOnce(run.scenario()).recording().traceHash())
+        .isEqualTo(run.recording().traceHash());
   }
 
   @Test
@@ -179,6 +200,7 @@ class BranchingScenarioTest {
     "'', a time and a seed",
     "1s, a time and a seed",
     "1s/x, a time and a seed",
+    "1s/p5, a time and a seed",
     "2s/1+1s/1, order of their times"
   })
   void rejectsMalformedBranches(String branches, String problem) {

@@ -1,0 +1,67 @@
+package dev.cascade.study.explore;
+
+import dev.cascade.engine.check.Patterns;
+import dev.cascade.engine.check.Sighting;
+import dev.cascade.schedule.Branch;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Keeps a run for each crash point that a search has reached, until that run is done. */
+final class CrashPointQueue {
+  /** The numbers of all points, and the runs that are left. */
+  record State(List<Integer> reached, List<Plan> untried) {
+    static final State EMPTY = new State(List.of(), List.of());
+
+    State {
+      reached = List.copyOf(reached);
+      untried = List.copyOf(untried);
+    }
+  }
+
+  private final Set<Integer> reached;
+  private final List<Plan> untried;
+  private long ignored;
+
+  CrashPointQueue(State state) {
+    this.reached = new LinkedHashSet<>(state.reached());
+    this.untried = new ArrayList<>(state.untried());
+  }
+
+  State state() {
+    return new State(List.copyOf(reached), untried);
+  }
+
+  /** Takes a point that a run has reached. */
+  void add(Plan plan, Sighting sighting) {
+    int point = Math.toIntExact(sighting.pattern());
+    if (reached.size() >= Patterns.CRASH_POINTS_MAX && !reached.contains(point)) {
+      ignored++;
+    } else if (reached.add(point)) {
+      untried.add(
+          plan.with(
+              new Branch(Duration.ofNanos(sighting.timeNanos()), point, sighting.host(), true)));
+    }
+  }
+
+  /** The runs that are left, in the order in which their points were reached. */
+  List<Plan> untried() {
+    return List.copyOf(untried);
+  }
+
+  /** Returns whether a finished run was one of this queue. */
+  boolean markTried(Plan plan) {
+    return untried.remove(plan);
+  }
+
+  int tried() {
+    return reached.size() - untried.size();
+  }
+
+  /** The sightings of new points for which there was no room. */
+  long ignored() {
+    return ignored;
+  }
+}
