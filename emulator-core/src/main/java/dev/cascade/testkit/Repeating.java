@@ -46,6 +46,13 @@ final class Repeating {
     return test == null
         ? "the code that built the scenario (%s), with seed %d"
             .formatted(scenario.metadata().name(), scenario.timing().seed())
+        : ofTest(test, System.getProperty("org.gradle.test.worker") != null);
+  }
+
+  /** The command for a test such as {@code com.example.ShopTest#survives}. */
+  static String ofTest(String test, boolean isGradle) {
+    return isGradle
+        ? "gradle test --tests " + Shell.quoted(test.replace('#', '.'))
         : "mvn test -Dtest=" + Shell.quoted(test);
   }
 

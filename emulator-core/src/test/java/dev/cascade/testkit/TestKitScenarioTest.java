@@ -98,6 +98,12 @@ class TestKitScenarioTest {
   }
 
   @Test
+  void repeatsATestUnderGradleWithGradle() {
+    assertThat(Repeating.ofTest("com.example.ShopTest#survives", true))
+        .isEqualTo("gradle test --tests com.example.ShopTest.survives");
+  }
+
+  @Test
   void aFailureSaysWhatWasMeasuredWhereTheRunIsKeptAndHowToRepeatIt() {
     RunResult result =
         Emulation.of(silenced().seed(7).measure("beats", "total('beats_total')")).run();

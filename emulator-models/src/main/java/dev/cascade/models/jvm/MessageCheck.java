@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Checks of the messages that drivers {@linkplain Driver#send send}, and of the {@linkplain
@@ -159,6 +160,7 @@ public final class MessageCheck {
         return Optional.empty();
       }
       blame(world, repeated.get(0));
+      blameEqualReport(world, repeated.get(0));
       return Optional.of(
           "The message %s is %s %d times (%d of %d are repeated)."
               .formatted(
@@ -177,6 +179,17 @@ public final class MessageCheck {
     @Override
     public Optional<String> doubt(World world) {
       return reusedId(world).or(() -> doubleReports(world));
+    }
+
+    /** Two reports of one driver are equal, and only the latest is blamed so far. */
+    private void blameEqualReport(World world, String id) {
+      MessageStage report =
+          at(world, effect).stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
+      AtomicInteger seen = new AtomicInteger();
+      world.blame(
+          report.process(),
+          MessageStage.class,
+          one -> one.equals(report) && seen.incrementAndGet() == 2);
     }
 
     private Optional<String> unknownIds(World world) {

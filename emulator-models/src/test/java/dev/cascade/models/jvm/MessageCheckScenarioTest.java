@@ -108,6 +108,13 @@ class MessageCheckScenarioTest {
         .contains("is violated", words);
   }
 
+  @Test
+  void repeatedMessageListsBothReports() {
+    assertThat(Programs.failureOf(() -> judge(">a1 +a1 >a2 +a2", "a1 a2 a1")))
+        .containsSubsequence(
+            "paid 2 times", ": a1 confirmed", ": a1 paid", ": a1 paid", "It needs no fault");
+  }
+
   @ParameterizedTest
   @CsvSource({
     ">a1 +a1, hangs, It has not ended",
