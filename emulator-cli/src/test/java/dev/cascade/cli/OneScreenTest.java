@@ -80,6 +80,19 @@ class OneScreenTest {
   }
 
   @Test
+  void pipeGetsMinorFactsOnlyIfVerbose() {
+    String file = "../examples/cookbook/retries.yaml";
+    Cli cli = new Cli(folder);
+    String plain = cli.keeping("run", file, "--no-report", "--no-why").out();
+    String verbose = cli.keeping("run", file, "--no-report", "--no-why", "-v").out();
+
+    assertThat(plain)
+        .contains("omitted  1 minor fact (-v shows all)", "TOTAL RESULTS")
+        .doesNotContainPattern("\\ds  3 ");
+    assertThat(verbose).containsPattern("\\ds  3 ").doesNotContain("omitted");
+  }
+
+  @Test
   void aMissingRecoveryOutranksSixtyProperties() {
     assertThat(fitting("run --no-report --no-why", CROWDED.replace(", duration: 5s}", "}")))
         .contains("with no recovery");

@@ -185,7 +185,7 @@ public final class RunCommand implements Callable<Integer> {
       FailureReport.print(result, failure, command, output.verbose, output.screen().err());
     }
     if (output.isText() && !output.isOneScreen()) {
-      Summary.print(result, answer, command, output.paint(), output.screen().out());
+      Summary.print(result, answer, command, output.verbose, output.paint(), output.screen().out());
     }
   }
 }

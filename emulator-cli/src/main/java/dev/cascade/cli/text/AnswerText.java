@@ -18,10 +18,22 @@ final class AnswerText {
    * would tell more.
    */
   static void print(
-      Answer answer, String command, boolean isRepeatable, Paint paint, PrintWriter out) {
+      Answer answer,
+      String command,
+      boolean isRepeatable,
+      boolean isVerbose,
+      Paint paint,
+      PrintWriter out) {
     List<String> sentences = answer.sentences();
     if (!Line.besides(sentences, answer.lines()).isEmpty()) {
-      paint.rows(answer.lines(), 2).forEach(out::println);
+      List<Line> shown =
+          answer.lines().stream().filter(line -> isVerbose || !Digest.isMinorFact(line)).toList();
+      paint.rows(shown, 2).forEach(out::println);
+      int omitted = answer.lines().size() - shown.size();
+      if (omitted > 0) {
+        Digest.labelled("omitted", Figures.count(omitted, "minor fact") + " (-v shows all)")
+            .forEach(out::println);
+      }
       out.println();
       sentences = answer.besideLines();
     }

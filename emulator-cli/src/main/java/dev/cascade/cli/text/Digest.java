@@ -79,8 +79,7 @@ public final class Digest {
 
     /** Spare rows would go to the earliest of these, which tell least. */
     boolean isMinorFact() {
-      return labelled.stream()
-          .anyMatch(line -> line.number() > 0 && line.rank() == Line.Rank.MINOR);
+      return labelled.stream().anyMatch(Digest::isMinorFact);
     }
   }
 
@@ -204,6 +203,11 @@ public final class Digest {
       start = end;
     }
     return section;
+  }
+
+  /** Whether only {@code -v} shows a line. */
+  static boolean isMinorFact(Line line) {
+    return line.number() > 0 && line.rank() == Line.Rank.MINOR;
   }
 
   /** The priority of a line of the worst incident or finding. */

@@ -68,9 +68,14 @@ public final class Summary {
    * @param command the command that repeats the run
    */
   public static void print(
-      RunResult result, Answer answer, String command, Paint paint, PrintWriter out) {
+      RunResult result,
+      Answer answer,
+      String command,
+      boolean isVerbose,
+      Paint paint,
+      PrintWriter out) {
     Summary summary = new Summary(result, paint, out);
-    AnswerText.print(answer, command, result.isOpenToTrials(), paint, out);
+    AnswerText.print(answer, command, result.isOpenToTrials(), isVerbose, paint, out);
     summary.checks();
     summary.drawnFaults();
     summary.warnings();
