@@ -272,7 +272,10 @@ final class FaultDraw {
     }
     interruptedNanos = nowNanos;
     lottery.spend();
-    aim = null;
+    if (aim != null) {
+      aim = null;
+      choice.drawOnly(space.kinds());
+    }
     planFollowers(fault);
     return fault.step(DrawnSteps.name(drawn().size() - 1), scenario);
   }
@@ -335,7 +338,10 @@ final class FaultDraw {
   }
 
   private void plan(long timeNanos, Runnable draw) {
-    if (timeNanos < (branches.isEmpty() ? untilNanos : branches.getFirst().at().toNanos())) {
+    Branch next = branches.peek();
+    // A fault in the instant of a crash point may have led to it.
+    long endNanos = next == null ? untilNanos : next.at().toNanos() + (next.isCrashPoint() ? 1 : 0);
+    if (timeNanos < endNanos) {
       agenda.addStep(timeNanos, place++, draw);
     }
   }

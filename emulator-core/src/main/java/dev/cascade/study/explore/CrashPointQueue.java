@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Keeps a run for each crash point that a search has reached, until that run is done. */
@@ -23,6 +24,8 @@ final class CrashPointQueue {
 
   private final Set<Integer> reached;
   private final List<Plan> untried;
+
+  /** The sightings of new points for which there was no room. */
   private long ignored;
 
   CrashPointQueue(State state) {
@@ -60,8 +63,13 @@ final class CrashPointQueue {
     return reached.size() - untried.size();
   }
 
-  /** The sightings of new points for which there was no room. */
-  long ignored() {
-    return ignored;
+  /** Tells how many points were tried; empty if there are none. */
+  Optional<Coverage.Line> line() {
+    String rest = ignored == 0 ? "" : ", and %d sightings of others ignored".formatted(ignored);
+    return reached.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Coverage.Line(
+                "crash points", "%d of %d were tried%s".formatted(tried(), reached.size(), rest)));
   }
 }

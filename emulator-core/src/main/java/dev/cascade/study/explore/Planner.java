@@ -57,7 +57,7 @@ final class Planner {
   record State(long runs, long nextSeed, List<Way> ways, CrashPointQueue.State points) {
     State {
       ways = List.copyOf(ways);
-      Objects.requireNonNull(points);
+      points = Objects.requireNonNullElse(points, CrashPointQueue.State.EMPTY);
     }
   }
 
@@ -92,7 +92,11 @@ final class Planner {
 
   /** The sightings of new patterns for which there was no room. */
   long ignored() {
-    return ignored + points.ignored();
+    return ignored;
+  }
+
+  CrashPointQueue points() {
+    return points;
   }
 
   int patterns() {
@@ -124,7 +128,8 @@ final class Planner {
       } else {
         plans.add(branch(random));
       }
-      if (number >= PLAIN_RUNS
+      if (untilNanos > 0
+          && number >= PLAIN_RUNS
           && number % RUNS_PER_CRASH_POINT == 0
           && plans.size() < most
           && untried.hasNext()) {

@@ -101,6 +101,7 @@ final class Searching {
                         plans.ignored() == 0
                             ? ""
                             : ", and %d sightings of others ignored".formatted(plans.ignored()))));
+        plans.points().line().ifPresent(coverage::note);
       }
     }
     if (newRuns == 0 && end == Search.End.TIME && tally.runs() > 0) {

@@ -73,6 +73,16 @@ class BranchingScenarioTest {
   }
 
   @Test
+  void tellsHowManyCrashPointsWereTried() {
+    Search.Outcome outcome =
+        ManyWrites.search(30)
+            .run(Runner.inCallingThread(), new Search.Terms(1, 32 + 9 * 2, 1), tally -> {});
+
+    assertThat(outcome.coverage().lines())
+        .contains(new Coverage.Line("crash points", "2 of 30 were tried"));
+  }
+
+  @Test
   void plansDependNeitherOnThreadsNorOnTheLimit() {
     List<Plan> alone = plans(Runner.inCallingThread(), 70);
 

@@ -10,6 +10,7 @@ import dev.cascade.run.batch.ResultLog;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.schedule.Branch;
 import dev.cascade.testkit.EmulationAssertions;
 import dev.cascade.testkit.FaultSearchAssert;
 import dev.cascade.testkit.Processes;
@@ -56,13 +57,34 @@ class SearchFileScenarioTest {
 
   @Test
   void goesOnWhereTheLastSearchEnded() {
-    List<Plan> whole = plans(SOUND, 60, folder.resolve("whole"));
-    plans(SOUND, 48, folder);
+    List<Plan> whole = plans(SOUND, 62, folder.resolve("whole"));
+    plans(SOUND, 50, folder); // two generations of 32 and 16, and two crash points
 
     assertThat(plans(SOUND, 12, folder))
         .as("the witness, and 12 new runs")
-        .isEqualTo(whole.subList(47, 60));
+        .isEqualTo(whole.subList(49, 62));
     assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void goesOnWithTheNextCrashPoint() {
+    Search writes = ManyWrites.search(30);
+    List<Plan> whole = plans(writes, 62, folder.resolve("whole"));
+    plans(writes, 50, folder);
+
+    assertThat(plans(writes, 12, folder))
+        .isEqualTo(whole.subList(49, 62))
+        .anyMatch(plan -> plan.branches().stream().anyMatch(Branch::isCrashPoint));
+  }
+
+  @Test
+  void countingSearchTriesNoKeptCrashPoint() {
+    plans(SOUND, 32, folder);
+    Search.Terms counting =
+        new Search.Terms(1, 10, 0, () -> false, new SearchFile(folder, "a/../test", warnings::add));
+
+    assertThat(SOUND.run(Runner.inCallingThread(), counting, tally -> {}).tally().samples())
+        .isEqualTo(10);
   }
 
   @Test
