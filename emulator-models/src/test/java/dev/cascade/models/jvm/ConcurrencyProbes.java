@@ -138,7 +138,9 @@ final class ConcurrencyProbes {
     var s = new Semaphore(0);
     go(() -> s.acquire());
     go(() -> s.acquire());
-    nap(300);
+    for (int i = 0; i < 30 && s.getQueueLength() < 2; i++) {
+      nap(300);
+    }
     return s.getQueueLength();
   }
 
