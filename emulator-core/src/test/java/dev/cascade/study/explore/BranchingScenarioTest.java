@@ -52,7 +52,7 @@ class BranchingScenarioTest {
     assertThat(plain.samples()).isEqualTo(plain.runs());
   }
 
-  /** After the 32 independent runs, every ninth run tries one of the 30 points. */
+  /** The bound is 32 independent runs, and nine runs for each of the 30 crash points. */
   @ParameterizedTest
   @ValueSource(longs = {1, 1000, 2000})
   void findsACrashBeforeTheLastOfManyWrites(long seed) {

@@ -140,7 +140,7 @@ class HealthcheckStormScenarioTest {
     String[] settings =
         with(
             ARRIVED,
-            // With many nodes, pages wait before the service arrives; that must not hold it back.
+            // This probe would hold the step back: early by chance, and later with many nodes.
             "steadyState.probes.pages-do-not-wait.expr=1 < 2",
             "method.fifth-service-arrives.at=2m",
             "duration=7m",
