@@ -117,11 +117,16 @@ final class Choice {
 
   /** The work that was held up rushes on as the harm ends. */
   private boolean isDrain(Change one) {
-    Duration end =
-        episode.end().kind() == Episode.End.Reason.FAULT_ENDED ? episode.end().at() : null;
+    boolean isNearTheEnd = one.atNanos + DRAIN.toNanos() >= episode.to().toNanos();
     return !one.is(Sort.EVENT, Sort.STEP)
-        && ((end != null && one.atNanos >= end.toNanos())
-            || (isAftermath(one) && one.atNanos + DRAIN.toNanos() >= episode.to().toNanos()));
+        && (follows(one, Episode.End.Reason.FAULT_ENDED)
+            || (isNearTheEnd && (isAftermath(one) || follows(one, Episode.End.Reason.STEP))));
+  }
+
+  /** Whether the harm ended for this reason, and the change began no earlier than that reason. */
+  private boolean follows(Change one, Episode.End.Reason reason) {
+    Duration at = episode.end().at();
+    return episode.end().kind() == reason && at != null && one.atNanos >= at.toNanos();
   }
 
   /**

@@ -28,10 +28,10 @@ class PlantedAnswersScenarioTest {
 
   /**
    * The single seeds once got a false answer: one slow second, a draining backlog, a paused caller,
-   * a pool that fills last, a paused full pool.
+   * a pool that fills last, a paused full pool, a backlog that a step releases.
    */
   private static final String SAMPLE =
-      (Boolean.getBoolean("cascade.full") ? "1..6" : "1") + ",6023,6032,6151,8141,9099";
+      (Boolean.getBoolean("cascade.full") ? "1..6" : "1") + ",6023,6032,6151,8141,9099,5028";
 
   private static long[] seeds() {
     return Stream.of(System.getProperty(SEEDS, SAMPLE).split(",", -1))
