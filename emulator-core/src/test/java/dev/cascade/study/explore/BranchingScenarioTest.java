@@ -82,6 +82,35 @@ class BranchingScenarioTest {
         .contains(new Coverage.Line("crash points", "2 of 30 were tried"));
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 1000, 2000})
+  void eachTriedCrashPointHasItsFault(long seed) {
+    Scenario election =
+        Election.of(Election.Votes.SYNCED)
+            .with(
+                ScenarioPatch.EMPTY.set(
+                    "survives",
+                    Settings.of(FaultSpace.class, "{kinds: [crash, kill, pause, partition]}")))
+            .scenario();
+    Search search = new Search(election, Schedule.RANDOM, List.of(), null);
+    List<Plan> plans = new ArrayList<>();
+    search.run(
+        Runner.inCallingThread(),
+        new Search.Terms(seed, 32 + 9 * 10, 1),
+        tally -> plans.add(Objects.requireNonNull(tally.last()).plan()));
+
+    assertThat(plans)
+        .filteredOn(plan -> plan.branches().size() == 1 && plan.branches().get(0).isCrashPoint())
+        .isNotEmpty()
+        .allSatisfy(
+            plan ->
+                assertThat(search.repeat(plan).findings().checks().drawn())
+                    .as(plan.words())
+                    .filteredOn(fault -> fault.afterEffects() != null)
+                    .extracting(DrawnFault::at)
+                    .contains(plan.branches().get(0).at()));
+  }
+
   @Test
   void plansDependNeitherOnThreadsNorOnTheLimit() {
     List<Plan> alone = plans(Runner.inCallingThread(), 70);
