@@ -22,7 +22,8 @@ spec:
           - name: item
             path: /item
             cpu: 0.5ms
-            calls: [{name: item, target: database, path: /item, timeout: 1s, cache: {target: items, ttl: 5m}}]
+            # The ttl outlasts the run: the hot item's expiry would start the same outage.
+            calls: [{name: item, target: database, path: /item, timeout: 1s, cache: {target: items, ttl: 1h}}]
 
   # 95 % of all requests are for one of 5,000 items
   load:
