@@ -49,9 +49,7 @@ public final class Ranking {
             all::get,
             byTier
                 .thenComparing(
-                    one ->
-                        one.isQuestion()
-                            && (one.outage().kind() != Kind.DIRECT || one.outage().isPlain()))
+                    one -> one.isQuestion() && !ranksByFamily(one.outage(), isLoadGuessed))
                 .thenComparingInt(
                     one -> isLoadGuessed ? OF_SETTINGS.indexOf(one.outage().family()) : 0)));
     // The same weakness at a further part tells less than another weakness.
@@ -67,6 +65,11 @@ public final class Ranking {
         Comparator.<Integer, Traits>comparing(all::get, byTier)
             .thenComparingInt(index -> earlier[index]));
     return order.stream().map(findings::get).toList();
+  }
+
+  /** Whether {@link #OF_SETTINGS} gives its place, however certain it is. */
+  private static boolean ranksByFamily(ConfirmedOutage outage, boolean isLoadGuessed) {
+    return isLoadGuessed && outage.kind() == Kind.DIRECT && !outage.isPlain();
   }
 
   /** Whether requests fail with a part although its callers are known to have a fallback. */
