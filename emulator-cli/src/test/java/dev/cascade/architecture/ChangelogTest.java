@@ -49,6 +49,7 @@ class ChangelogTest {
           "since 0.4, `audit --baseline` runs nothing",
           "an audit's comment, page and terminal",
           "`audit` no longer crashes a load",
+          "`audit` keeps a loop",
           "the gate judges memory limits",
           "the gate only lists a cut",
           "the gate no longer objects to a time",

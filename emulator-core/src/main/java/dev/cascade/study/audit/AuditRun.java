@@ -211,10 +211,30 @@ final class AuditRun {
           "Smaller systems can hide small losses, loops near their edge, harm that returns late, and a finding behind a graver one; --full-size looks closer.");
     }
     List<String> unreported = confirm(check);
+    if (old == null) {
+      warnOfDrift();
+    }
     if (!focus.isAll() && options.only().isEmpty()) {
       headroom();
     }
     return findings(check, unreported);
+  }
+
+  private void warnOfDrift() {
+    List<String> paths =
+        runner.driftingFlows(subject).stream().map(flow -> flow.words(flows)).toList();
+    if (!paths.isEmpty()) {
+      caveats.add(
+          "A run of %s%s harms %s without any fault, which can hide a loop. Maybe run the scenario for that long, to see why?"
+              .formatted(
+                  Timetable.text(
+                      runner.times.start()
+                          + runner.times.length(Experiment.NONE, Timetable.LONG_RECOVERY)),
+                  effects.stream().anyMatch(Effect::isReduced)
+                      ? ", perhaps only on a smaller system,"
+                      : "",
+                  Phrases.list(paths)));
+    }
   }
 
   private int screeningRuns() {

@@ -23,10 +23,14 @@ record Drift(Observation usual, Observation control) {
             harm -> isFirstSeed || harm.flow().hasMessages() || usual.podEffects().isUnderWay());
   }
 
+  /** The flows of a lengthened run whose late harm is drift. */
+  List<Flow> flowsIn(Observation longer) {
+    return longer.all().stream().filter(this::explains).map(Observation.Counts::flow).toList();
+  }
+
   /** A lengthened run, in which what the control run also shows is taken from the first run. */
   Observation removedFrom(Observation longer, Observation first) {
-    List<Flow> drifting =
-        longer.all().stream().filter(this::explains).map(Observation.Counts::flow).toList();
+    List<Flow> drifting = flowsIn(longer);
     if (drifting.isEmpty() || first.problem() != null) {
       return longer;
     }

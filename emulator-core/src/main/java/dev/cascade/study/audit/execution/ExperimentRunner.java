@@ -7,12 +7,15 @@ import dev.cascade.study.audit.execution.RunStore.Run;
 import dev.cascade.study.audit.experiment.AuditedSystem;
 import dev.cascade.study.audit.experiment.Experiment;
 import dev.cascade.study.audit.experiment.Timetable;
+import dev.cascade.study.audit.system.Flow;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -61,6 +64,8 @@ public final class ExperimentRunner {
 
   /** For trials at full size: the time after which a smaller system's longest run had no harm. */
   private final Map<Trial, Integer> endsOfHarm = new LinkedHashMap<>();
+
+  private final Map<AuditedSystem, Set<Flow>> drifting = new LinkedHashMap<>();
 
   /** The time that is kept for later stages, if the runner has a limit. */
   private Duration keptTime = Duration.ZERO;
@@ -401,9 +406,23 @@ public final class ExperimentRunner {
       return Optional.of(effect);
     }
     Run control = new Run(standIn(trial), Experiment.NONE, trial.seed(), effect.length());
-    return observed(control)
-        .map(alone -> new Drift(usual, alone).removedFrom(effect.observation(), first))
-        .flatMap(rest -> judged(trial, effect.length(), rest, UnchangedRelease.NONE));
+    Drift drift = observed(control).map(alone -> new Drift(usual, alone)).orElse(null);
+    if (drift == null) {
+      return Optional.empty();
+    }
+    drifting
+        .computeIfAbsent(trial.subject(), any -> new TreeSet<>())
+        .addAll(drift.flowsIn(effect.observation()));
+    return judged(
+        trial,
+        effect.length(),
+        drift.removedFrom(effect.observation(), first),
+        UnchangedRelease.NONE);
+  }
+
+  /** The flows that a long run of a system, or of a smaller one, has harmed without a trigger. */
+  public List<Flow> driftingFlows(AuditedSystem subject) {
+    return List.copyOf(drifting.getOrDefault(subject, Set.of()));
   }
 
   /**

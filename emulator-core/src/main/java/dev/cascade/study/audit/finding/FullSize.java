@@ -4,6 +4,7 @@ import dev.cascade.study.audit.execution.BaselineCheck;
 import dev.cascade.study.audit.execution.Effect;
 import dev.cascade.study.audit.execution.ExperimentRunner;
 import dev.cascade.study.audit.experiment.AuditedSystem;
+import dev.cascade.study.audit.experiment.Experiment;
 import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.experiment.Timetable;
 import java.util.List;
@@ -82,11 +83,47 @@ public final class FullSize {
   }
 
   /**
-   * The mechanism as a run at full size shows it, which may be a milder one.
+   * The mechanism as a run at full size shows it, which may be a milder one. A loop gets a second
+   * try with its other triggers, as the mildest may start it only on a smaller system.
    *
    * @return the same if the budget is spent; null if its triggers do no such harm there
    */
   public @Nullable ConfirmedOutage repeat(
+      ConfirmedOutage outage, AuditedSystem subject, boolean isChange) {
+    ConfirmedOutage first = repeatOwnTriggers(outage, subject, isChange);
+    if (outage.kind() != Kind.METASTABLE || isLoop(first)) {
+      return first;
+    }
+    ConfirmedOutage other = withOtherTrigger(outage, subject);
+    ConfirmedOutage second = other == null ? null : repeatOwnTriggers(other, subject, isChange);
+    return isLoop(second) ? second : first;
+  }
+
+  private static boolean isLoop(@Nullable ConfirmedOutage outage) {
+    return outage != null && outage.kind() == Kind.METASTABLE;
+  }
+
+  /** The loop as confirmed without its smallest and strongest triggers; null if it is not. */
+  private @Nullable ConfirmedOutage withOtherTrigger(ConfirmedOutage loop, AuditedSystem subject) {
+    List<Effect> others =
+        loop.members().stream()
+            .filter(
+                one ->
+                    !one.equals(loop.strongest())
+                        && !isSameFault(one.experiment(), loop.smallest().experiment()))
+            .toList();
+    OutageSearch search = new OutageSearch(runner, subject);
+    return others.isEmpty()
+        ? null
+        : search.confirm(search.mechanism(others.get(0), loop.kind()), others);
+  }
+
+  private static boolean isSameFault(Experiment one, Experiment other) {
+    return one.parts().equals(other.parts())
+        && one.triggers().get(0).sort().equals(other.triggers().get(0).sort());
+  }
+
+  private @Nullable ConfirmedOutage repeatOwnTriggers(
       ConfirmedOutage outage, AuditedSystem subject, boolean isChange) {
     OutageSearch outageSearch = new OutageSearch(runner, subject);
     Effect milder = null;

@@ -10,6 +10,7 @@ import dev.cascade.study.audit.experiment.AuditedSystem;
 import dev.cascade.study.audit.experiment.Experiment;
 import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.experiment.Timetable;
+import dev.cascade.study.audit.result.AuditReport;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -134,6 +135,35 @@ class DriftScenarioTest {
             Experiment.Family.WHOLE);
 
     assertThat(effect.kind()).isEqualTo(Kind.METASTABLE);
+  }
+
+  /** The hot item is cached while the load is low, and cannot be fetched again at its peak. */
+  @ParameterizedTest
+  @CsvSource({"150s, true", "1h, false"})
+  void auditWarnsOfALateOutageThatHidesALoop(String ttl, boolean expires) {
+    String spec =
+        """
+        topology:
+          - {name: db, model: database, config: {cores: 1, maxConnections: 50, queries: [{name: item, path: /item, cpu: 400ms}]}}
+          - {name: items, model: cache, config: {maxMemory: 1Mi}}
+          - name: shop
+            model: service
+            config: {threads: 99, queue: {capacity: 9}, endpoints: [{path: /item, calls: [{target: db, path: /item, timeout: 1s, cache: {target: items, ttl: %s}}]}]}
+        load:
+          - {name: users, executor: ramping-arrival-rate, arrivals: constant, target: shop, path: /item, startRate: 1/s, stages: [{target: 20/s, duration: 30s}], timeout: 2s, keys: {count: 1}}
+        """
+            .formatted(ttl);
+
+    try (Runner runner = Runner.onAllCores()) {
+      AuditReport report =
+          Audit.of(Company.read(Company.file(spec))).only(List.of("items")).remedies(0).run(runner);
+
+      assertThat(report.caveats())
+          .filteredOn(one -> one.startsWith("A run of 6m30s harms /item without any fault"))
+          .hasSize(expires ? 1 : 0);
+      assertThat(report.findings().get(0).kind())
+          .isEqualTo(expires ? Kind.DIRECT : Kind.METASTABLE);
+    }
   }
 
   /** Every request takes longer than the impatient users wait. */
