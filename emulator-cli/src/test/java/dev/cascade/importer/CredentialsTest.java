@@ -67,6 +67,12 @@ class CredentialsTest {
     check(MarkedFiles.cases(0, FEW));
   }
 
+  /** This case has the credential as an alias, and a piece of it as a host. */
+  @Test
+  void noneIsSuggestedForAMisspeltHost() throws IOException {
+    check(List.of(5084));
+  }
+
   @Tag("long")
   @Test
   void noneIsShownOfManyMore() throws IOException {

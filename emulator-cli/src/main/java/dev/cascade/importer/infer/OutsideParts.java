@@ -200,7 +200,7 @@ final class OutsideParts {
             .anyMatch(one -> !one.isExternal && one.kind() == product.kind());
   }
 
-  /** A host that is nearly the name of a service is no secret, and may be shown. */
+  /** Notes a host that is nearly the name or an alias of a service. Both may hold a credential. */
   private boolean isMisspelt(Setting setting, String host) {
     List<String> known =
         draft.services.values().stream()
@@ -218,7 +218,9 @@ final class OutsideParts {
       notes.defect(
           setting.place(),
           "No service has this name",
-          Shown.of("%s, maybe %s", Shown.ifName(host, "a host"), Shown.name(meant.get())));
+          Shown.of(
+              "%s, maybe %s",
+              Shown.ifName(host, "a host"), Shown.ifName(meant.get(), "a similar name")));
     }
     return meant.isPresent();
   }
