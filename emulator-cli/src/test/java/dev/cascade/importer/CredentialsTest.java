@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,12 @@ class CredentialsTest {
     check(List.of(5084));
   }
 
+  /** Only labels and annotations may have a digit in a key that is shown. */
+  @Test
+  void noneIsShownAsAKeyOfMetadata() throws IOException {
+    check(List.of(5856));
+  }
+
   @Tag("long")
   @Test
   void noneIsShownOfManyMore() throws IOException {
@@ -81,6 +88,7 @@ class CredentialsTest {
 
   private void check(List<Integer> cases) throws IOException {
     int refused = 0;
+    SoftAssertions all = new SoftAssertions();
     for (int number : cases) {
       MarkedFiles files = new MarkedFiles(number);
       String output;
@@ -93,8 +101,9 @@ class CredentialsTest {
       } catch (RuntimeException defect) {
         throw new AssertionError(files.repeat(getClass()), defect);
       }
-      assertThat(files.leaksIn(output)).as(files.repeat(getClass())).isEmpty();
+      all.assertThat(files.leaksIn(output)).as(files.repeat(getClass())).isEmpty();
     }
+    all.assertAll();
     if (cases.size() >= FEW) {
       assertThat(refused).isBetween(cases.size() / 10, cases.size() / 2);
     }

@@ -43,9 +43,11 @@ public final class Unread {
     }
 
     List<String> shown() {
+      boolean isFreeForm =
+          keys.contains("labels") || (scope.equals("metadata") && keys.contains("annotations"));
       return keys.stream()
           .skip(keys.size() > 1 && keys.get(0).equals("spec") ? 1 : 0)
-          .map(key -> Unread.shown(key, scope.equals("metadata") || keys.contains("labels")))
+          .map(key -> Unread.shown(key, isFreeForm))
           .toList();
     }
   }
