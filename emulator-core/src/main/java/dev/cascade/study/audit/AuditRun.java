@@ -211,9 +211,6 @@ final class AuditRun {
           "Smaller systems can hide small losses, loops near their edge, harm that returns late, and a finding behind a graver one; --full-size looks closer.");
     }
     List<String> unreported = confirm(check);
-    if (old == null) {
-      warnOfDrift();
-    }
     if (!focus.isAll() && options.only().isEmpty()) {
       headroom();
     }
@@ -225,7 +222,7 @@ final class AuditRun {
         runner.driftingFlows(subject).stream().map(flow -> flow.words(flows)).toList();
     if (!paths.isEmpty()) {
       caveats.add(
-          "A run of %s%s harms %s without any fault, which can hide a loop. Maybe run the scenario for that long, to see why?"
+          "A run of %s%s harms %s without any fault, which can hide a loop. Maybe run the scenario that long without its steps?"
               .formatted(
                   Timetable.text(
                       runner.times.start()
@@ -559,6 +556,9 @@ final class AuditRun {
             new FullSize(runner, check),
             this::stage);
     List<Finding> findings = found.of(members, changes);
+    if (options.baseline() == null) {
+      warnOfDrift();
+    }
     caveats.addAll(found.ambiguousAcceptances(unreported));
     ranks.putAll(found.ranks);
     questions = found.questions;

@@ -223,7 +223,14 @@ final class Findings {
 
         ConfirmedOutage outage =
             fullSize.repeat(entry.outage(), entry.subject(), changes.containsKey(entry.found()));
-        if (outage == null
+        boolean isLoopLost =
+            entry.outage().kind() == Kind.METASTABLE
+                && (outage == null || outage.kind() != Kind.METASTABLE);
+        Entry second =
+            isLoopLost ? withOtherTrigger(entry, changes.containsKey(entry.found())) : null;
+        if (second != null) {
+          entries.set(entries.indexOf(entry), second);
+        } else if (outage == null
             || (outage.kind() != entry.outage().kind()
                 && !changes.containsKey(entry.found())
                 && isProved(outage, entries))) {
@@ -239,6 +246,20 @@ final class Findings {
       }
     }
     return ranked(entries);
+  }
+
+  /** A loop's second try, whose trigger may rest on other assumptions; null if it fails too. */
+  private @Nullable Entry withOtherTrigger(Entry entry, boolean isChange) {
+    ConfirmedOutage loop =
+        fullSize.repeatWithOtherTrigger(entry.outage(), entry.subject(), isChange);
+    if (loop == null) {
+      return null;
+    }
+    GuessCheck check = new GuessCheck(loop, new Variants(subject), runner);
+    if (entry.alternatives().isEmpty()) {
+      runner.within(VARYING, check::test);
+    }
+    return new Entry(entry.found(), loop, entry.subject(), entry.alternatives(), check);
   }
 
   /** Whether a run at full size has shown this mechanism already. */

@@ -7,6 +7,7 @@ import dev.cascade.study.audit.experiment.AuditedSystem;
 import dev.cascade.study.audit.experiment.Experiment;
 import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.experiment.Timetable;
+import dev.cascade.study.audit.system.Part;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,39 +84,25 @@ public final class FullSize {
   }
 
   /**
-   * The mechanism as a run at full size shows it, which may be a milder one. A loop gets a second
-   * try with its other triggers, as the mildest may start it only on a smaller system.
+   * Confirms a loop without its smallest and strongest triggers, which may start it only on a
+   * smaller system, and repeats it.
    *
-   * @return the same if the budget is spent; null if its triggers do no such harm there
+   * @return null unless a run at full size shows the loop
    */
-  public @Nullable ConfirmedOutage repeat(
-      ConfirmedOutage outage, AuditedSystem subject, boolean isChange) {
-    ConfirmedOutage first = repeatOwnTriggers(outage, subject, isChange);
-    if (outage.kind() != Kind.METASTABLE || isLoop(first)) {
-      return first;
-    }
-    ConfirmedOutage other = withOtherTrigger(outage, subject);
-    ConfirmedOutage second = other == null ? null : repeatOwnTriggers(other, subject, isChange);
-    return isLoop(second) ? second : first;
-  }
-
-  private static boolean isLoop(@Nullable ConfirmedOutage outage) {
-    return outage != null && outage.kind() == Kind.METASTABLE;
-  }
-
-  /** The loop as confirmed without its smallest and strongest triggers; null if it is not. */
-  private @Nullable ConfirmedOutage withOtherTrigger(ConfirmedOutage loop, AuditedSystem subject) {
+  public @Nullable ConfirmedOutage repeatWithOtherTrigger(
+      ConfirmedOutage loop, AuditedSystem subject, boolean isChange) {
     List<Effect> others =
         loop.members().stream()
-            .filter(
-                one ->
-                    !one.equals(loop.strongest())
-                        && !isSameFault(one.experiment(), loop.smallest().experiment()))
+            .filter(one -> !one.equals(loop.strongest()))
+            .filter(one -> !isSameFault(one.experiment(), loop.smallest().experiment()))
             .toList();
-    OutageSearch search = new OutageSearch(runner, subject);
-    return others.isEmpty()
-        ? null
-        : search.confirm(search.mechanism(others.get(0), loop.kind()), others);
+    Part part = loop.part();
+    OutageSearch.Mechanism same =
+        new OutageSearch.Mechanism(loop.kind(), part == null ? null : part.name(), "");
+    ConfirmedOutage other =
+        others.isEmpty() ? null : new OutageSearch(runner, subject).confirm(same, others);
+    ConfirmedOutage real = other == null ? null : repeat(other, subject, isChange);
+    return real != null && real.isFullSize() && real.kind() == loop.kind() ? real : null;
   }
 
   private static boolean isSameFault(Experiment one, Experiment other) {
@@ -123,7 +110,12 @@ public final class FullSize {
         && one.triggers().get(0).sort().equals(other.triggers().get(0).sort());
   }
 
-  private @Nullable ConfirmedOutage repeatOwnTriggers(
+  /**
+   * The mechanism as a run at full size shows it, which may be a milder one.
+   *
+   * @return the same if the budget is spent; null if its triggers do no such harm there
+   */
+  public @Nullable ConfirmedOutage repeat(
       ConfirmedOutage outage, AuditedSystem subject, boolean isChange) {
     OutageSearch outageSearch = new OutageSearch(runner, subject);
     Effect milder = null;
