@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * A benchmark, run only by name (docs/evidence/performance.md): the CPU time of a search, beside
- * that of its runs as ready scenarios with the same steps, no invariants and no copies.
+ * that of as many ready scenarios with drawn steps, no invariants and no copies.
  */
 class SearchRatio {
   private static final int RUNS = 200;
