@@ -115,6 +115,7 @@ class ChangelogTest {
           "`import` takes one deployment",
           "`import` loads a compose project",
           "`import` could copy credentials",
+          "the notes of `import` could show",
           "`import` writes placeholders",
           "a traced host's labels",
           "remedies rank by properties",
