@@ -72,12 +72,14 @@ final class Findings {
    *
    * @param found as the search has confirmed it, by which its experiments are known
    * @param outage the same, or as a run at full size shows it
+   * @param wasReduced whether its seeds were run on a smaller system
    * @param subject the system that has it
    * @param alternatives the values by which that differs from the audited one
    */
   private record Entry(
       ConfirmedOutage found,
       ConfirmedOutage outage,
+      boolean wasReduced,
       AuditedSystem subject,
       List<Guess.Choice> alternatives,
       GuessCheck check) {
@@ -86,11 +88,11 @@ final class Findings {
         AuditedSystem subject,
         List<Guess.Choice> alternatives,
         GuessCheck check) {
-      this(outage, outage, subject, alternatives, check);
+      this(outage, outage, !outage.isFullSize(), subject, alternatives, check);
     }
 
     Entry shownAs(ConfirmedOutage repeated) {
-      return new Entry(found, repeated, subject, alternatives, check);
+      return new Entry(found, repeated, wasReduced, subject, alternatives, check);
     }
 
     List<Guess> untested() {
@@ -250,16 +252,30 @@ final class Findings {
 
   /** A loop's second try, whose trigger may rest on other assumptions; null if it fails too. */
   private @Nullable Entry withOtherTrigger(Entry entry, boolean isChange) {
-    ConfirmedOutage loop =
-        fullSize.repeatWithOtherTrigger(entry.outage(), entry.subject(), isChange);
-    if (loop == null) {
+    ConfirmedOutage other = fullSize.withOtherTrigger(entry.outage(), entry.subject());
+    if (other == null) {
+      return null;
+    }
+    ConfirmedOutage loop = fullSize.repeat(other, entry.subject(), isChange);
+    if (loop == null || !loop.isFullSize() || loop.kind() != Kind.METASTABLE) {
       return null;
     }
     GuessCheck check = new GuessCheck(loop, new Variants(subject), runner);
     if (entry.alternatives().isEmpty()) {
       runner.within(VARYING, check::test);
     }
-    return new Entry(entry.found(), loop, entry.subject(), entry.alternatives(), check);
+    if (!options.hasBaseline() && check.comparesGuesses()) {
+      noteComparedGuesses(loop);
+      return null;
+    }
+    return new Entry(
+        entry.found(), loop, !other.isFullSize(), entry.subject(), entry.alternatives(), check);
+  }
+
+  private void noteComparedGuesses(ConfirmedOutage outage) {
+    notes.add(
+        "Whether it matters if %s: that only compares assumptions about load and capacity."
+            .formatted(outage.smallest().experiment().clauses()));
   }
 
   /** Whether a run at full size has shown this mechanism already. */
@@ -340,9 +356,7 @@ final class Findings {
     for (Entry entry : List.copyOf(entries)) {
       if (entry.check().comparesGuesses()) {
         entries.remove(entry);
-        notes.add(
-            "Whether it matters if %s: that only compares assumptions about load and capacity."
-                .formatted(entry.outage().smallest().experiment().clauses()));
+        noteComparedGuesses(entry.outage());
       }
     }
     runner.within(
@@ -391,7 +405,6 @@ final class Findings {
       String id, Entry entry, RemedySearch.Outcome outcome, @Nullable String change) {
     boolean isFullSize = entry.outage().isFullSize();
     ConfirmedOutage outage = isFullSize ? entry.outage() : entry.outage().withoutAmounts();
-    boolean wasReduced = !entry.found().isFullSize();
     Part part = outage.part();
     Effect effect = outage.smallest();
     List<Flow> flows =
@@ -405,7 +418,7 @@ final class Findings {
             new Knowledge(entry.subject()),
             !isFullSize
                 ? FindingWords.Size.REDUCED
-                : wasReduced ? FindingWords.Size.REPEATED : FindingWords.Size.FULL);
+                : entry.wasReduced() ? FindingWords.Size.REPEATED : FindingWords.Size.FULL);
     List<Assumption> assumptions = words.assumptions(entry.alternatives(), entry.check());
     FindingText text =
         words.text(

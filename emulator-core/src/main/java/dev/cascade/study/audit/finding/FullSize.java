@@ -85,12 +85,11 @@ public final class FullSize {
 
   /**
    * Confirms a loop without its smallest and strongest triggers, which may start it only on a
-   * smaller system, and repeats it.
+   * smaller system.
    *
-   * @return null unless a run at full size shows the loop
+   * @return null if no other trigger is confirmed
    */
-  public @Nullable ConfirmedOutage repeatWithOtherTrigger(
-      ConfirmedOutage loop, AuditedSystem subject, boolean isChange) {
+  public @Nullable ConfirmedOutage withOtherTrigger(ConfirmedOutage loop, AuditedSystem subject) {
     List<Effect> others =
         loop.members().stream()
             .filter(one -> !one.equals(loop.strongest()))
@@ -99,10 +98,7 @@ public final class FullSize {
     Part part = loop.part();
     OutageSearch.Mechanism same =
         new OutageSearch.Mechanism(loop.kind(), part == null ? null : part.name(), "");
-    ConfirmedOutage other =
-        others.isEmpty() ? null : new OutageSearch(runner, subject).confirm(same, others);
-    ConfirmedOutage real = other == null ? null : repeat(other, subject, isChange);
-    return real != null && real.isFullSize() && real.kind() == loop.kind() ? real : null;
+    return others.isEmpty() ? null : new OutageSearch(runner, subject).confirm(same, others);
   }
 
   private static boolean isSameFault(Experiment one, Experiment other) {
