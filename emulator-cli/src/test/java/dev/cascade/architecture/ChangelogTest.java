@@ -50,6 +50,7 @@ class ChangelogTest {
           "an audit's comment, page and terminal",
           "`audit` no longer crashes a load",
           "`audit` keeps a loop",
+          "`audit` gives no [headroom]",
           "the gate judges memory limits",
           "the gate only lists a cut",
           "the gate no longer objects to a time",

@@ -530,6 +530,9 @@ final class AuditRun {
     stage("headroom");
     Headroom headroom = new Headroom(runner, subject);
     headroom.with(null).ifPresent(rooms::add);
+    if (rooms.stream().anyMatch(room -> room.bears() == 0)) {
+      return;
+    }
     effects.stream()
         .filter(effect -> effect.experiment().family() == Experiment.Family.LOST_ZONE)
         .max(Comparator.comparingDouble(Effect::lostSeconds))

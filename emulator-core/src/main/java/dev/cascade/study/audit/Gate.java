@@ -180,11 +180,13 @@ final class Gate {
     double after = rooms.get(1).bears();
     boolean isCertain = isHeadroomKnown(loss.challenge());
     String words =
-        "The system sustains at least %s its stated load%s; before, %s."
-            .formatted(
-                Trigger.factor(after),
-                isCertain ? "" : ", with assumed costs or limits",
-                Trigger.factor(before));
+        after == 0
+            ? "The system does not sustain its stated load in a longer run."
+            : "The system sustains at least %s its stated load%s; before, %s."
+                .formatted(
+                    Trigger.factor(after),
+                    isCertain ? "" : ", with assumed costs or limits",
+                    Trigger.factor(before));
     Finding finding =
         FindingCopy.of(loss.finding())
             .sentences(

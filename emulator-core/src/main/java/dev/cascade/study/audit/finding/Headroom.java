@@ -45,6 +45,21 @@ public final class Headroom {
    * The headroom with a zone lost, or none; empty if the budget ends or there is no rate to raise.
    */
   public Optional<AuditReport.Room> with(@Nullable String zone) {
+    if (load(2).triggers().isEmpty()) {
+      return Optional.empty();
+    }
+    if (zone != null) {
+      return search(zone);
+    }
+    // A leak or an expiring cache shows only after the short runs of the search have ended.
+    int length = runner.times.length(Experiment.NONE, Timetable.LONG_RECOVERY);
+    String words = "does not sustain its load for " + Timetable.text(runner.times.start() + length);
+    return bears(Experiment.NONE, null, length)
+        .flatMap(lasts -> lasts ? search(null) : Optional.of(room(null, 0, 1, words)));
+  }
+
+  private Optional<AuditReport.Room> search(@Nullable String zone) {
+    int length = (zone != null || scales() ? SETTLE_SECONDS : RAMP_SECONDS + 10) + JUDGED_SECONDS;
     double bears = zone == null ? 1 : 0;
     double fails = Double.POSITIVE_INFINITY;
     int bisections = 0;
@@ -54,7 +69,7 @@ public final class Headroom {
     double most = Math.max(2, Math.min(MAX_FACTOR, MAX_PER_SECOND / 2 / perSecond));
     for (double factor = zone == null ? 2 : 1;
         bisections <= BISECTIONS && bears < most && fails > 1; ) {
-      Optional<Boolean> isBorne = bears(factor, zone);
+      Optional<Boolean> isBorne = bears(load(factor), zone, length);
       if (isBorne.isEmpty()) {
         return Optional.empty();
       }
@@ -63,24 +78,29 @@ public final class Headroom {
       bisections += Double.isFinite(fails) ? 1 : 0;
       factor = Double.isFinite(fails) ? (bears + fails) / 2 : 2 * factor;
     }
+    String borne =
+        "%s its load for %s"
+            .formatted(Trigger.factor(bears), Timetable.text(length - RAMP_SECONDS));
     String words =
         bears == 0
             ? "does not sustain its load"
             : Double.isInfinite(fails)
-                ? "sustains at least %s its load".formatted(Trigger.factor(bears))
-                : "sustains %s its load, but not %s"
-                    .formatted(Trigger.factor(bears), Trigger.factor(fails));
-    return Optional.of(
-        new AuditReport.Room(
-            zone,
-            bears,
-            Double.isFinite(fails) ? fails : null,
-            (zone == null ? "It " : "Without zone " + zone + " it ")
-                + words
-                + (runner.reduces(subject, Experiment.NONE) ? " (not at full size)" : "")
-                + (zone == null && restsOnGuesses()
-                    ? ", with assumed threads, CPU times or rates."
-                    : ".")));
+                ? "sustains at least " + borne
+                : "sustains %s, but not %s".formatted(borne, Trigger.factor(fails));
+    return Optional.of(room(zone, bears, fails, words));
+  }
+
+  private AuditReport.Room room(@Nullable String zone, double bears, double fails, String words) {
+    return new AuditReport.Room(
+        zone,
+        bears,
+        Double.isFinite(fails) ? fails : null,
+        (zone == null ? "It " : "Without zone " + zone + " it ")
+            + words
+            + (runner.reduces(subject, Experiment.NONE) ? " (not at full size)" : "")
+            + (zone == null && restsOnGuesses()
+                ? ", with assumed threads, CPU times or rates."
+                : "."));
   }
 
   /**
@@ -97,17 +117,15 @@ public final class Headroom {
         .anyMatch(part -> part.outer().get(Key.HPA).isGiven() || !subject.outline.isCalled(part));
   }
 
-  private Optional<Boolean> bears(double factor, @Nullable String zone) {
-    Experiment load = experiments.load(factor, 0, Map.of("over", RAMP_SECONDS + "s"));
-    if (load.triggers().isEmpty()) {
-      return Optional.empty();
-    }
+  private Experiment load(double factor) {
+    return experiments.load(factor, 0, Map.of("over", RAMP_SECONDS + "s"));
+  }
+
+  private Optional<Boolean> bears(Experiment load, @Nullable String zone, int length) {
     Observation usual = runner.usual(subject, runner.seed, load);
     Observation seen =
         runner.observed(
-            subject,
-            zone == null ? load : SingleExperiments.lostZone(zone, 0).and(load),
-            (zone != null || scales() ? SETTLE_SECONDS : RAMP_SECONDS + 10) + JUDGED_SECONDS);
+            subject, zone == null ? load : SingleExperiments.lostZone(zone, 0).and(load), length);
     if (usual == null || seen == null || seen.problem() != null) {
       return Optional.empty();
     }

@@ -10,6 +10,7 @@ import dev.cascade.study.audit.experiment.AuditedSystem;
 import dev.cascade.study.audit.experiment.Experiment;
 import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.experiment.Timetable;
+import dev.cascade.study.audit.finding.Headroom;
 import dev.cascade.study.audit.result.AuditReport;
 import java.util.List;
 import java.util.Objects;
@@ -138,9 +139,7 @@ class DriftScenarioTest {
   }
 
   /** The hot item is cached while the load is low, and cannot be fetched again at its peak. */
-  @ParameterizedTest
-  @CsvSource({"150s, true", "1h, false"})
-  void auditWarnsOfALateOutageThatHidesALoop(String ttl, boolean expires) {
+  private static String cachedShop(String ttl) {
     String spec =
         """
         topology:
@@ -153,10 +152,33 @@ class DriftScenarioTest {
           - {name: users, executor: ramping-arrival-rate, arrivals: constant, target: shop, path: /item, startRate: 1/s, stages: [{target: 20/s, duration: 30s}], timeout: 2s, keys: {count: 1}}
         """
             .formatted(ttl);
+    return Company.file(spec);
+  }
 
+  @ParameterizedTest
+  @CsvSource({
+    "150s, 0, It does not sustain its load for 6m30s.",
+    "1h, 8, It sustains at least 8x its load for 40s."
+  })
+  void systemThatFailsLateHasNoHeadroom(String ttl, double factor, String words) {
+    AuditedSystem subject = AuditedSystem.of(Company.read(cachedShop(ttl)));
+    try (Runner runner = Runner.onAllCores()) {
+      ExperimentRunner experiments =
+          new ExperimentRunner(runner, Timetable.of(subject), 1, 10, Long.MAX_VALUE);
+
+      AuditReport.Room room = new Headroom(experiments, subject).with(null).orElseThrow();
+
+      assertThat(room.bears()).isEqualTo(factor);
+      assertThat(room.words()).isEqualTo(words);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"150s, true", "1h, false"})
+  void auditWarnsOfALateOutageThatHidesALoop(String ttl, boolean expires) {
     try (Runner runner = Runner.onAllCores()) {
       AuditReport report =
-          Audit.of(Company.read(Company.file(spec))).only(List.of("items")).remedies(0).run(runner);
+          Audit.of(Company.read(cachedShop(ttl))).only(List.of("items")).remedies(0).run(runner);
 
       assertThat(report.caveats())
           .filteredOn(one -> one.startsWith("A run of 6m30s harms /item without any fault"))
