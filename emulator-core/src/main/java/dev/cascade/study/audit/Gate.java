@@ -164,7 +164,7 @@ final class Gate {
         awaitingHeadroom.isEmpty() || !isHealthy
             ? List.of()
             : Stream.of(before, after)
-                .flatMap(one -> new Headroom(runner, one).with(null).stream())
+                .flatMap(one -> new Headroom(runner, one).inShortRuns(null).stream())
                 .toList();
     awaitingHeadroom.forEach(loss -> weigh(loss, rooms));
     return report(audit, room);
@@ -180,13 +180,11 @@ final class Gate {
     double after = rooms.get(1).bears();
     boolean isCertain = isHeadroomKnown(loss.challenge());
     String words =
-        after == 0
-            ? "The system does not sustain its stated load in a longer run."
-            : "The system sustains at least %s its stated load%s; before, %s."
-                .formatted(
-                    Trigger.factor(after),
-                    isCertain ? "" : ", with assumed costs or limits",
-                    Trigger.factor(before));
+        "In short runs, the system sustains at least %s its stated load%s; before, %s."
+            .formatted(
+                Trigger.factor(after),
+                isCertain ? "" : ", with assumed costs or limits",
+                Trigger.factor(before));
     Finding finding =
         FindingCopy.of(loss.finding())
             .sentences(

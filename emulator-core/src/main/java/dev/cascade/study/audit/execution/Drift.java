@@ -24,8 +24,15 @@ record Drift(Observation usual, Observation control) {
   }
 
   /** The flows of a lengthened run whose late harm is drift. */
-  List<Flow> flowsIn(Observation longer) {
+  private List<Flow> flowsIn(Observation longer) {
     return longer.all().stream().filter(this::explains).map(Observation.Counts::flow).toList();
+  }
+
+  /** Those of them whose requests fail or are slow in the control run, and not just fewer. */
+  List<Flow> failingFlowsIn(Observation longer) {
+    return flowsIn(longer).stream()
+        .filter(flow -> isHarmed(Objects.requireNonNull(control.of(flow)).withoutMissing()))
+        .toList();
   }
 
   /** A lengthened run, in which what the control run also shows is taken from the first run. */

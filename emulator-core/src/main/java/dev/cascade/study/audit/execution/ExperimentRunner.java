@@ -412,7 +412,7 @@ public final class ExperimentRunner {
     }
     drifting
         .computeIfAbsent(trial.subject(), any -> new TreeSet<>())
-        .addAll(drift.flowsIn(effect.observation()));
+        .addAll(drift.failingFlowsIn(effect.observation()));
     return judged(
         trial,
         effect.length(),

@@ -109,6 +109,21 @@ public record Observation(
           missing.subList(0, end));
     }
 
+    /** Only the requests that did end: late in a long run, a load in stages may send fewer. */
+    public Counts withoutMissing() {
+      List<Integer> sent =
+          IntStream.range(0, ended.size()).mapToObj(i -> ended.get(i) - missing.get(i)).toList();
+      return new Counts(
+          flow,
+          requests,
+          durations,
+          usualLatency,
+          sent,
+          failed,
+          slow,
+          Collections.nCopies(sent.size(), 0));
+    }
+
     public int total() {
       return ended.stream().mapToInt(count -> count).sum();
     }

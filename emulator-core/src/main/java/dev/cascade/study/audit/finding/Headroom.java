@@ -45,20 +45,22 @@ public final class Headroom {
    * The headroom with a zone lost, or none; empty if the budget ends or there is no rate to raise.
    */
   public Optional<AuditReport.Room> with(@Nullable String zone) {
-    if (load(2).triggers().isEmpty()) {
-      return Optional.empty();
+    Optional<AuditReport.Room> brief = inShortRuns(zone);
+    if (zone != null || brief.isEmpty()) {
+      return brief;
     }
-    if (zone != null) {
-      return search(zone);
-    }
-    // A leak or an expiring cache shows only after the short runs of the search have ended.
+    // A leak or an expiring cache shows only after the short runs have ended.
     int length = runner.times.length(Experiment.NONE, Timetable.LONG_RECOVERY);
     String words = "does not sustain its load for " + Timetable.text(runner.times.start() + length);
     return bears(Experiment.NONE, null, length)
-        .flatMap(lasts -> lasts ? search(null) : Optional.of(room(null, 0, 1, words)));
+        .flatMap(lasts -> lasts ? brief : Optional.of(room(null, 0, 1, words)));
   }
 
-  private Optional<AuditReport.Room> search(@Nullable String zone) {
+  /** The same without the long run, so that two systems that both fail late can be compared. */
+  public Optional<AuditReport.Room> inShortRuns(@Nullable String zone) {
+    if (load(2).triggers().isEmpty()) {
+      return Optional.empty();
+    }
     int length = (zone != null || scales() ? SETTLE_SECONDS : RAMP_SECONDS + 10) + JUDGED_SECONDS;
     double bears = zone == null ? 1 : 0;
     double fails = Double.POSITIVE_INFINITY;
@@ -131,6 +133,7 @@ public final class Headroom {
     }
     return Optional.of(
         seen.flows().stream()
+            .map(counts -> load.equals(Experiment.NONE) ? counts.withoutMissing() : counts)
             .allMatch(
                 counts -> {
                   int end = counts.ended().size();

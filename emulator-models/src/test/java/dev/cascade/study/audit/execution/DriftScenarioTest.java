@@ -173,6 +173,19 @@ class DriftScenarioTest {
     }
   }
 
+  @Test
+  void loadThatEndsLateIsNoOutage() {
+    String file =
+        cachedShop("1h")
+            .replace("30s}]", "30s}, {target: 20/s, duration: 2m}, {target: 0/s, duration: 30s}]");
+    try (Runner runner = Runner.onAllCores()) {
+      AuditReport report = Audit.of(Company.read(file)).remedies(0).run(runner);
+
+      assertThat(report.headroom()).extracting(AuditReport.Room::bears).containsExactly(8.0);
+      assertThat(report.caveats()).noneMatch(one -> one.contains("without any fault"));
+    }
+  }
+
   @ParameterizedTest
   @CsvSource({"150s, true", "1h, false"})
   void auditWarnsOfALateOutageThatHidesALoop(String ttl, boolean expires) {
