@@ -73,7 +73,7 @@ public final class Kafka {
   }
 
   /** Kafka 3 demands the 22 characters of a UUID in Base64. */
-  private String clusterId() {
+  String clusterId() {
     return "%021xA".formatted(name.hashCode());
   }
 

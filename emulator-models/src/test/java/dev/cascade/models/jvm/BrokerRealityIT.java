@@ -43,7 +43,12 @@ class BrokerRealityIT {
           .setting("controller.quorum.voters", VOTERS)
           .program()
           .setUp(
-              "kafka.tools.StorageTool", "format", "-t", "kafka", "-c", "/etc/server.properties");
+              "kafka.tools.StorageTool",
+              "format",
+              "-t",
+              BROKERS.clusterId(),
+              "-c",
+              "/etc/server.properties");
 
   @Test
   void modelHasTheRealOutcomes() throws Exception {
