@@ -7,6 +7,8 @@ import static dev.cascade.fault.FaultKind.pauses;
 import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.cascade.fault.FaultKind;
 import dev.cascade.models.jvm.JvmProgram;
@@ -64,18 +66,39 @@ class ZooKeeperTest {
     assertEquals("linearizable", found.violated());
   }
 
+  /** It demands no progress, because of {@link #crashCanKeepAFollowerFromStarting}. */
   @Test
   void compareAndSetAndReadAfterWriteAreLinearizable() {
-    search(SERVERS, RegisterClient.AFTER_WRITE, FAULTS).holdsIn(RUNS);
+    search(SERVERS, RegisterClient.AFTER_WRITE, FAULTS).withoutProgress().holdsIn(RUNS);
+  }
+
+  @Test
+  void compareAndSetResumesAfterPausesAndPartitions() {
+    search(SERVERS, RegisterClient.AFTER_WRITE, pauses("zk"), partitions("zk")).holdsIn(RUNS);
+  }
+
+  /** The known bug ZOOKEEPER-2354. */
+  @Test
+  @EnabledIfSystemProperty(named = "runs", matches = "\\d{3,}")
+  void crashCanKeepAFollowerFromStarting() {
+    String failure = failureUnder(FAULTS);
+
+    assertTrue(failure.contains("IOException: The current epoch"), failure);
+  }
+
+  private static String failureUnder(FaultKind... kinds) {
+    FaultSearchAssert search = search(SERVERS, RegisterClient.AFTER_WRITE, kinds);
+    return assertThrows(AssertionError.class, () -> search.holdsIn(1000)).getMessage();
   }
 
   /** The README tells what it finds in 3.9.3 and in 3.9.4. */
   @Test
   @EnabledIfSystemProperty(named = "runs", matches = "\\d{3,}")
   void killsExposeABug() {
-    FaultKind[] withKills = {crashes("zk"), kills("zk"), pauses("zk"), partitions("zk")};
+    String failure = failureUnder(crashes("zk"), kills("zk"), pauses("zk"), partitions("zk"));
 
-    System.out.println(search(SERVERS, RegisterClient.AFTER_WRITE, withKills).failsIn(1000));
+    System.out.println(failure);
+    assertTrue(failure.contains("is violated"), failure);
   }
 
   @Test
