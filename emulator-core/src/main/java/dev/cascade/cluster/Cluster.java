@@ -49,8 +49,7 @@ public final class Cluster implements AutoCloseable {
     this.notices = settings.notices();
     this.loan = new Loan(worker, identity, notices);
     this.membership =
-        new Membership(
-            settings, worker != null, new Events(), () -> openMeshes().isEmpty(), this::tick);
+        new Membership(settings, worker != null, new Events(), this::isIdle, this::tick);
   }
 
   /**
@@ -234,6 +233,16 @@ public final class Cluster implements AutoCloseable {
 
   private synchronized List<ClusterMesh> openMeshes() {
     return List.copyOf(meshes.values());
+  }
+
+  /** Whether this JVM has no mesh, assembles none and is reserved for none. */
+  private boolean isIdle() {
+    if (loan.isReserved()) {
+      return false;
+    }
+    synchronized (this) {
+      return meshes.isEmpty() && assemblies.isEmpty();
+    }
   }
 
   private void tick() {

@@ -67,6 +67,11 @@ final class Loan {
     return new Answer(asked.mesh(), address, Reply.ACCEPTED, name);
   }
 
+  /** Whether the worker has accepted a mesh that has not begun. */
+  synchronized boolean isReserved() {
+    return ask != null && !isWorking;
+  }
+
   /** Marks the worker as working; false unless it was reserved for this mesh and had not begun. */
   synchronized boolean begin(long started) {
     if (ask == null || ask.mesh() != started || isWorking) {
@@ -140,7 +145,7 @@ final class Loan {
 
   /** Called once a second. */
   synchronized void tick() {
-    if (ask != null && !isWorking && ++ticks > TICKS_UNTIL_START) {
+    if (isReserved() && ++ticks > TICKS_UNTIL_START) {
       ask = null;
     }
   }

@@ -230,9 +230,14 @@ final class Node {
 
   /** Watches another JVM by a connection to it; returns an action that ends the watch. */
   Runnable lifeline(String to) {
-    ActorRef lifeline =
-        system.actorOf(Props.create(Lifeline.class, () -> new Lifeline(to, () -> hasEnded(to))));
-    return () -> system.stop(lifeline);
+    try {
+      ActorRef lifeline =
+          system.actorOf(Props.create(Lifeline.class, () -> new Lifeline(to, () -> hasEnded(to))));
+      return () -> system.stop(lifeline);
+    } catch (IllegalStateException terminating) {
+      listener.lost(to, "is cut off from " + address);
+      return () -> {};
+    }
   }
 
   private void hasEnded(String who) {

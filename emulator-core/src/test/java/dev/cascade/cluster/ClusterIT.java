@@ -143,6 +143,29 @@ class ClusterIT {
     }
   }
 
+  /** A stopped JVM still listens, so idle JVMs take it for another cluster, and may restart. */
+  @Test
+  void assemblesWhileAStoppedWorkerIsRemoved() throws InterruptedException {
+    TestJvm victim;
+    String address;
+    try (Mesh mesh = cluster.assemble(5, new byte[0])) {
+      // JVMs restart only to join a lower address.
+      int first = mesh.name(1).compareTo(mesh.name(2)) < 0 ? 1 : 2;
+      victim = peerOf(mesh, first);
+      address = mesh.name(first).replaceFirst(" .*", "");
+    }
+    victim.signal("STOP");
+    // It counts as reachable for 5 s and is removed after 5 s more; assembling waits 10 s for it.
+    Thread.sleep(4_000);
+    try (Mesh rest = cluster.assemble(5, new byte[0])) {
+      assertThat(rest.size()).isEqualTo(2);
+      await().atMost(Duration.ofSeconds(15)).until(() -> cluster.hasRemoved(address));
+      victim.signal("CONT");
+      assertThat(cluster.awaitWorkers(2, JOIN)).isTrue();
+      assertRelays(rest);
+    }
+  }
+
   @Test
   void aWorkerOfAnotherVersionIsLeftOutAndBothAreTold() {
     try (TestJvm other = startPeer("2")) {
