@@ -30,6 +30,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
+import dev.cascade.study.explore.Coverage;
 import dev.cascade.study.explore.Search;
 import dev.cascade.testkit.protocols.Lease;
 import dev.cascade.testkit.protocols.PrimaryBackup;
@@ -155,6 +156,20 @@ class FaultSearchScenarioTest {
     assertThatThrownBy(() -> search.holdsWith(1, crash.replace("1ms", "1900ms")))
         .hasMessageContaining("does not outlast its faults");
     search.withoutProgress().holdsWith(1, crash);
+  }
+
+  @Test
+  void saysWhyProgressIsNotChecked() {
+    FaultSearchAssert search =
+        crashing(env -> () -> env.publish(0))
+            .always("zero", world -> !world.current(Integer.class).contains(1));
+
+    assertThat(search.passing(3).coverage().lines())
+        .contains(
+            new Coverage.Line(
+                "not checked", "progress, which needs recorded operations or an eventually"));
+    assertThat(search.withoutProgress().passing(3).coverage().lines())
+        .contains(new Coverage.Line("not checked", "progress, which is turned off"));
   }
 
   record Ball() implements WireMessage {}

@@ -320,7 +320,11 @@ public final class Coverage {
                                 : ". In others: " + judged.reason))));
     if (scenario.faults() != null && !checksProgress()) {
       lines.add(
-          new Line("not checked", "progress, which needs recorded operations or an eventually"));
+          new Line(
+              "not checked",
+              scenario.faults().progress()
+                  ? "progress, which needs recorded operations or an eventually"
+                  : "progress, which is turned off"));
     }
     lines.addAll(notes);
     return lines;

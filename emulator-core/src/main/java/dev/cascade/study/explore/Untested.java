@@ -54,10 +54,10 @@ final class Untested {
                         .formatted(one.subject())));
     if (!hasChecks && usages.met(Topic.EFFECTS, "", "") == 0) {
       gaps.add(
-          "Nothing was checked: there is no invariant, property or operation, and no process sends or writes. Maybe add always(…)?");
+          "Nothing was checked: there is no invariant, property or checked operation, and no process sends or writes. Maybe add always(…)?");
     } else if (!hasChecks) {
       warnings.add(
-          "Only assertions and exceptions in the actors were checked: there is no invariant, property or operation.");
+          "Only assertions and exceptions in the actors were checked: there is no invariant, property or checked operation.");
     }
   }
 
