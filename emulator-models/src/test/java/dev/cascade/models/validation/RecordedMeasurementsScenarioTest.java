@@ -99,7 +99,7 @@ class RecordedMeasurementsScenarioTest {
     List<Comparison> blind = blind(all);
     long agree = agreeing(all);
     long mislead = blind.stream().filter(one -> !one.misleading().isEmpty()).count();
-    return "Of %d blind predictions by today's models, %d agree with the real programs, %d miss a figure, and %s."
+    return "Of %d blind predictions since release 0.3, %d agree with the real programs, %d miss a figure, and %s."
         .formatted(
             blind.size(),
             agree,
