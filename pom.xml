@@ -114,8 +114,8 @@
     <spotless.check.skip>true</spotless.check.skip>
     <format.since>NONE</format.since>
 
-    <!-- The zip is for those who package; the launcher, which builds with profile quickly, needs none. -->
-    <distribution.skip>false</distribution.skip>
+    <!-- Zip, licences and completions are made with -DskipTests, and for the integration tests. -->
+    <distribution.skip>true</distribution.skip>
   </properties>
 
   <dependencyManagement>
@@ -500,10 +500,26 @@
           </configuration>
           <executions>
             <execution>
+              <id>side-by-side</id>
+              <goals>
+                <goal>integration-test</goal>
+              </goals>
+              <configuration>
+                <forkCount>${test.forks}</forkCount>
+                <runOrder>alphabetical</runOrder>
+                <groups>!alone</groups>
+              </configuration>
+            </execution>
+            <execution>
+              <!-- Tests of real time and real ports need idle cores. Both executions add to one summary. -->
+              <id>alone</id>
               <goals>
                 <goal>integration-test</goal>
                 <goal>verify</goal>
               </goals>
+              <configuration>
+                <groups>alone</groups>
+              </configuration>
             </execution>
           </executions>
         </plugin>
@@ -636,6 +652,19 @@
       </properties>
     </profile>
 
+    <!-- mvn package -DskipTests: the zip. -->
+    <profile>
+      <id>distribution</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <distribution.skip>false</distribution.skip>
+      </properties>
+    </profile>
+
     <!-- The tier of .ci/run: adds Error Prone, whole scenarios and incidents, large samples, and integration tests. -->
     <profile>
       <id>incidents</id>
@@ -643,6 +672,7 @@
         <excludedGroups>long</excludedGroups>
         <test.jit>${test.jit.optimizing}</test.jit>
         <skipITs>false</skipITs>
+        <distribution.skip>false</distribution.skip>
         <checks>${error-prone.main}</checks>
         <test.checks>${error-prone.tests}</test.checks>
       </properties>
@@ -655,6 +685,7 @@
         <excludedGroups></excludedGroups>
         <test.jit>${test.jit.optimizing}</test.jit>
         <skipITs>false</skipITs>
+        <distribution.skip>false</distribution.skip>
         <checks>${error-prone.main}</checks>
         <cascade.full>true</cascade.full>
         <cascade.seeds>5</cascade.seeds>

@@ -10,10 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run by the wall clock says that it was one, and that it cannot be repeated. */
+@Tag("alone")
 class RealTimeIT {
   private static final String[] SHORT = {"--set", "warmup=500ms", "--duration", "2s"};
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Worker JVMs that belong to the one that started them. */
+@Tag("alone")
 class ChildrenIT {
   private static final Duration START = Duration.ofSeconds(60);
 

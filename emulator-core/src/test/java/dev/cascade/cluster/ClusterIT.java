@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real JVMs on one machine that join, work together and get lost. */
+@Tag("alone")
 class ClusterIT {
   private static final Duration JOIN = Duration.ofSeconds(60);
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Machines that a cable connects, as network namespaces of this test. Needs root and {@code ip}; it
  * is skipped elsewhere.
  */
+@Tag("alone")
 class CutIT {
   private static final Duration START = Duration.ofSeconds(60);
 

@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same model runs by the wall clock, on threads that do not wait for each other. */
+@Tag("alone")
 class RealTimeIT {
   record Beat(Address from) implements WireMessage {}
 

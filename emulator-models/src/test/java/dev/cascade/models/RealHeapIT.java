@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * (docs/evidence/real-programs.md).
  */
 @EnabledIfSystemProperty(named = "cascade.realHeap", matches = "true")
+@Tag("alone")
 class RealHeapIT {
   private static final int MIB = 1 << 20;
   private static final int HEAP_MIB = 160;

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * when a thread gets to it late, so a busy machine can change a group in one way only: by handing a
  * message to a thread that has already passed its arrival. The run counts these messages.
  */
+@Tag("alone")
 class RealTimeAgreesIT {
   private static final int GROUPS = 24;
 

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs whose hosts are shared with other JVMs, some of which are lost on the way. */
+@Tag("alone")
 class SharedHostsIT {
   private static final Duration START = Duration.ofSeconds(60);
 

@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The live page with real clients: one history that follows the wall clock. */
+@Tag("alone")
 class ExposedSessionIT {
   static final String SHOP =
       """

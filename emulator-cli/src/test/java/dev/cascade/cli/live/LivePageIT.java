@@ -15,10 +15,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Resolves an outage by clicking in a real browser; skipped if none is installed. */
+@Tag("alone")
 class LivePageIT {
   private static final String REQUIRED = "CASCADE_BROWSER_REQUIRED";
 

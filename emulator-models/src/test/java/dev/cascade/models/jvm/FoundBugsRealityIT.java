@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Repeats the bugs that the search found in the newest releases, in plain JVMs on loopback. */
 @OnLinux
 @Tag("long")
+@Tag("alone")
 class FoundBugsRealityIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

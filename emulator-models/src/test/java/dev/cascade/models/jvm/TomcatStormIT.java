@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @OnLinux
 @Tag("long")
+@Tag("alone")
 class TomcatStormIT {
   private static final int WORK_MILLIS = 50;
   private static final int SECONDS = 40;

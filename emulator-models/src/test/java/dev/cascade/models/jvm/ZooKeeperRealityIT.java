@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @OnLinux
 @Tag("long")
+@Tag("alone")
 class ZooKeeperRealityIT {
   private static final int RUNS = 3;
   private static final int SERVERS = 3;

@@ -31,11 +31,13 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.opentest4j.TestAbortedException;
 
 /** Real sockets against an emulation. No test depends on the speed of the machine. */
 @EmulationTest("real-clients/shop.yaml")
+@Tag("alone")
 class ExposedPortIT {
   private static final Duration LONG = Duration.ofMinutes(2);
 

@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The emulation decides if and when a request is served, and a real server answers it. */
 @EmulationTest("real-clients/shop.yaml")
+@Tag("alone")
 class ForwardedPortIT {
   private static final Duration LONG = Duration.ofMinutes(1);
 

@@ -29,6 +29,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test plays both ends of real connections, with an emulated target between them. */
 @EmulationTest("real-clients/stores.yaml")
+@Tag("alone")
 class TcpPortIT {
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration FAULT = ofMillis(300);

@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
     named = "cascade.real",
     matches = ".+",
     disabledReason = "run by .ci/long validation")
+@Tag("alone")
 class RealProgramsIT {
   private static final Path OUT = Path.of("target", "validation");
   private static final int AT_ONCE = Integer.getInteger("cascade.atOnce", 6);

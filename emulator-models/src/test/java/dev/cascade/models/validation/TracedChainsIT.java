@@ -16,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.yaml.snakeyaml.Yaml;
@@ -28,6 +29,7 @@ import org.yaml.snakeyaml.Yaml;
     named = "cascade.traces",
     matches = ".+",
     disabledReason = "run by .ci/long capacity")
+@Tag("alone")
 class TracedChainsIT {
   private static final List<Integer> PERCENTS = List.of(40, 75);
   private static final int TRACED_SECONDS = 120;
