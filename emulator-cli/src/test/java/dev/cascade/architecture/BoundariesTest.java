@@ -20,6 +20,7 @@ class BoundariesTest {
   private static final Pattern TIER_OF_CI =
       Pattern.compile("^@(Slow|Tag\\(\"(incident|long)\"\\))$", Pattern.MULTILINE);
 
+  @Tag("incident")
   @Test
   void seesACircleBetweenAPackageAndOneBelowIt() {
     JavaClasses circle = new ClassFileImporter().importPackages("dev.cascade.trespass.circle");

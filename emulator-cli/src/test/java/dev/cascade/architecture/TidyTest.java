@@ -206,12 +206,13 @@ class TidyTest {
   }
 
   private static List<String> namesOfNothing(Tree tree, String document) {
+    List<Path> sources =
+        tree.javaFiles().stream().filter(file -> file.toString().contains("/src/main/")).toList();
     return namesOf(tree, document).stream()
         .filter(
             name -> {
               String[] parts = name.split("\\.");
-              return tree.javaFiles().stream()
-                  .filter(file -> file.toString().contains("/src/main/"))
+              return sources.stream()
                   .filter(file -> file.endsWith(parts[0] + ".java"))
                   .noneMatch(
                       file -> parts.length == 1 || Tree.text(file).contains(" " + parts[1] + "("));

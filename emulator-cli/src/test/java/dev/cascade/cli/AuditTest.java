@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command audit: its JSON, its files and its exit codes. */
+@Tag("incident")
 class AuditTest {
   private static final String SYSTEM =
       """
@@ -78,7 +79,6 @@ class AuditTest {
         .allMatch(line -> line.length() <= 80);
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @ValueSource(strings = {"missing", "invalid", "other"})
   void baselineThatCannotBeComparedIsInconclusive(String kind) {
@@ -100,7 +100,6 @@ class AuditTest {
     assertThat(said.out()).contains("The baseline cannot be compared");
   }
 
-  @Tag("incident")
   @Test
   void cacheServesTheNextAuditAndDropsWhatThatDoesNotUse() throws IOException {
     Path cache = folder.resolve("cache/runs");

@@ -186,6 +186,7 @@ class CommandsTest {
     assertThat(json.path("measurements").path("p50_seconds").isNumber()).isTrue();
   }
 
+  @Tag("incident")
   @Test
   void accountsOfMessagesBalanceInWhatIsPrinted() throws IOException {
     JsonNode messages =

@@ -3,6 +3,7 @@ package dev.cascade.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ class DelayedRecoveryTest {
           - {name: delete, at: 35s, action: delete-pods, target: cluster/web}
       """;
 
+  @Tag("incident")
   @Test
   void recoveryFollowsTheEndOfTheFaultThatMadeItWorse(@TempDir Path folder) {
     Cli cli = new Cli(folder);

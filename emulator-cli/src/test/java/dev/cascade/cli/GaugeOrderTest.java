@@ -9,6 +9,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.ThresholdVerdict;
 import dev.cascade.scenario.ScenarioReader;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +58,7 @@ class GaugeOrderTest {
     }
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = ';',

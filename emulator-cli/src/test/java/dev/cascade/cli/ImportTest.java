@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command import, from files to a scenario that runs. */
+@Tag("incident")
 class ImportTest {
   private static final String SECRET = "hunter2-zebra";
   private static final String MANIFESTS =
@@ -129,7 +130,6 @@ class ImportTest {
         .toList();
   }
 
-  @Tag("incident")
   @Test
   void manifestsGiveAHealthyScenarioWithoutSecretsAlsoIfServicesCallEachOther() throws IOException {
     Cli.Said said = importing(file("shop.yaml", MANIFESTS), "-o", "json");
@@ -151,7 +151,6 @@ class ImportTest {
     assertThat(Emulation.of(read(), List.of(), 7).run().verdict()).isEqualTo(Verdict.PASS);
   }
 
-  @Tag("incident")
   @Test
   void tracesMergeWithManifestsUnderOtherNamesAndAreCompared() {
     Cli.Said said = importing(file("shop.yaml", MANIFESTS), traces(300), "-o", "json");
@@ -431,7 +430,6 @@ class ImportTest {
     assertThatThrownBy(this::read).hasMessageContaining("must lie beside the scenario");
   }
 
-  @Tag("incident")
   @Test
   void sharedAliasGivesAHealthyScenario() {
     String project =

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,7 @@ class OneScreenTest {
         .endsWith("report.html ");
   }
 
+  @Tag("incident")
   @Test
   void pipeGetsMinorFactsOnlyIfVerbose() {
     String file = "../examples/cookbook/retries.yaml";

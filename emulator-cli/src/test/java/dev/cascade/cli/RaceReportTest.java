@@ -31,6 +31,7 @@ class RaceReportTest {
         .containsPattern("violated from[^<]*</title>\\s*<line[^>]*></line>\\s*<circle");
   }
 
+  @Tag("incident")
   @Test
   void drawsTheVersionThatACommitOverwrites() {
     Path run = run("lost-update", "4", "130s");

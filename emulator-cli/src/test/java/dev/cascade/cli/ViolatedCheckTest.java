@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class ViolatedCheckTest {
     return said.out();
   }
 
+  @Tag("incident")
   @Test
   void exploreDrawsTheShrunkRun() throws IOException {
     Files.createDirectories(folder.resolve("META-INF/services"));
@@ -108,6 +110,7 @@ class ViolatedCheckTest {
     assertThat(second.path("command")).isEqualTo(first.path("command"));
   }
 
+  @Tag("incident")
   @Test
   void savedRunIsExplainedDrawnAndShrunk() {
     violated(cli.keeping("run", cli.file("bank.yaml", PAUSED), "-q", "--no-report"));

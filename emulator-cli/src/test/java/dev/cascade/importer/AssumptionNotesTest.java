@@ -12,11 +12,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Assumed limits and producers have a note until facts state them (issue 67). */
+@Tag("incident")
 class AssumptionNotesTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
 

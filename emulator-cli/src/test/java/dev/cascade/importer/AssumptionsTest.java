@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the files leave open is a guess with alternatives, and not the safest case. */
+@Tag("incident")
 class AssumptionsTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
   private static final String WEB =
@@ -89,7 +90,6 @@ class AssumptionsTest {
     assertThat(plan.loads().get(0).perSecond()).isLessThan(0.3 / 0.1);
   }
 
-  @Tag("incident")
   @Test
   void hourlyJobRunsOnce() throws IOException {
     ScenarioFile file =
@@ -140,7 +140,6 @@ class AssumptionsTest {
     assertThat(file.text()).contains("poolMode: transaction");
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @CsvSource({"-Q mail -c 8, false", "-Q video, true"})
   void workerStandsInOnlyOnItsOwnQueue(String flags, boolean backsUp) throws IOException {
@@ -199,7 +198,6 @@ class AssumptionsTest {
     }
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @CsvSource({
     "apache/kafka, 9092, KAFKA_GROUP_ID",

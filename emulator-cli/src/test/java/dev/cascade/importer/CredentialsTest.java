@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** No credential reaches the scenario, the values, a note or an error (issue 46). Nothing runs. */
+@Tag("incident")
 class CredentialsTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
 

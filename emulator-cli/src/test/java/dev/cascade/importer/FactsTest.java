@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The owner's facts change what they name, and keep the rest (issue 67). */
+@Tag("incident")
 class FactsTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
   private static final String SHOP =
@@ -187,7 +188,6 @@ class FactsTest {
             "waitDurationInOpenState: 10s");
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -227,7 +227,6 @@ class FactsTest {
     assertThat(timeout.origin().place()).endsWith(place);
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -308,7 +307,6 @@ class FactsTest {
     assertThat(callees("web")).isEqualTo("orders");
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @ValueSource(strings = {"", "\uFEFF# none\r\n", "---\n", "services:\n", "services:\n  web:\n"})
   void emptyFileChangesNothing(String facts) throws IOException {
@@ -332,7 +330,6 @@ class FactsTest {
     assertThat(plan.merge().draft().notes).noneMatch(one -> one.kind() == Draft.Note.Kind.CHOICE);
   }
 
-  @Tag("incident")
   @Test
   void secondImportRenewsTheStarterAndNamesAMovedGuess() throws IOException {
     String web =
@@ -354,7 +351,6 @@ class FactsTest {
     assertThat(Starter.isUnedited("# mine\n" + starter)).isFalse();
   }
 
-  @Tag("incident")
   @Test
   void firstImportSaysWhatAnAmbiguousGuessSets() throws IOException {
     Path source =
@@ -562,7 +558,6 @@ class FactsTest {
     assertThat(loads()).hasSize(2).contains("web/a 7.0");
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void generatedFactsGiveAValidScenarioOrAnErrorWithALine(boolean isTraced) throws IOException {

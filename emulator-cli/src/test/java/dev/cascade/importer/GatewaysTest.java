@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each route of a gateway is a path of its own, and only entries get users (issue 48). */
+@Tag("incident")
 class GatewaysTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
   private static final String SERVERS =

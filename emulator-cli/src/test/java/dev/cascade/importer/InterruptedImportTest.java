@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An import that ends when its check run begins. */
+@Tag("incident")
 class InterruptedImportTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every measured request is placed once, or named as dropped. */
+@Tag("incident")
 class MetricAccountingTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
   private static final String SERVER = "http_server_requests_seconds";
@@ -128,7 +129,6 @@ class MetricAccountingTest {
         .collect(Collectors.joining("\n"));
   }
 
-  @Tag("incident")
   @Test
   void measuredIsPlacedPlusDropped() throws IOException {
     StackTable twoRows =

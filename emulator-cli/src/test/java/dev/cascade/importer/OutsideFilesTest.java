@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Import reads a file only within the repository, or a folder that the user named. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("incident")
 class OutsideFilesTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
   private static final String WEB =
@@ -68,7 +69,6 @@ class OutsideFilesTest {
         .isEqualTo(stays);
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

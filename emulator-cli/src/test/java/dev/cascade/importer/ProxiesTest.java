@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Loads enter through the published proxy, also if it has no spans (issue 47). */
+@Tag("incident")
 class ProxiesTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
   private static final String PROJECT =
@@ -202,7 +203,6 @@ class ProxiesTest {
     return deployment("web", "acme/web", "") + deployment("api", "acme/api", "");
   }
 
-  @Tag("incident")
   @Test
   void anIngressOfTheClassNginxBecomesItsController() throws IOException {
     String ingress =
@@ -248,7 +248,6 @@ class ProxiesTest {
     assertThat(file.warnings()).isEmpty();
   }
 
-  @Tag("incident")
   @Test
   void generatedConfigurationsGiveHealthyScenarios() throws IOException {
     Random random = new Random(47);

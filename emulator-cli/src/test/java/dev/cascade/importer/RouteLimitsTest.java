@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The breakers, bulkheads, timeouts and retries of Resilience4j and Envoy (issue 67). */
+@Tag("incident")
 class RouteLimitsTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
   private static final String SPRING =
@@ -198,7 +199,6 @@ class RouteLimitsTest {
             "outlier_detection of edge");
   }
 
-  @Tag("incident")
   @Test
   void anyValueGivesAValidScenario() throws IOException {
     Random random = new Random(67);

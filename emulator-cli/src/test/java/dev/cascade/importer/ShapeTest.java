@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Stores, workers, schedules and assumptions get the shape that the files mean (issue 48). */
+@Tag("incident")
 class ShapeTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
   private static final String EXPOSED =
@@ -201,7 +202,6 @@ class ShapeTest {
         .isEqualTo(role == Role.SERVER);
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @CsvSource({"redis, queue-backlog", "rabbitmq, queue-backlog", "apache/kafka, worker-backlog"})
   void frozenWorkerViolatesOnlyItsBacklog(String image, String property) throws IOException {

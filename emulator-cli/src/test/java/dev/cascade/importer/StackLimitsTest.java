@@ -33,6 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Import recognises stacks and reads their limits (issue 47). Nothing runs. */
+@Tag("incident")
 class StackLimitsTest {
   private static final ScenarioReader READER = new ScenarioReader(Models.catalog());
 
@@ -196,7 +197,6 @@ class StackLimitsTest {
     assertThat(result.file().warnings()).isEmpty();
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -218,7 +218,6 @@ class StackLimitsTest {
     assertThat(changed.settings()).contains(expected);
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -389,7 +388,6 @@ class StackLimitsTest {
     assertThat(imported(compose(keys)).notes()).contains(note);
   }
 
-  @Tag("incident")
   @Test
   void generatedValuesNeverMakeAnInvalidScenario() {
     List<String> pieces =

@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,7 @@ class WindowMeshTest {
         .hasMessage("b has ended.");
   }
 
+  @Tag("incident")
   @Test
   void acceptEndsIfTheMemberBreaksOff() {
     create(true);
@@ -121,6 +123,7 @@ class WindowMeshTest {
         .hasMessage("b has broken off its part of the run.");
   }
 
+  @Tag("incident")
   @Test
   void blockedSendEndsIfTheMemberBreaksOff() throws Exception {
     Mesh first = connect(true).get(0);
@@ -137,6 +140,7 @@ class WindowMeshTest {
         .hasMessage("b has broken off its part of the run.");
   }
 
+  @Tag("incident")
   @Test
   void memberThatBreaksOffIsNotAwaitedForever() throws Exception {
     Mesh first = connect(true).get(0);

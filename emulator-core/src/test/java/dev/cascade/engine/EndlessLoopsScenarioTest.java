@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -63,6 +64,7 @@ class EndlessLoopsScenarioTest {
     world(env -> {}).start().close();
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @EnumSource
   void loopFailsTheRunWithItsStack(Loop loop) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -229,6 +230,7 @@ class InboxScenarioTest {
   }
 
   /** Without jitter, arrivals, alarms and crashes often share an instant. */
+  @Tag("incident")
   @ParameterizedTest(name = "jitter {0} µs, {1} shards, {2} JVMs")
   @CsvSource({"0, 3, 1", "300, 3, 1", "0, 1, 2", "300, 2, 2"})
   void theHistoryIsTheSameHoweverHostsAreSpread(long jitterMicros, int shards, int jvms) {

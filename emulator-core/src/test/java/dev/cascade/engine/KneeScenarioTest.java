@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +29,7 @@ class KneeScenarioTest {
   /** Each of some ten changes of speed while a burst lasts may be rounded to a nanosecond. */
   private static final double ROUNDING_MILLIS = 1e-4;
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12})
   void theKneeOfANodeIsWhereDemandPassesItsCores(int wakeUp) {

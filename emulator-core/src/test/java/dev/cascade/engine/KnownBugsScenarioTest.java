@@ -33,6 +33,7 @@ class KnownBugsScenarioTest {
     return Programs.enumerable();
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("walked")
   void latenciesThatForgetAreAWalk(Program program) {

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -117,6 +118,7 @@ class OrderedSendScenarioTest {
         : LongStream.rangeClosed(1, Boolean.getBoolean("cascade.full") ? 100 : 6);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("seeds")
   void messagesArriveAtMostOnceAndInOrderOnAnyShardsAndSchedule(long seed) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class GeneratedHistoriesTest {
   private static final boolean FULL = Boolean.getBoolean("cascade.full");
 
+  @Tag("incident")
   @ParameterizedTest
   @EnumSource
   void verdictAndTimeAgreeWithBruteForce(Workload workload) {

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,6 +25,7 @@ class OperatorsByDefinitionTest {
   private static final String TRIGGER = "event('leader-lost')";
   private static final int CASES = Boolean.getBoolean("cascade.full") ? 20_000 : 1_000;
 
+  @Tag("incident")
   @ParameterizedTest
   @EnumSource
   void agreesWithTheDefinition(Mode mode) {

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class DrawnFaultsScenarioTest {
         .with(ScenarioPatch.EMPTY.set("duration", "3s").set("survives", faults));
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(strings = {"random", "pct:depth=3,steps=100"})
   void savedStepsRepeatTheHistory(String schedule) {
@@ -86,6 +88,7 @@ class DrawnFaultsScenarioTest {
     assertThat(all).map(DrawnFault::direction).containsOnly(Direction.values());
   }
 
+  @Tag("incident")
   @Test
   void pausesOfTheTestDoNotChangeTheDraw() {
     Emulation stepwise = under(ALL).withSeed(3).start();

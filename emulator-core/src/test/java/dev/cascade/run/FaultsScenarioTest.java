@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -273,6 +274,7 @@ class FaultsScenarioTest {
     assertThat(entry(JournalEntry.Kind.STEP, "slow").fields()).containsEntry("target", words);
   }
 
+  @Tag("incident")
   @Test
   void whoIsChosenFollowsFromTheSeedAlone() {
     List<List<String>> chosen = new ArrayList<>();

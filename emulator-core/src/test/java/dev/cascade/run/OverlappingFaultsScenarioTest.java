@@ -6,6 +6,7 @@ import static dev.cascade.run.Stage.pings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Crashes and pauses that overlap last until the last one ends (issue 31). */
 class OverlappingFaultsScenarioTest {
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({
     "pause, b, pause, b",

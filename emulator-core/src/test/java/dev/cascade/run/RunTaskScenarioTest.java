@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -153,6 +154,7 @@ class RunTaskScenarioTest {
     return read;
   }
 
+  @Tag("incident")
   @Test
   void aFilesVariantIsTheSame() throws IOException {
     RunResult base = assertSameElsewhere(Emulation.of(FILE, List.of(), 3));
@@ -165,6 +167,7 @@ class RunTaskScenarioTest {
     assertThat(longer.scenario().active()).containsExactly("longer");
   }
 
+  @Tag("incident")
   @Test
   void aScenarioWithoutItsFileIsTheSame() throws IOException {
     for (List<String> active :

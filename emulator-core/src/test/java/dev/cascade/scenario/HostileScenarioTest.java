@@ -106,6 +106,7 @@ class HostileScenarioTest {
             "more than 50 parts"));
   }
 
+  @Tag("incident")
   @ParameterizedTest(name = "{0}")
   @MethodSource("rows")
   void hostileFileIsRefused(String name, String text, String message) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -42,6 +43,7 @@ class YamlParserTest {
         Arguments.of("comment", "title: x # ", "x ", ""));
   }
 
+  @Tag("incident")
   @ParameterizedTest(name = "{0}")
   @MethodSource("longTexts")
   void refusesLongTextWithLinearWork(String name, String before, String repeated, String after) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.property.ClopperPearson;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,6 +24,7 @@ class PrioritiesTest {
     return Programs.enumerable();
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("programs")
   void rateIsThatOfTheEnumeration(Program program) {

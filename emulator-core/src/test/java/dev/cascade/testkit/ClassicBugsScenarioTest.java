@@ -14,6 +14,7 @@ import dev.cascade.testkit.protocols.Election.Votes;
 import dev.cascade.testkit.protocols.Lease;
 import dev.cascade.testkit.protocols.PrimaryBackup;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -47,6 +48,7 @@ class ClassicBugsScenarioTest {
         Arguments.of(Checks.LINEARIZABLE, register(true), register(false)));
   }
 
+  @Tag("incident")
   @ParameterizedTest(name = "[{index}] {0}")
   @MethodSource("bugs")
   void findsTheBugAndRaisesNoAlarmForItsFix(

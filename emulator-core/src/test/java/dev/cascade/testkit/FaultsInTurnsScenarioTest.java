@@ -22,6 +22,7 @@ import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.testkit.Peer.Note;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -74,6 +75,7 @@ class FaultsInTurnsScenarioTest {
     return found;
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -39,6 +39,7 @@ class AdviceScenarioTest {
     assertThat(Specs.warnings(SPEC.formatted("", "success('/buy', '2s') > 95%"))).isEmpty();
   }
 
+  @Slow
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

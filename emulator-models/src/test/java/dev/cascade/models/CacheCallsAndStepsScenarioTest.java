@@ -51,6 +51,7 @@ class CacheCallsAndStepsScenarioTest {
     assertThat(measured.get("slowest")).as("the setCpu and a round trip").isBetween(0.020, 0.025);
   }
 
+  @Slow
   @Test
   void cacheThatMayNotEvictFailsAWriteWithoutRoom() {
     assertThat(

@@ -8,6 +8,7 @@ import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -41,6 +42,7 @@ class JunitStructureTest {
     assertPasses(2, JunitSamples.Parallel.class);
   }
 
+  @Tag("incident")
   @Test
   void parallelAndNestedTestsTakeTurnsAtThePortOfBeforeAll() {
     assertPasses(3, JunitSamples.PortForAll.class);

@@ -72,6 +72,7 @@ class PodFaultsScenarioTest {
   /** Requests of each load in the window of 10 s. */
   private static final int REQUESTS = 200;
 
+  @Slow
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

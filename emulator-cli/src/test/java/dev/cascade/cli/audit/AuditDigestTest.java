@@ -12,9 +12,11 @@ import dev.cascade.study.audit.result.Remedy;
 import dev.cascade.study.audit.result.RemedyCopy;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Audits of any size on one screen. */
+@Tag("incident")
 class AuditDigestTest {
   private static final String DOUBT = "The model of db is too fast.";
 

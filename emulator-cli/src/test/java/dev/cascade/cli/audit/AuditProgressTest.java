@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("incident")
 class AuditProgressTest {
   /** The first run has 10 million events; the experiments have 240 million, the rest half that. */
   private static final Cost COST = new Cost(800, 1500, true, 10e6, 240e6, 120e6);

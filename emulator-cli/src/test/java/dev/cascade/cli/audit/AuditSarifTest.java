@@ -18,11 +18,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An audit as SARIF. Every log of these tests is checked against the OASIS schema. */
+@Tag("incident")
 class AuditSarifTest {
   private static Schema schema;
 

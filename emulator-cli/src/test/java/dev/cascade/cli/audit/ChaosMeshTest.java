@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The experiments of findings, and the rules of Chaos Mesh v2.8.3 that its CRDs do not hold. */
+@Tag("incident")
 class ChaosMeshTest {
   private static final String SYSTEM =
       """

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The on-call player sees only alerts and metrics; the rest is revealed at the end. */
@@ -62,6 +63,7 @@ class DrillTest {
     assertThat(session.map(paged)).contains("% fail", "by-fault");
   }
 
+  @Tag("incident")
   @Test
   void endTellsTheCauseAndComparesWithEachMitigation() throws InterruptedException {
     Live.rest(session);

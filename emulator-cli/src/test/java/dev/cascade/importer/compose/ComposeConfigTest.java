@@ -16,11 +16,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Generated projects load as docker compose config loads them. */
+@Tag("incident")
 class ComposeConfigTest {
   /** Compose's answers for the first seeds; -Dcascade.record=true writes them anew. */
   private static final Path RECORDED = Path.of("src/test/resources/compose-config.txt");

@@ -9,8 +9,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.importer.draft.Draft;
 import dev.cascade.importer.draft.Role;
 import dev.cascade.importer.manifest.Texts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("incident")
 public class ComposeTest {
   public static final String PROJECT =
       """

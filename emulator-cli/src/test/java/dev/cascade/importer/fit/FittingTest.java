@@ -25,9 +25,11 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The operations, calls and entries that traces of small, known programs give. */
+@Tag("incident")
 class FittingTest {
   private static Draft fit(int count, Function<Random, Sketch> request) {
     return Fitting.of(traces(count, request)).draft();

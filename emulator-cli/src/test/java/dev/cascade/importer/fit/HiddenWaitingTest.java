@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.function.ToLongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server without spans gets its own time, without its callers' waiting (issue 47). */
+@Tag("incident")
 class HiddenWaitingTest {
   private static final int CALLS = 3000;
   private static final int OWN_MICROS = 30_000;

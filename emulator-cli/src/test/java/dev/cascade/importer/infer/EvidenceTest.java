@@ -13,11 +13,13 @@ import dev.cascade.importer.draft.Draft;
 import dev.cascade.importer.draft.Evidence;
 import dev.cascade.importer.draft.Service;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The strongest evidence decides each role and call (issue 67). */
+@Tag("incident")
 class EvidenceTest {
   private static Draft compose(String web, String others, String... files) {
     String project =

@@ -13,11 +13,13 @@ import dev.cascade.importer.deployment.Manifests;
 import dev.cascade.importer.draft.Draft;
 import java.nio.charset.Charset;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("incident")
 public class ClusterTest {
   public static final String SHOP =
       """

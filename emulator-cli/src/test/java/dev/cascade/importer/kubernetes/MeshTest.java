@@ -10,10 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.importer.draft.Draft.Note.Kind;
 import dev.cascade.importer.draft.Keys;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("incident")
 class MeshTest {
   private static final String API =
       (deployment("api", "api", "") + service("api"))

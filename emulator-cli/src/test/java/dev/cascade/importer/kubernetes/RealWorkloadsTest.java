@@ -8,11 +8,13 @@ import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.manifest.Texts;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How experiments find the pods of imported workloads. */
+@Tag("incident")
 class RealWorkloadsTest {
   private static String template(String labels, String container) {
     return "template: {metadata: {labels: {%s}}, spec: {containers: [{name: main, image: acme/a, %s}]}}"

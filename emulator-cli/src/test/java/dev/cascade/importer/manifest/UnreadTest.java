@@ -13,10 +13,12 @@ import dev.cascade.importer.kubernetes.ClusterTest;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("incident")
 class UnreadTest {
   private static final String WEB = deployment("web", "web", "") + service("web");
 

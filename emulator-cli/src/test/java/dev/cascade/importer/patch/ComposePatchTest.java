@@ -6,12 +6,14 @@ import dev.cascade.study.audit.result.RemedyPatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Places and patches in a compose file, and in the files beside it. */
+@Tag("incident")
 class ComposePatchTest {
   @TempDir static Path top;
   private static Project project;

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Places and patches in plain Kubernetes manifests. */
+@Tag("incident")
 class ManifestPatchTest {
   private static final String PODS = "topology.cluster.deployments.";
   private static final String MANIFESTS =
@@ -136,7 +137,6 @@ class ManifestPatchTest {
     files = project.imported();
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '~',

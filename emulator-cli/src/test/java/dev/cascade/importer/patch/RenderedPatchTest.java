@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.cascade.study.audit.result.RemedyPatch;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Places and patches in the files that Helm and kustomize render. */
+@Tag("incident")
 class RenderedPatchTest {
   private static final String WEB = "topology.cluster.deployments.web.";
   private static final String SERVICE =

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The routes and limits in nginx's configuration (issue 47). */
+@Tag("incident")
 class NginxTest {
   private static final String PROJECT =
       """
@@ -230,7 +231,6 @@ class NginxTest {
     return tree;
   }
 
-  @Tag("incident")
   @Test
   void boundsFilesThatIncludeThemselvesAndEndlessRoutes() {
     String many = "location /a { proxy_pass http://web; } ".repeat(300);

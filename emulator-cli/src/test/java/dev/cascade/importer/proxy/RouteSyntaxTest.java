@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Caddyfiles, and the regular expressions of routes (issue 48). */
+@Tag("incident")
 class RouteSyntaxTest {
   private static List<Directive> parse(String text) {
     return CaddySyntax.parse(new ContainerFiles.Text("Caddyfile", "f", 1, text));

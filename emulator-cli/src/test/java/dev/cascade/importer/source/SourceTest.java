@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** In the tables, files are path=text, parted by a semicolon; a tilde ends a line. */
+@Tag("incident")
 class SourceTest {
   private static final String OTHERS =
       Stream.of("stock", "prices", "redis", "postgres")
@@ -82,7 +83,6 @@ class SourceTest {
     return new StackReader(StackTable.BUNDLED, draft.service("web"), draft.notes);
   }
 
-  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -248,7 +248,6 @@ class SourceTest {
             links.equals("-") ? List.of() : List.of("The source folders are: " + links + "."));
   }
 
-  @Tag("incident")
   @Test
   void generatedFilesNeitherFailNorShowAPassword() {
     List<String> pieces =

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Spans that get or test a connection are no queries (issue 47). */
+@Tag("incident")
 class BookkeepingTest {
   private static Spans store(Spans spans, int id, String name, String... more) {
     List<String> tags = new ArrayList<>(List.of("db.system", "mysql", "server.address", "db"));

@@ -7,11 +7,13 @@ import dev.cascade.importer.draft.Keys;
 import dev.cascade.importer.draft.Origin;
 import dev.cascade.importer.fit.Fitting;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Client spans without server spans: an export that ends early, and time-outs (issue 47). */
+@Tag("incident")
 class MissingSpansTest {
   private static Spans calling(Spans spans, int trace, long millis, String... tags) {
     long start = 100L * trace;

@@ -3,11 +3,13 @@ package dev.cascade.importer.trace;
 import static dev.cascade.importer.trace.Spans.trees;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Operations are short paths that carry no data. */
+@Tag("incident")
 class OperationsTest {
   @ParameterizedTest
   @CsvSource(

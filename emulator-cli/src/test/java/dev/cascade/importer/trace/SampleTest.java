@@ -10,9 +10,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A sample has whole traces, and tells how many there were. */
+@Tag("incident")
 class SampleTest {
   private static final int TRACES = 8_000;
   private static final int MAX_SPANS = 1_200;

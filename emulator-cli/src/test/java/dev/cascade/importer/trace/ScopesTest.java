@@ -7,9 +7,11 @@ import static org.assertj.core.api.Assertions.entry;
 import dev.cascade.importer.draft.Service;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Traces name the libraries, the runtime and the command of a service (issue 47). */
+@Tag("incident")
 class ScopesTest {
   private static Service web(String... tags) {
     return new Spans().add(1, 0, "web", "SERVER", "home", 0, 9, tags).read().draft().service("web");

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All formats give the same visits, and damaged files give a message. */
+@Tag("incident")
 class TraceFilesTest {
   private static final String JAEGER =
       json(
@@ -183,7 +184,6 @@ class TraceFilesTest {
     }
   }
 
-  @Tag("incident")
   @Test
   void readsOrRefusesDamagedFiles() {
     List<String> values =

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Spans become the visits that took place, however the tracer recorded them. */
+@Tag("incident")
 class VisitsTest {
   private static Spans web() {
     return web(new Spans());
@@ -360,7 +361,6 @@ class VisitsTest {
     assertThat(traces.requests().get(0).sampledShare()).isEqualTo(share);
   }
 
-  @Tag("incident")
   @Test
   void makesValidVisitsOfRandomSpans() {
     List<String> kinds = List.of("", "SERVER", "CLIENT", "PRODUCER", "CONSUMER", "INTERNAL");

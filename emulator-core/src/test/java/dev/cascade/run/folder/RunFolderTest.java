@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -183,6 +184,7 @@ class RunFolderTest {
   }
 
   /** A full disk may show at any file; /dev/full is always full. */
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(
       strings = {

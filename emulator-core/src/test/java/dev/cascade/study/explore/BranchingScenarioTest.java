@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BranchingScenarioTest {
   private static final Search LADDER = Ladder.search(7, FaultKind.crashes());
 
+  @Tag("incident")
   @Test
   void findsAChainThatIndependentRunsMiss() {
     Tally found =
@@ -53,6 +55,7 @@ class BranchingScenarioTest {
   }
 
   /** The bound is 32 independent runs, and nine runs for each of the 30 crash points. */
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(longs = {1, 1000, 2000})
   void findsACrashBeforeTheLastOfManyWrites(long seed) {
@@ -82,6 +85,7 @@ class BranchingScenarioTest {
         .contains(new Coverage.Line("crash points", "2 of 30 were tried"));
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(longs = {1, 1000, 2000})
   void eachTriedCrashPointHasItsFault(long seed) {
@@ -135,6 +139,7 @@ class BranchingScenarioTest {
     return LongStream.rangeClosed(1, Boolean.getBoolean("cascade.full") ? 300 : 20);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("seeds")
   void branchKeepsThePastAndTheLimitsAndRepeatsAsSteps(long seed) {

@@ -73,6 +73,7 @@ class PresetScenarioTest {
    * One host's share of the fault's requests is 100. Some requests are open when a fault begins or
    * ends, hence the tolerance: those of one second, and for HAProxy's retries of three.
    */
+  @Slow
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

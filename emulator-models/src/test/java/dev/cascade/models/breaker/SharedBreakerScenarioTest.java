@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.models.Scenarios;
 import dev.cascade.run.Emulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ class SharedBreakerScenarioTest {
     return run.advanceTo(ofSeconds(second + 1)).counter(failed) - before;
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -143,6 +143,7 @@ class BrokerSearchScenarioTest {
     return true;
   }
 
+  @Tag("incident")
   @Test
   void noAcknowledgedRecordIsLostUnderAllFaults() {
     search("all", allKinds("broker", "shop", "billing"))
@@ -154,6 +155,7 @@ class BrokerSearchScenarioTest {
    * The controller adds broker 3 to the in-sync replicas and elects it, but the old leader hears of
    * neither. It once gave up its request after 30 s, and acknowledged records without broker 3.
    */
+  @Tag("incident")
   @Test
   void aLeaderWaitsForAFollowerThatMayHaveJoined() {
     search("all")

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class PartitionLogTest {
     assertThat(read(log, 7, 2_000)).isEqualTo(new Wire.Records(0, 900, Stamps.of(900, 901)));
   }
 
+  @Tag("incident")
   @Test
   void theOldestGoWhenThereAreMoreThanAnyPartitionKeeps() {
     PartitionLog log = log(Duration.ofDays(1), Long.MAX_VALUE);

@@ -183,6 +183,7 @@ class CacheScenarioTest {
         shops);
   }
 
+  @Slow
   @Test
   void aHotItemThatExpiresSendsAllToItsOrigin() {
     try (TestWorld world = stampede(ttl(10), 1)) {
@@ -211,6 +212,7 @@ class CacheScenarioTest {
     }
   }
 
+  @Slow
   @Test
   void withALeaseOneOfAllProcessesGoes() {
     try (TestWorld world = stampede(ttl(10).coalescing(Coalescing.LEASE), 4)) {
@@ -222,6 +224,7 @@ class CacheScenarioTest {
     }
   }
 
+  @Slow
   @Test
   void aStaleItemIsGivenOutWhileOneFetchesItAnew() {
     try (TestWorld world = stampede(ttl(10).staleWhileRevalidate(Duration.ofSeconds(5)), 4)) {
@@ -236,6 +239,7 @@ class CacheScenarioTest {
     }
   }
 
+  @Slow
   @Test
   void aRestartLosesAllItems() {
     try (TestWorld world =
@@ -296,6 +300,7 @@ class CacheScenarioTest {
             1));
   }
 
+  @Slow
   @Test
   void aCacheReadsThroughToItsOrigin() {
     Origin origin =

@@ -70,6 +70,7 @@ class HitRateTest {
    * King (1971), exactly: the most recent different keys are i, j, k with the probability p(i) p(j)
    * / (1 - p(i)) p(k) / (1 - p(i) - p(j)).
    */
+  @Slow
   @Test
   void threeOfSixKeysAreFoundAsKingSays() {
     double[] p = zipf(6, 1);

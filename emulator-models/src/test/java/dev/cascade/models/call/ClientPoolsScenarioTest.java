@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.run.Emulation;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,7 @@ class ClientPoolsScenarioTest {
         .counter("http_client_calls_total{outcome=\"%s\"}".formatted(outcome));
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -149,6 +149,7 @@ class DetectionScenarioTest {
         row("log", host -> doing(() -> LoggerFactory.getLogger("code").error("A test logs."))));
   }
 
+  @Slow
   @ParameterizedTest(name = "{0}")
   @MethodSource("twins")
   void aCallThatStaysInsideIsNoAlarm(String name, Code code) {

@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Catalog content and update delays with three servers and a pool of agents. */
@@ -101,6 +102,7 @@ class CatalogScenarioTest {
     return ((ConsulReply.Session) reply).id();
   }
 
+  @Tag("incident")
   @Test
   void aDeadNodeTurnsCriticalAndIsPassingWhenItReturns() {
     try (TestWorld world = settled()) {

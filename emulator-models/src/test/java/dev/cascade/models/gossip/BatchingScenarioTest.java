@@ -14,6 +14,7 @@ import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Packets that wait for their agent's next round save events, and change nothing else. */
@@ -117,6 +118,7 @@ class BatchingScenarioTest {
     }
   }
 
+  @Tag("incident")
   @Test
   void theHistoryIsTheSameOnTwoShards() {
     try (Emulation one = churn("", "duration=15s");

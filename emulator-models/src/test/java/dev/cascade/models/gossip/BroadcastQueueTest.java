@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -93,6 +94,7 @@ class BroadcastQueueTest {
   /**
    * The second queue has more than one group of blocks, the third more tiers than a mask has bits.
    */
+  @Tag("incident")
   @ParameterizedTest(name = "{0} members, {1} news at the start, each sent {2} times")
   @CsvSource({"40, 0, 5, 3000", "20000, 5000, 2, 150", "15, 0, 70, 600"})
   void sendsTheLeastTransmittedFirstAndTheNewestAmongThem(

@@ -2,6 +2,7 @@ package dev.cascade.models.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +20,7 @@ class CapacityTest {
    * takes 197 bytes and a death 69. Without pings and acks, a pool of 41,000 could spread 5.25
    * joins or 15 deaths a second.
    */
+  @Tag("incident")
   @ParameterizedTest(name = "{0} members, {1}: {2} in a packet, each sent {5} times")
   @CsvSource({
     "41000, ALIVE, 7, 6, 6, 20",

@@ -15,6 +15,7 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -192,6 +193,7 @@ class FailureDetectorsScenarioTest {
         .flatMap(one -> Stream.of(Trouble.values()).map(trouble -> Arguments.of(one, trouble)));
   }
 
+  @Tag("incident")
   @ParameterizedTest(name = "{0}, {1}")
   @MethodSource("cases")
   void onlyAHostThatCannotWorkIsTakenForDead(Detector detector, Trouble trouble) {

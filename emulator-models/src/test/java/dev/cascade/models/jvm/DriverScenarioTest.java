@@ -26,6 +26,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -269,6 +270,7 @@ class DriverScenarioTest {
         .holdsIn(3);
   }
 
+  @Tag("incident")
   @Test
   void ownOperationFindsACounterThatAKillResets() {
     Counterexample found =
@@ -280,6 +282,7 @@ class DriverScenarioTest {
     assertThat(found.faults()).hasSize(1);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({
     "lambda, A value (a lambda) cannot be passed",
@@ -298,6 +301,7 @@ class DriverScenarioTest {
         .contains("A run of the search failed.", reason, "programs.log");
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({
     "asserts, assertions, two leaders",

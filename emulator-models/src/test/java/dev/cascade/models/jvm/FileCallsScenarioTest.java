@@ -86,6 +86,7 @@ class FileCallsScenarioTest {
     return outcomes;
   }
 
+  @Tag("incident")
   @Test
   void classPathIsReadOnly() throws IOException {
     List<String> outcomes = changeRealFile(program -> program.jars(List.of(folder)));
@@ -152,6 +153,7 @@ class FileCallsScenarioTest {
     return Probes.namesIn(FileProbes.class);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("probes")
   void eachProcessGivesTheResult(String probe) throws Exception {

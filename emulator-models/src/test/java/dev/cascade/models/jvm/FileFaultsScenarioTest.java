@@ -135,6 +135,7 @@ class FileFaultsScenarioTest {
     }
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @EnumSource
   void crashLosesOrTearsOnlyTheUnsyncedRecord(Way way) {

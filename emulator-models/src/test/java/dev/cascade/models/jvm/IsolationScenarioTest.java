@@ -49,6 +49,7 @@ class IsolationScenarioTest {
         System.getProperty("jdk.tls.client.protocols"));
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("probes")
   void emulated(String probe) throws Exception {

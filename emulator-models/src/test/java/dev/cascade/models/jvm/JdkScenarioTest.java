@@ -21,6 +21,7 @@ class JdkScenarioTest {
     return type.getMethod(probe).getAnnotation(Gives.class).value();
   }
 
+  @Tag("incident")
   @ParameterizedTest(name = "{0}")
   @MethodSource("probes")
   void emulated(String probe, Class<?> type) throws Exception {

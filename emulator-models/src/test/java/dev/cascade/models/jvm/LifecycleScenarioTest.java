@@ -195,6 +195,7 @@ class LifecycleScenarioTest {
             "app-1 === starts Programs$Main");
   }
 
+  @Tag("incident")
   @Test
   void upgradeOutlastsARebootAndIsDrawnByASearch() throws IOException {
     JvmProgram program =
@@ -254,6 +255,7 @@ class LifecycleScenarioTest {
         .contains("app-1 [7, jar, 2, true]");
   }
 
+  @Tag("incident")
   @Test
   void rebuiltFolderIsReadAnew() throws IOException {
     Path classes = folder.resolve("classes");

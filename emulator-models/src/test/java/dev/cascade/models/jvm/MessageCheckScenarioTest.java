@@ -8,6 +8,7 @@ import dev.cascade.testkit.EmulationAssertions;
 import dev.cascade.testkit.FaultSearchAssert;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +93,7 @@ class MessageCheckScenarioTest {
     judge(sends, reports);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -115,6 +117,7 @@ class MessageCheckScenarioTest {
             "paid 2 times", ": a1 confirmed", ": a1 paid", ": a1 paid", "It needs no fault");
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({
     ">a1 +a1, hangs, It has not ended",

@@ -127,6 +127,7 @@ class NetworkScenarioTest {
    * Lost bytes are sent again after 0.2, 0.4, 0.8, 1.6, 3.2 and 6.4 s, and timers are up to an
    * eighth late.
    */
+  @Tag("incident")
   @ParameterizedTest(name = "{0} with {1}")
   @CsvSource(
       delimiter = '|',
@@ -158,6 +159,7 @@ class NetworkScenarioTest {
     assertThat(String.join(";", results(with(scenario(2, program), faults)))).matches(expected);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3})
   void streamSurvivesLossAndDuplicatesOnAnyShards(long seed) throws Exception {

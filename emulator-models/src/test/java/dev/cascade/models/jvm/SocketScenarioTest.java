@@ -15,6 +15,7 @@ class SocketScenarioTest {
     return Probes.namesIn(SocketProbes.class);
   }
 
+  @Tag("incident")
   @ParameterizedTest(name = "{0}")
   @MethodSource("probes")
   void agreesWithReality(String probe) throws Exception {

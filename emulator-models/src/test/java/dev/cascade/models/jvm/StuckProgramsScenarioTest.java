@@ -171,6 +171,7 @@ class StuckProgramsScenarioTest {
     Probes.assertGives(Programs.class, "cycleWithTimeout", "false");
   }
 
+  @Tag("incident")
   @Test
   void refusesAWaitWithTwoRealMonitors() {
     assertThat(Probes.failureOf(Programs.class, "twoMonitorsOfTheJdk"))

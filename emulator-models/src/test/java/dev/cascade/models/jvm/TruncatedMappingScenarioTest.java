@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import java.util.zip.Deflater;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +124,7 @@ class TruncatedMappingScenarioTest {
             "beyond the end of its file (/a)", probe + "(TruncatedMappingScenarioTest.java:");
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(
       strings = {

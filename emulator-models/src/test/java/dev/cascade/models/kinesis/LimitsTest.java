@@ -7,6 +7,7 @@ import dev.cascade.models.records.LineKind;
 import dev.cascade.models.records.Records;
 import dev.cascade.models.records.TokenBucket;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -158,6 +159,7 @@ class LimitsTest {
   }
 
   /** Ten hours at the limit from 200 services of two kinds each, unread: chunks, not lines. */
+  @Tag("incident")
   @Test
   void aFloodCostsMemoryByTheSecondAndNotByTheLine() {
     ShardLog log = new ShardLog();

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -134,6 +135,7 @@ class MeshScenarioTest {
         .isCloseTo(5 * RATE, within(1.0));
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -181,6 +183,7 @@ class MeshScenarioTest {
     }
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
   void rolloutBehindAHungControlPlaneFailsUntilThatRestarts(long seed) throws IOException {

@@ -10,6 +10,7 @@ import dev.cascade.run.Emulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class PodCallScenarioTest {
     return file.append("      ]}}\n").toString();
   }
 
+  @Tag("incident")
   @Test
   void aShopOfElevenServicesServesOnKubernetesAsOnHosts() {
     List<Double> served = new ArrayList<>();

@@ -20,6 +20,7 @@ import dev.cascade.node.Rate;
 import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The requests that users send, and how they handle responses. */
@@ -87,6 +88,7 @@ class LoadScenarioTest {
     }
   }
 
+  @Tag("incident")
   @Test
   void arrivalsAreIndependentOrEven() {
     LoadConfig load = LoadConfig.atRate("server", "/", 10);

@@ -20,6 +20,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,6 +55,7 @@ class InsideNodeScenarioTest {
     return order.toString();
   }
 
+  @Tag("incident")
   @Test
   void seedsGiveEachOrderThatPekkoAllows() {
     // The rarest order has the chance 1/8, so 60 seeds miss one in under 0.2 % of builds.
@@ -129,6 +131,7 @@ class InsideNodeScenarioTest {
     assertThat(handled).containsExactly(0, 1, 2);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({"'', false", "pekko.cluster.use-dispatcher = pekko.actor.default-dispatcher, true"})
   void busyNodeMissesHeartbeatsIfTheyShareItsThreads(String settings, boolean isUnreachable) {

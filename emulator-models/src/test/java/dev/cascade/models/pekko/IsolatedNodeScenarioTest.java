@@ -94,6 +94,7 @@ class IsolatedNodeScenarioTest {
         .doesNotContain("hidden");
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({
     "assertsInActor, VIOLATION, overdrawn",
@@ -112,6 +113,7 @@ class IsolatedNodeScenarioTest {
     assertThat(CannotEmulateException.caused(failure)).isEqualTo(kind == RunFailure.Kind.MODEL);
   }
 
+  @Tag("incident")
   @Test
   void crashOfPekkosOwnActorIsReported() {
     RunResult run = checked(nodes("crashesPekko"));
@@ -123,6 +125,7 @@ class IsolatedNodeScenarioTest {
         .contains("Pekko's own actor TcpManager", "ActorKilledException");
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({"exits, exited with status 1", "endsItsSystem, ActorSystem has ended"})
   void nodeThatKeepsEndingHasNotRecovered(String idiom, String words) {

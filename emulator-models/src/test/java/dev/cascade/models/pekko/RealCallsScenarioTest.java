@@ -80,6 +80,7 @@ class RealCallsScenarioTest {
         .map(call -> Arguments.of(way, call, List.of(calls).contains(call)));
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("table")
   void callIsEmulatedOrRefused(Way way, Call call, boolean isEmulated) {

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -256,6 +257,7 @@ class QuorumStoreScenarioTest {
     }
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
   void slowEtcdDemotesAPrimaryUnlessItHasAFailsafe(long seed) throws IOException {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,6 +47,7 @@ class RaftSafetyScenarioTest {
     return LongStream.rangeClosed(1, 30);
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @MethodSource("seeds")
   void noTermHasTwoLeadersAndNothingConfirmedIsLost(long seed) {

@@ -11,6 +11,7 @@ import dev.cascade.node.WorkerPool;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The server's side of connections that stay open: their age, HTTP/2, and shutdown. */
@@ -108,6 +109,7 @@ class ConnectionAgeScenarioTest {
     }
   }
 
+  @Tag("incident")
   @Test
   void movesTheOnlyConnectionToOtherPodsWithoutAFailure() {
     assertThat(podsThatServed("keepAliveTimeout: 1h")).isEqualTo(1);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,6 +77,7 @@ class ServerLimitsScenarioTest {
   }
 
   /** A scanner asks 200/s and customers 10/s, through a balancer, against a limit of 50/s. */
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource({"client, 1, 1", "all, 0.1, 0.5", "address, 0.1, 0.5"})
   void sparesOtherClientsOnlyWithABucketForEach(String by, double least, double most) {

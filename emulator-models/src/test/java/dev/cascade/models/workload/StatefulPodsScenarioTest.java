@@ -16,6 +16,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.graph.SystemGraph;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -175,6 +176,7 @@ class StatefulPodsScenarioTest {
     }
   }
 
+  @Tag("incident")
   @Test
   void isTheSameRunOnSeveralShards() {
     Scenario shop = read("action: switchover, target: k8s/db", "duration=45s");

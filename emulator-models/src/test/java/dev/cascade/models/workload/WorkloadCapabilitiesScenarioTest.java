@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.cascade.models.Scenarios;
 import dev.cascade.run.Emulation;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -112,6 +113,7 @@ class WorkloadCapabilitiesScenarioTest {
     }
   }
 
+  @Tag("incident")
   @ParameterizedTest
   @EnumSource
   void sharesTheWorkWithANewReplicaOrSaysWhyNot(Program program) {

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Messages in a shipped scenario have sizes, so a low-bandwidth link delays them. */
@@ -39,6 +40,7 @@ class NarrowLinkScenarioTest {
     return Objects.requireNonNull(result.findings().measurements().get("wait_seconds"));
   }
 
+  @Tag("incident")
   @Test
   void slowsDownAnswersByTheirSize() throws IOException {
     String narrow = "  links: [{from: shop, to: visitors, bandwidth: 1MB/s}]\n";

@@ -11,6 +11,7 @@ import dev.cascade.scenario.ScenarioSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WrongScenarioTest {
   private static final Path SCENARIOS = Path.of("..", "config", "scenarios");
 
+  @Tag("incident")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

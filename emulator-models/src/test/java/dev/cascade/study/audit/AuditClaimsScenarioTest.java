@@ -20,9 +20,11 @@ import dev.cascade.study.audit.result.MessageLoss;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An audit claims only what its runs show, and states what a remedy loses. */
+@Tag("incident")
 class AuditClaimsScenarioTest {
   private static final String USERS =
       "load: [{name: users, executor: constant-arrival-rate, arrivals: constant, target: web, path: /, rate: 2/s, timeout: 2s}]";

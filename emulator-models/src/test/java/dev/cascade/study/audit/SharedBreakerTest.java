@@ -9,9 +9,11 @@ import dev.cascade.study.audit.finding.Guess;
 import dev.cascade.study.audit.finding.GuessTopic;
 import dev.cascade.study.audit.system.Outline;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An audit changes and varies what routes share without making it unequal (issue 67). */
+@Tag("incident")
 class SharedBreakerTest {
   private final AuditedSystem system =
       AuditedSystem.of(

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Finding and reading the file of accepted findings. */
+@Tag("incident")
 class AcceptedFileTest {
   private static final String TWO =
       """
@@ -79,7 +80,6 @@ class AcceptedFileTest {
         .hasMessageContainingAll("a.yaml:1:1", "- {id: ");
   }
 
-  @Tag("incident")
   @Test
   void damagedFileIsReadWholeOrRejectedWithALine() {
     Random random = new Random(50);

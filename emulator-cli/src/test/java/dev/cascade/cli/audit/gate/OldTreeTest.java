@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The baseline is the work tree with only the changed paths put back. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("incident")
 class OldTreeTest {
   @TempDir Path top = Path.of("");
 
@@ -91,7 +92,6 @@ class OldTreeTest {
         .hasMessageContaining("does not have");
   }
 
-  @Tag("incident")
   @Test
   void submoduleIsPutBackOrNamed() throws Exception {
     WorkTree base = folder("base").write("a", "1").commit();

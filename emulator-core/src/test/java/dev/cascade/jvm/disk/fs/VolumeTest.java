@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,6 +137,7 @@ class VolumeTest {
   }
 
   /** Each script begins with the safe file a=oo. */
+  @Tag("incident")
   @ParameterizedTest(name = "{0}")
   @CsvSource(
       delimiter = '|',

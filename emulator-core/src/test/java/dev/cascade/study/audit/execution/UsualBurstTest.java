@@ -8,9 +8,11 @@ import dev.cascade.study.audit.system.Flow;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A burst of the undisturbed run excuses only the harm that it can explain (issue 68). */
+@Tag("incident")
 class UsualBurstTest {
   private static final Counts USUAL = failingIn(20, 17);
 

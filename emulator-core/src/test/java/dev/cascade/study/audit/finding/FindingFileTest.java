@@ -6,12 +6,14 @@ import dev.cascade.run.result.LoadRequests.Latency;
 import dev.cascade.study.audit.execution.Observation.Counts;
 import dev.cascade.study.audit.system.Flow;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A finding's property judges slowness as the audit did, so that its scenario repeats (issue 68).
  */
+@Tag("incident")
 class FindingFileTest {
   /** Two buckets of 50 requests, with these numbers of slow ones. */
   private static Counts slow(int first, int second) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Checks the truth of generated systems without an audit. The system properties {@code
  * cascade.weak} and {@code cascade.pairs} choose the seeds.
  */
+@Tag("incident")
 class WeakSystemScenarioTest {
   static LongStream seeds() {
     return Sample.of("cascade.weak", "3");

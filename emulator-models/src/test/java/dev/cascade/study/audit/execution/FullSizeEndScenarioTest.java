@@ -14,6 +14,7 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** A run at full size skips the time in which a smaller system had no more harm (issue 68). */
+@Slow
 class FullSizeEndScenarioTest {
   private record Repeat(Effect effect, int runs) {}
 
@@ -53,7 +54,6 @@ class FullSizeEndScenarioTest {
     }
   }
 
-  @Slow
   @Test
   void shortRunWithoutControlGivesTheSameResult() {
     Repeat whole = drain(2, false);

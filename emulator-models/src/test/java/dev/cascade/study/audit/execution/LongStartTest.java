@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Slow
 class LongStartTest {
   @ParameterizedTest
   @CsvSource({
@@ -46,7 +47,6 @@ class LongStartTest {
     }
   }
 
-  @Slow
   @Test
   void startBeyondTheRunGetsAWarning() {
     try (Runner runner = Runner.onAllCores()) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A reused or continued run shows what a run of its own does. */
+@Slow
 class RunStoreScenarioTest {
   private static final String SPEC =
       """
@@ -110,7 +111,6 @@ class RunStoreScenarioTest {
         });
   }
 
-  @Slow
   @Test
   void runsAreReusedOnlyWhereNoChangedSettingHasActed() {
     ExperimentRunner experiments = experiments(Runner.inCallingThread());
@@ -202,7 +202,6 @@ class RunStoreScenarioTest {
     }
   }
 
-  @Slow
   @Test
   void logGivesEveryStageOfAContinuedRun(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("runs");

@@ -7,8 +7,10 @@ import dev.cascade.study.audit.experiment.AuditedSystem;
 import dev.cascade.study.audit.system.CallSite;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("incident")
 class CallPairTest {
   @Test
   void callOnABenchAsksNoNameServer() {

@@ -10,8 +10,10 @@ import dev.cascade.study.audit.system.Outline;
 import dev.cascade.study.audit.system.Part;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("incident")
 class SlicesTest {
   private static final String SHOP =
       """

@@ -7,11 +7,13 @@ import dev.cascade.run.Emulation;
 import dev.cascade.study.audit.Company;
 import dev.cascade.study.audit.experiment.AuditedSystem;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Thinned workers fall behind as fast as the true ones (issue 68). */
+@Tag("incident")
 class ThinnedQueueScenarioTest {
   private static final String SPEC =
       """

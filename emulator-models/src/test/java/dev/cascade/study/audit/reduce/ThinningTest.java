@@ -8,10 +8,12 @@ import dev.cascade.study.audit.Company;
 import dev.cascade.study.audit.experiment.AuditedSystem;
 import dev.cascade.study.audit.system.Part;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("incident")
 class ThinningTest {
   private static final String SHOP =
       """

@@ -11,10 +11,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An audit knows the calls that the models declare, those of jobs too (issue 68). */
+@Tag("incident")
 class OutlineTest {
   static List<Path> scenarios() throws IOException {
     List<Path> all = new ArrayList<>();
