@@ -35,7 +35,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.yaml.snakeyaml.error.Mark;
 
 /** A coordination store whose members are servers on hosts of their own. */
 public final class QuorumModel implements Model<QuorumConfig>, Roles, Reconfigurable<QuorumConfig> {
