@@ -40,7 +40,7 @@ final class ApiListing {
 
   /** The releases, oldest first. */
   static final List<String> RELEASES =
-      List.of("b488426", "86c48bbb", "24de5bf0", "ff933897", "5932608a");
+      List.of("b488426", "86c48bbb", "24de5bf0", "ff933897", "5932608a", "b29b13b37");
 
   private static final String ROOT = "dev.cascade.";
   private static final Pattern OWN_TYPE = Pattern.compile("dev\\.cascade\\.[\\w.$]+");

@@ -18,7 +18,8 @@ final class Released {
   static final String THIRD = "24de5bf0";
   static final String FOURTH = "ff933897";
   static final String FIFTH = "5932608a";
-  static final List<String> ALL = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH);
+  static final String SIXTH = "b29b13b37";
+  static final List<String> ALL = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH);
 
   private Released() {}
 
