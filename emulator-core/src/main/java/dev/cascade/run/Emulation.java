@@ -74,6 +74,10 @@ public final class Emulation implements AutoCloseable {
   /** The results of a run that has ended and released its engine. */
   private record Finished(RunResult result, Readings readings, List<String> stepsDone) {}
 
+  static {
+    JacksonVersions.onClassPath().warnIfUnfit();
+  }
+
   private Emulation(
       Scenario scenario,
       Supplier<ScenarioFile> file,

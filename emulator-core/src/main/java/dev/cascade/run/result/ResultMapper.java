@@ -8,12 +8,15 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.EnumNamingStrategies;
+import com.fasterxml.jackson.databind.EnumNamingStrategy;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -23,6 +26,7 @@ import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +52,7 @@ public final class ResultMapper {
                   .addSerializer(double.class, number(JsonNumbers::of))
                   .addDeserializer(Duration.class, new Seconds()))
           .addMixIn(Stretch.class, AsPair.class)
-          .enumNamingStrategy(EnumNamingStrategies.KEBAB_CASE)
+          .annotationIntrospector(new ConstantsAsWords())
           .withConfigOverride(List.class, list -> list.setSetterInfo(EMPTY))
           .withConfigOverride(Map.class, map -> map.setSetterInfo(EMPTY))
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -111,6 +115,20 @@ public final class ResultMapper {
         }
       }
     };
+  }
+
+  /** Writes {@code TIMED_OUT} as {@code timed-out}. Jackson's own way to do so needs 2.19. */
+  private static final class ConstantsAsWords extends JacksonAnnotationIntrospector
+      implements EnumNamingStrategy {
+    @Override
+    public Object findEnumNamingStrategy(MapperConfig<?> config, AnnotatedClass type) {
+      return this;
+    }
+
+    @Override
+    public String convertEnumToExternalName(String name) {
+      return name.toLowerCase(Locale.ROOT).replace('_', '-');
+    }
   }
 
   private static final class Seconds extends JsonDeserializer<Duration> {
