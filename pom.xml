@@ -6,8 +6,7 @@
 
   <groupId>dev.cascade</groupId>
   <artifactId>cascade</artifactId>
-  <!-- Users' projects name this version, so it stays. The release's number is cascade.version (ADR 27). -->
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.7.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Cascade</name>
   <description>Emulates distributed systems with actors, so that outages happen in it instead of being drawn.</description>
@@ -25,7 +24,6 @@
   </modules>
 
   <properties>
-    <cascade.version>0.6.0-SNAPSHOT</cascade.version>
     <maven.compiler.release>17</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -59,6 +57,8 @@
     <ssl-config.version>0.7.1</ssl-config.version>
     <!-- Must be the line that Pekko's own serializers were built with: 2.22 breaks them at start. -->
     <jackson.version>2.21.6</jackson.version>
+    <!-- The private copy of this format runs on the user's Jackson, so it is of the oldest line that the kit supports. -->
+    <jackson-cbor.version>2.16.2</jackson-cbor.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <!-- The one that Pekko asks for. -->
     <agrona.version>1.22.0</agrona.version>
@@ -191,6 +191,11 @@
         <scope>import</scope>
       </dependency>
 
+      <dependency>
+        <groupId>com.fasterxml.jackson.dataformat</groupId>
+        <artifactId>jackson-dataformat-cbor</artifactId>
+        <version>${jackson-cbor.version}</version>
+      </dependency>
       <!-- Pekko's streams need it; it asks for earlier versions of what Pekko brings. -->
       <dependency>
         <groupId>com.typesafe</groupId>
@@ -348,6 +353,11 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-source-plugin</artifactId>
+          <version>3.3.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.2.0</version>
         </plugin>
@@ -370,6 +380,24 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.2.0</version>
+          <executions>
+            <execution>
+              <id>install-kit</id>
+              <phase>install</phase>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <configuration>
+                <skip>${maven.install.skip}</skip>
+                <target>
+                  <ant dir="${project.basedir}/../packaging/kit" target="${project.artifactId}" inheritall="false">
+                    <property name="kit.version" value="${project.version}"/>
+                    <property name="kit.repository" value="${settings.localRepository}"/>
+                  </ant>
+                </target>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -605,6 +633,17 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-source-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -777,6 +816,7 @@
       <properties>
         <checks>-XDchecks=none</checks>
         <maven.test.skip>true</maven.test.skip>
+        <maven.source.skip>true</maven.source.skip>
         <enforcer.skip>true</enforcer.skip>
         <distribution.skip>true</distribution.skip>
         <spotless.apply.skip>true</spotless.apply.skip>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.cascade</groupId>
     <artifactId>cascade</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.7.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>emulator-cli</artifactId>
@@ -163,13 +163,13 @@
             </goals>
             <configuration>
               <target>
+                <delete dir="${project.build.directory}/lib" includes="emulator-*-*.jar" excludes="*-${project.version}.jar"/>
                 <touch file="${project.build.directory}/built"/>
               </target>
             </configuration>
           </execution>
           <execution>
-            <!-- The test kit, as a Maven repository. Maven replaces a snapshot that it has only by one with a timestamp;
-                 the plain names are for those who copy the folder into their local repository. -->
+            <!-- The test kit, as a Maven repository. -->
             <id>repository</id>
             <phase>package</phase>
             <goals>
@@ -178,39 +178,12 @@
             <configuration>
               <skip>${distribution.skip}</skip>
               <target>
-                <tstamp>
-                  <format property="kit.timestamp" pattern="yyyyMMdd.HHmmss" timezone="UTC" locale="en"/>
-                  <format property="kit.updated" pattern="yyyyMMddHHmmss" timezone="UTC" locale="en"/>
-                </tstamp>
-                <property name="kit" location="${project.build.directory}/repository/dev/cascade"/>
-                <macrodef name="add">
-                  <attribute name="artifact"/>
-                  <attribute name="type"/>
-                  <attribute name="file"/>
-                  <sequential>
-                    <copy file="@{file}" tofile="${kit}/@{artifact}/${project.version}/@{artifact}-${project.version}.@{type}"/>
-                    <copy file="@{file}" tofile="${kit}/@{artifact}/${project.version}/@{artifact}-0.1.0-${kit.timestamp}-1.@{type}"/>
-                    <echo file="${kit}/@{artifact}/${project.version}/maven-metadata.xml"><![CDATA[
-                      <metadata>
-                        <groupId>dev.cascade</groupId>
-                        <artifactId>@{artifact}</artifactId>
-                        <version>${project.version}</version>
-                        <versioning>
-                          <snapshot><timestamp>${kit.timestamp}</timestamp><buildNumber>1</buildNumber></snapshot>
-                          <lastUpdated>${kit.updated}</lastUpdated>
-                        </versioning>
-                      </metadata>
-                    ]]></echo>
-                  </sequential>
-                </macrodef>
-                <delete dir="${kit}"/>
+                <ant dir="${project.basedir}/../packaging/kit" target="zip" inheritall="false">
+                  <property name="kit.version" value="${project.version}"/>
+                  <property name="kit.repository" value="${project.build.directory}/repository"/>
+                </ant>
                 <!-- Scripts and tests expect one zip, and an earlier version's has another name. -->
                 <delete dir="${project.build.directory}" includes="cascade-*.zip"/>
-                <add artifact="cascade" type="pom" file="../pom.xml"/>
-                <add artifact="emulator-core" type="pom" file="../emulator-core/dependency-reduced-pom.xml"/>
-                <add artifact="emulator-core" type="jar" file="${project.build.directory}/lib/emulator-core-${project.version}.jar"/>
-                <add artifact="emulator-models" type="pom" file="../emulator-models/pom.xml"/>
-                <add artifact="emulator-models" type="jar" file="${project.build.directory}/lib/emulator-models-${project.version}.jar"/>
               </target>
             </configuration>
           </execution>
@@ -274,7 +247,7 @@
             </goals>
             <configuration>
               <skipAssembly>${distribution.skip}</skipAssembly>
-              <finalName>cascade-${cascade.version}</finalName>
+              <finalName>cascade-${project.version}</finalName>
               <appendAssemblyId>false</appendAssemblyId>
               <attach>false</attach>
               <descriptors>

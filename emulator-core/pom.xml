@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.cascade</groupId>
     <artifactId>cascade</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.7.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>emulator-core</artifactId>
@@ -151,7 +151,7 @@
                   <fileset dir="${project.basedir}/.." includes="pom.xml emulator-*/pom.xml emulator-*/src/main/**"/>
                 </checksum>
                 <!-- An unchanged file keeps its date, so that the jar is not packed again. -->
-                <concat destfile="${project.build.directory}/version.txt">${cascade.version}+${sources}</concat>
+                <concat destfile="${project.build.directory}/version.txt">${project.version}+${sources}</concat>
                 <copy todir="${project.build.outputDirectory}/dev/cascade/run" overwrite="true">
                   <fileset file="${project.build.directory}/version.txt">
                     <different targetdir="${project.build.outputDirectory}/dev/cascade/run"/>
@@ -166,8 +166,8 @@
   </build>
 
   <profiles>
-    <!-- The test kit shares a class path with the user's application, so the jar has private copies of three libraries: an older ASM cannot read the JDK,
-         CEL fails with a protobuf older than its own, and Spring's clients and servers offer CBOR once they find it.
+    <!-- The test kit shares a class path with the user's application, so the jar has private copies of the libraries
+         that neither its API nor Pekko needs (ADR 27).
          The launcher's quick build needs no copies, and saves their time. -->
     <profile>
       <id>shaded</id>
@@ -200,6 +200,13 @@
                       <include>org.ow2.asm:*</include>
                       <include>org.threeten:*</include>
                       <include>com.fasterxml.jackson.dataformat:jackson-dataformat-cbor</include>
+                      <include>com.fasterxml.jackson.datatype:*</include>
+                      <include>com.google.re2j:*</include>
+                      <include>io.netty:*</include>
+                      <include>org.apache.commons:commons-numbers-*</include>
+                      <include>org.apache.commons:commons-statistics-*</include>
+                      <include>org.hdrhistogram:*</include>
+                      <include>org.yaml:*</include>
                     </includes>
                   </artifactSet>
                   <relocations>
@@ -247,6 +254,34 @@
                       <pattern>com.fasterxml.jackson.dataformat.cbor.</pattern>
                       <shadedPattern>shaded.cascade.com.fasterxml.jackson.dataformat.cbor.</shadedPattern>
                     </relocation>
+                    <relocation>
+                      <pattern>com.fasterxml.jackson.datatype.</pattern>
+                      <shadedPattern>shaded.cascade.com.fasterxml.jackson.datatype.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>com.google.re2j.</pattern>
+                      <shadedPattern>shaded.cascade.com.google.re2j.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>io.netty.</pattern>
+                      <shadedPattern>shaded.cascade.io.netty.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.apache.commons.numbers.</pattern>
+                      <shadedPattern>shaded.cascade.org.apache.commons.numbers.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.apache.commons.statistics.</pattern>
+                      <shadedPattern>shaded.cascade.org.apache.commons.statistics.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.HdrHistogram.</pattern>
+                      <shadedPattern>shaded.cascade.org.HdrHistogram.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.yaml.</pattern>
+                      <shadedPattern>shaded.cascade.org.yaml.</shadedPattern>
+                    </relocation>
                   </relocations>
                   <filters>
                     <filter>
@@ -254,6 +289,11 @@
                       <excludes>
                         <exclude>**/module-info.class</exclude>
                         <exclude>**/*.proto</exclude>
+                        <exclude>META-INF/INDEX.LIST</exclude>
+                        <exclude>META-INF/io.netty.*</exclude>
+                        <exclude>META-INF/native-image/**</exclude>
+                        <exclude>META-INF/versions/**</exclude>
+                        <exclude>META-INF/services/reactor.*</exclude>
                         <exclude>META-INF/proguard/**</exclude>
                         <exclude>META-INF/services/com.fasterxml.*</exclude>
                         <exclude>META-INF/services/java.*</exclude>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.cascade</groupId>
     <artifactId>cascade</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.7.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>emulator-models</artifactId>
@@ -76,7 +76,12 @@
       <artifactId>resilience4j-ratelimiter</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- One real ensemble for the tests of JVM programs; Netty and SLF4J come with the core. -->
+    <!-- One real ensemble for the tests of JVM programs; SLF4J comes with the core. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
@@ -156,4 +161,14 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <!-- Installs the POM that users see. It has only the core as a dependency: see packaging/kit. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

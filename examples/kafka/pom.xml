@@ -23,7 +23,7 @@
       <artifactId>kafka_2.13</artifactId>
       <version>4.0.0</version>
     </dependency>
-    <!-- Kafka would bring 1.7; Cascade is built with 2. -->
+    <!-- Kafka would bring 1.7; the logger of the tests needs 2. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
@@ -33,7 +33,7 @@
     <dependency>
       <groupId>dev.cascade</groupId>
       <artifactId>emulator-models</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.7.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -41,7 +41,7 @@
       <artifactId>snappy-java</artifactId>
       <version>1.1.10.5</version>
     </dependency>
-    <!-- ZooKeeper would bring 1.7; Cascade is built with 2. -->
+    <!-- ZooKeeper would bring 1.7; the logger of the tests needs 2. -->
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
@@ -51,7 +51,7 @@
     <dependency>
       <groupId>dev.cascade</groupId>
       <artifactId>emulator-models</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.7.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -7,7 +7,7 @@
   <formats>
     <format>zip</format>
   </formats>
-  <baseDirectory>cascade-${cascade.version}</baseDirectory>
+  <baseDirectory>cascade-${project.version}</baseDirectory>
   <files>
     <file>
       <source>${project.basedir}/../cascade</source>
@@ -35,7 +35,7 @@
     <fileSet>
       <directory>${project.build.directory}/lib</directory>
       <outputDirectory>lib</outputDirectory>
-      <!-- The jar of emulator-core has its own copies of these. Guava stays, for models that were built with it. -->
+      <!-- The jar of emulator-core has its own copies of these. Guava, Netty and the others stay, for models that were built with them. -->
       <excludes>
         <exclude>%regex[(cel|common|compiler|protobuf|runtime|v1alpha1|protobuf-java|antlr4-runtime|threeten-extra)-[0-9.]+jar]</exclude>
       </excludes>

@@ -79,6 +79,7 @@ class ChangelogTest {
           "`import` no longer calls a run healthy",
           "the first `Emulation` parameter",
           "the kit no longer puts CEL",
+          "the kit no longer replaces",
           "the share of lost messages counts",
           "`import` takes an unknown image",
           "`import` takes an address that only",
@@ -183,7 +184,7 @@ class ChangelogTest {
     String changelog = Files.readString(Path.of("../CHANGELOG.md"));
     String newest = changelog.split("\n## ", -1)[1].split("\\s", 2)[0];
 
-    assertThat(Files.readString(Path.of("../pom.xml"))).contains("<cascade.version>" + newest);
+    assertThat(Files.readString(Path.of("../pom.xml"))).contains("\n  <version>" + newest);
   }
 
   private static List<Entry> entries(String page) {

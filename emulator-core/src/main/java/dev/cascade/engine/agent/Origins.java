@@ -16,7 +16,7 @@ public final class Origins {
           "shaded.cascade.",
           "org.agrona.",
           "org.objectweb.asm.",
-          "org.HdrHistogram.",
+          "org.HdrHistogram", // without a last dot, which would make shading rename it
           "dev.cel.",
           "net.bytebuddy.",
           "org.junit.",

@@ -1,0 +1,141 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Writes the test kit into a Maven repository, with the POMs that users' builds see (ADR 27).
+     Maven calls the target of each module after it has installed that, and the target zip for the distribution.
+     It sets kit.version and kit.repository. -->
+<project name="kit" basedir=".">
+  <property name="root" location="../.."/>
+  <property name="group" location="${kit.repository}/dev/cascade"/>
+  <!-- The Maven version of all releases up to 0.6. -->
+  <property name="former" value="0.1.0-SNAPSHOT"/>
+  <tstamp>
+    <format property="timestamp" pattern="yyyyMMdd.HHmmss" timezone="UTC" locale="en"/>
+    <format property="updated" pattern="yyyyMMddHHmmss" timezone="UTC" locale="en"/>
+  </tstamp>
+
+  <!-- Copies a template of this folder, and fills it in. -->
+  <macrodef name="write">
+    <attribute name="template"/>
+    <attribute name="artifact"/>
+    <attribute name="version" default="${kit.version}"/>
+    <attribute name="as" default="@{artifact}-@{version}.pom"/>
+    <element name="values" optional="true" implicit="true"/>
+    <sequential>
+      <copy file="@{template}" tofile="${group}/@{artifact}/@{version}/@{as}" overwrite="true" encoding="UTF-8">
+        <filterset>
+          <filter token="ARTIFACT" value="@{artifact}"/>
+          <filter token="VERSION" value="@{version}"/>
+          <filter token="CURRENT" value="${kit.version}"/>
+          <filter token="UPDATED" value="${updated}"/>
+          <values/>
+        </filterset>
+      </copy>
+    </sequential>
+  </macrodef>
+
+  <!-- Dates a snapshot, so that Maven prefers it to an older one. Maven ignores this file for a release. -->
+  <property name="metadata" value="maven-metadata-local.xml"/>
+  <property name="snapshot" value="&lt;localCopy>true&lt;/localCopy>"/>
+  <macrodef name="date">
+    <attribute name="artifact"/>
+    <attribute name="version" default="${kit.version}"/>
+    <sequential>
+      <write template="metadata.xml" artifact="@{artifact}" version="@{version}" as="${metadata}">
+        <filter token="SNAPSHOT" value="${snapshot}"/>
+      </write>
+    </sequential>
+  </macrodef>
+
+  <!-- A POM with one dependency. -->
+  <macrodef name="link">
+    <attribute name="from"/>
+    <attribute name="to"/>
+    <attribute name="packaging" default="pom"/>
+    <attribute name="type" default="pom"/>
+    <sequential>
+      <delete file="${group}/@{from}/${kit.version}/_remote.repositories"/>
+      <write template="link.xml" artifact="@{from}">
+        <filter token="PACKAGING" value="@{packaging}"/>
+        <filter token="NEXT" value="@{to}"/>
+        <filter token="TYPE" value="@{type}"/>
+      </write>
+      <date artifact="@{from}"/>
+    </sequential>
+  </macrodef>
+
+  <!-- Leads the former version to this one, and removes the jars of an earlier release from there. -->
+  <macrodef name="forward">
+    <attribute name="artifact"/>
+    <sequential>
+      <delete dir="${group}/@{artifact}/${former}"/>
+      <write template="former.xml" artifact="@{artifact}" version="${former}"/>
+      <write template="former.json" artifact="@{artifact}" version="${former}" as="@{artifact}-${former}.module"/>
+      <date artifact="@{artifact}" version="${former}"/>
+    </sequential>
+  </macrodef>
+
+  <target name="parent">
+    <date artifact="cascade"/>
+  </target>
+
+  <!-- Of two versions of a library Maven takes the nearer one, whatever its scope. So the core's libraries lie at the
+       end of a chain, eleven levels below it, where they lose against those of the user's project. -->
+  <target name="emulator-core">
+    <copy file="${group}/emulator-core/${kit.version}/emulator-core-${kit.version}.pom"
+          tofile="${group}/kit-libraries/${kit.version}/kit-libraries-${kit.version}.pom" overwrite="true" encoding="UTF-8">
+      <filterchain>
+        <replacestring from="&lt;artifactId>emulator-core&lt;/artifactId>"
+                       to="&lt;artifactId>kit-libraries&lt;/artifactId>&lt;packaging>pom&lt;/packaging>"/>
+      </filterchain>
+    </copy>
+    <delete file="${group}/kit-libraries/${kit.version}/_remote.repositories"/>
+    <date artifact="kit-libraries"/>
+    <link from="emulator-core" packaging="jar" to="kit-spacer-1"/>
+    <link from="kit-spacer-1" to="kit-spacer-2"/>
+    <link from="kit-spacer-2" to="kit-spacer-3"/>
+    <link from="kit-spacer-3" to="kit-spacer-4"/>
+    <link from="kit-spacer-4" to="kit-spacer-5"/>
+    <link from="kit-spacer-5" to="kit-spacer-6"/>
+    <link from="kit-spacer-6" to="kit-spacer-7"/>
+    <link from="kit-spacer-7" to="kit-spacer-8"/>
+    <link from="kit-spacer-8" to="kit-spacer-9"/>
+    <link from="kit-spacer-9" to="kit-libraries"/>
+    <forward artifact="emulator-core"/>
+  </target>
+
+  <!-- The models need no library that the core lacks. -->
+  <target name="emulator-models">
+    <link from="emulator-models" packaging="jar" to="emulator-core" type="jar"/>
+    <forward artifact="emulator-models"/>
+  </target>
+
+  <target name="emulator-cli">
+    <forward artifact="emulator-cli"/>
+  </target>
+
+  <target name="zip">
+    <delete dir="${group}"/>
+    <copy file="${root}/pom.xml" tofile="${group}/cascade/${kit.version}/cascade-${kit.version}.pom"/>
+    <copy file="${root}/emulator-core/dependency-reduced-pom.xml"
+          tofile="${group}/emulator-core/${kit.version}/emulator-core-${kit.version}.pom"/>
+    <copy todir="${group}">
+      <fileset dir="${root}" includes="emulator-*/target/emulator-*-${kit.version}.jar emulator-*/target/emulator-*-${kit.version}-sources.jar"/>
+      <regexpmapper from="(.*)/target/(.*)" to="\1/${kit.version}/\2" handledirsep="true"/>
+    </copy>
+    <antcall>
+      <target name="parent"/>
+      <target name="emulator-core"/>
+      <target name="emulator-models"/>
+      <param name="metadata" value="maven-metadata.xml"/>
+      <param name="snapshot" value="&lt;timestamp>${timestamp}&lt;/timestamp>&lt;buildNumber>1&lt;/buildNumber>"/>
+    </antcall>
+    <!-- Maven replaces a snapshot that it has only by one with a timestamp. The plain names are for those who copy the
+         folder into their local repository. -->
+    <copy todir="${group}">
+      <fileset dir="${group}"/>
+      <regexpmapper from="^(.*)-SNAPSHOT([^/]*)$$" to="\1-${timestamp}-1\2" handledirsep="true"/>
+    </copy>
+    <checksum algorithm="SHA-1" fileext=".sha1">
+      <fileset dir="${group}"/>
+    </checksum>
+  </target>
+</project>

@@ -1,0 +1,9 @@
+<metadata>
+  <groupId>dev.cascade</groupId>
+  <artifactId>@ARTIFACT@</artifactId>
+  <version>@VERSION@</version>
+  <versioning>
+    <snapshot>@SNAPSHOT@</snapshot>
+    <lastUpdated>@UPDATED@</lastUpdated>
+  </versioning>
+</metadata>
