@@ -7,6 +7,7 @@ import dev.cascade.property.Result;
 import dev.cascade.run.RunResult;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,8 +15,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The five incidents and the main remedy of each, run to their ends. */
 class IncidentsScenarioTest {
+  private static final String ROLLBACK = "version-rollback";
+
   static List<PinnedRun> incidents() {
-    return PinnedRun.in("incident");
+    return PinnedRun.in("incident").stream().filter(run -> !run.name().equals(ROLLBACK)).toList();
   }
 
   @Tag("incident")
@@ -23,6 +26,13 @@ class IncidentsScenarioTest {
   @MethodSource("incidents")
   void endsAsPinned(PinnedRun pinned) {
     pinned.check(pinned.run());
+  }
+
+  /** The slowest incident has its own method, which {@code .ci/run --changed} can leave out. */
+  @Tag("incident")
+  @Test
+  void versionRollbackEndsAsPinned() {
+    endsAsPinned(PinnedRun.baseOf(ROLLBACK));
   }
 
   static List<PinnedRun> remedies() {

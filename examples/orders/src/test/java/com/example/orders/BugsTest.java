@@ -1,5 +1,6 @@
 package com.example.orders;
 
+import static dev.cascade.models.jvm.JvmConfig.Classes.SHARED;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -19,25 +20,33 @@ class BugsTest {
   private static final String POWER_CUT =
       "{at: 23s, action: crash, target: orders-1, duration: 1s}";
 
-  private static FaultSearchAssert search(String cure) {
-    return OrdersTest.search(JvmProgram.of("orders", 2).main(OrdersApplication.class, cure));
+  private static JvmProgram service(String cure) {
+    return JvmProgram.of("orders", 2).main(OrdersApplication.class, cure);
   }
 
-  private static String failureOf(String cure, String... steps) {
-    var failure = assertThrows(AssertionError.class, () -> search(cure).holdsWith(1, steps));
+  private static FaultSearchAssert search(String cure) {
+    return OrdersTest.search(service(cure), broker -> broker);
+  }
+
+  private static String failureOf(FaultSearchAssert search, String... steps) {
+    var failure = assertThrows(AssertionError.class, () -> search.holdsWith(1, steps));
     System.out.println(failure.getMessage());
     return failure.getMessage();
   }
 
   @Test
   void replaysAnOrderThatIsNeverAnnounced() {
-    assertThat(failureOf(NO_OUTBOX, CUT, POWER_CUT))
+    assertThat(failureOf(search(NO_OUTBOX), CUT, POWER_CUT))
         .containsIgnoringWhitespaces("is stored, but not announced");
   }
 
   @Test
   void replaysAnOrderThatIsChargedTwice() {
-    assertThat(failureOf(NO_IDEMPOTENCE, CUT)).containsIgnoringWhitespaces("is charged 2 times");
+    // A replay loads each program's classes anew. Shared ones are quicker.
+    var shared =
+        OrdersTest.search(service(NO_IDEMPOTENCE).classes(SHARED), broker -> broker.classes(SHARED));
+
+    assertThat(failureOf(shared, CUT)).containsIgnoringWhitespaces("is charged 2 times");
   }
 
   @Test

@@ -13,10 +13,11 @@ import dev.cascade.models.jvm.SqlServer;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.testkit.FaultSearchAssert;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class OrdersTest {
-  static FaultSearchAssert search(JvmProgram service) {
+  static FaultSearchAssert search(JvmProgram service, UnaryOperator<JvmProgram> broker) {
     var kafka = Kafka.cluster(3);
     var db = SqlServer.named("db");
     var orders = service
@@ -26,7 +27,7 @@ class OrdersTest {
     var customer = JvmProgram.of("customer", 1).main(Customer.class);
     var audit = JvmProgram.of("audit", 1).main(Audit.class, db.postgresUrl(), kafka.address());
     var scenario = Scenario.named("orders").duration(ofSeconds(75))
-        .entry(kafka.entry()).entry(db.entry()).entry(orders.entry())
+        .entry(broker.apply(kafka.program()).entry()).entry(db.entry()).entry(orders.entry())
         .entry(customer.entry()).entry(audit.asLastCheck().entry());
     return assertThat(Emulation.of(scenario).withSeed(Long.getLong("seed", 1)))
         .under(kills("orders"))
@@ -39,6 +40,6 @@ class OrdersTest {
   void eachOrderIsChargedOnce() {
     var service = JvmProgram.of("orders", 2)
         .main(OrdersApplication.class, "--orders.outbox=true", "--orders.idempotent=true");
-    search(service).holdsIn(Integer.getInteger("runs", 3));
+    search(service, broker -> broker).holdsIn(Integer.getInteger("runs", 3));
   }
 }
