@@ -49,16 +49,22 @@
   <macrodef name="link">
     <attribute name="from"/>
     <attribute name="to"/>
-    <attribute name="packaging" default="pom"/>
-    <attribute name="type" default="pom"/>
     <sequential>
       <delete file="${group}/@{from}/${kit.version}/_remote.repositories"/>
       <write template="link.xml" artifact="@{from}">
-        <filter token="PACKAGING" value="@{packaging}"/>
         <filter token="NEXT" value="@{to}"/>
-        <filter token="TYPE" value="@{type}"/>
       </write>
       <date artifact="@{from}"/>
+    </sequential>
+  </macrodef>
+
+  <!-- A link to an empty jar. To depend on a mere POM would put that on Gradle's class path, where javac warns of it. -->
+  <macrodef name="space">
+    <attribute name="from"/>
+    <attribute name="to"/>
+    <sequential>
+      <link from="@{from}" to="@{to}"/>
+      <jar destfile="${group}/@{to}/${kit.version}/@{to}-${kit.version}.jar"/>
     </sequential>
   </macrodef>
 
@@ -84,27 +90,27 @@
           tofile="${group}/kit-libraries/${kit.version}/kit-libraries-${kit.version}.pom" overwrite="true" encoding="UTF-8">
       <filterchain>
         <replacestring from="&lt;artifactId>emulator-core&lt;/artifactId>"
-                       to="&lt;artifactId>kit-libraries&lt;/artifactId>&lt;packaging>pom&lt;/packaging>"/>
+                       to="&lt;artifactId>kit-libraries&lt;/artifactId>"/>
       </filterchain>
     </copy>
     <delete file="${group}/kit-libraries/${kit.version}/_remote.repositories"/>
     <date artifact="kit-libraries"/>
-    <link from="emulator-core" packaging="jar" to="kit-spacer-1"/>
-    <link from="kit-spacer-1" to="kit-spacer-2"/>
-    <link from="kit-spacer-2" to="kit-spacer-3"/>
-    <link from="kit-spacer-3" to="kit-spacer-4"/>
-    <link from="kit-spacer-4" to="kit-spacer-5"/>
-    <link from="kit-spacer-5" to="kit-spacer-6"/>
-    <link from="kit-spacer-6" to="kit-spacer-7"/>
-    <link from="kit-spacer-7" to="kit-spacer-8"/>
-    <link from="kit-spacer-8" to="kit-spacer-9"/>
-    <link from="kit-spacer-9" to="kit-libraries"/>
+    <space from="emulator-core" to="kit-spacer-a"/>
+    <space from="kit-spacer-a" to="kit-spacer-b"/>
+    <space from="kit-spacer-b" to="kit-spacer-c"/>
+    <space from="kit-spacer-c" to="kit-spacer-d"/>
+    <space from="kit-spacer-d" to="kit-spacer-e"/>
+    <space from="kit-spacer-e" to="kit-spacer-f"/>
+    <space from="kit-spacer-f" to="kit-spacer-g"/>
+    <space from="kit-spacer-g" to="kit-spacer-h"/>
+    <space from="kit-spacer-h" to="kit-spacer-i"/>
+    <space from="kit-spacer-i" to="kit-libraries"/>
     <forward artifact="emulator-core"/>
   </target>
 
   <!-- The models need no library that the core lacks. -->
   <target name="emulator-models">
-    <link from="emulator-models" packaging="jar" to="emulator-core" type="jar"/>
+    <link from="emulator-models" to="emulator-core"/>
     <forward artifact="emulator-models"/>
   </target>
 

@@ -4,7 +4,6 @@
   <groupId>dev.cascade</groupId>
   <artifactId>@ARTIFACT@</artifactId>
   <version>@VERSION@</version>
-  <packaging>@PACKAGING@</packaging>
   <description>Part of Cascade's test kit. Its libraries lie at the end of a chain, so that Maven prefers your versions.</description>
   <licenses>
     <license>
@@ -17,7 +16,6 @@
       <groupId>dev.cascade</groupId>
       <artifactId>@NEXT@</artifactId>
       <version>@VERSION@</version>
-      <type>@TYPE@</type>
     </dependency>
   </dependencies>
 </project>
