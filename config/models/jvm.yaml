@@ -29,7 +29,8 @@ setUp: []
 # System properties, as after -D. (a mapping by name, each a text)
 properties: {}
 
-# Environment variables. (a mapping by name, each a text)
+# Environment variables, beside HOME and PATH. JAVA_TOOL_OPTIONS may hold -D and --add-opens. (a
+# mapping by name, each a text)
 environment: {}
 
 # Texts of the files that a new host has, by their paths. (a mapping by name, each a text)
@@ -109,3 +110,7 @@ grace: 30s
 # How each start gets its own static fields. If absent, a run has fresh classes, and a search has
 # shared ones that it checks. (one of fresh, shared)
 # classes:
+
+# Entries of JVM programs whose hosts must all be ready before this program's first start. (a list,
+# each a text)
+dependsOn: []

@@ -112,7 +112,8 @@ allow: []
 #   System properties, as after -D. (a mapping by name, each a text)
 #   properties: {}
 
-#   Environment variables. (a mapping by name, each a text)
+#   Environment variables, beside HOME and PATH. JAVA_TOOL_OPTIONS may hold -D and --add-opens. (a
+#   mapping by name, each a text)
 #   environment: {}
 
 #   Texts of the files that a new host has, by their paths. (a mapping by name, each a text)
@@ -192,6 +193,10 @@ allow: []
 #   How each start gets its own static fields. If absent, a run has fresh classes, and a search has
 #   shared ones that it checks. (one of fresh, shared)
 #   classes:
+
+#   Entries of JVM programs whose hosts must all be ready before this program's first start. (a
+#   list, each a text)
+#   dependsOn: []
 
 # Whether each node is a JVM program, with its own static fields, sockets and files. If absent, it
 # is one wherever JVM programs run. (true or false)

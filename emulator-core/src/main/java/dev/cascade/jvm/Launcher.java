@@ -136,6 +136,7 @@ public final class Launcher {
     // The JDK reads these before main, so that a later change has no effect.
     Object unused = Statics.get("jdk/internal/util/StaticProperty", "JAVA_HOME");
     unused = Charset.defaultCharset();
+    ProcessHooks.setEnvironment(jvm.launch().environment());
     Statics.set(
         "java/util/Locale",
         "defaultLocale",

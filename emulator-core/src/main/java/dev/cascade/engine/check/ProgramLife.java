@@ -74,6 +74,11 @@ public final class ProgramLife {
     wasReady = true;
   }
 
+  /** Whether an earlier boot has planned its first start, which has not come yet. */
+  public boolean awaitsFirstStart() {
+    return isDown && startNanos < 0;
+  }
+
   public boolean wasReady() {
     return wasReady;
   }

@@ -3,6 +3,7 @@ package dev.cascade.jvm.jdk;
 import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
+import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.GuestJvm;
@@ -11,17 +12,23 @@ import dev.cascade.jvm.process.Statics;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A process's environment, streams, signals and exit. */
+@Confines("java/lang/ProcessEnvironment")
 @SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class ProcessHooks {
   private static final String RUNTIME = "java/lang/Runtime.";
   private static final String EXECUTED = "java/util/concurrent/ForkJoinTask$RunnableExecuteAction.";
   private static final String SYSTEM = "java/lang/System";
+  private static final String ENVIRONMENT = "java/lang/ProcessEnvironment";
+
+  /** Docker's default. */
+  private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 
   /** The heap that a program is told of, and sizes its caches by. Nothing enforces it. */
   private static final long HEAP_BYTES = 512L << 20;
@@ -113,14 +120,19 @@ public final class ProcessHooks {
     return HEAP_BYTES / 2;
   }
 
-  @Hook(at = INSTEAD, of = "java/lang/ProcessEnvironment.getenv()")
-  public static Map<String, String> environment() {
-    return Collections.unmodifiableMap(GuestJvm.current().launch().environment());
-  }
-
-  @Hook(at = INSTEAD, of = "java/lang/ProcessEnvironment.getenv(L")
-  public static @Nullable String variable(String name) {
-    return environment().get(name);
+  /** Fills the JDK's tables of variables, which getenv, ProcessBuilder and reflection all read. */
+  @SuppressWarnings("unchecked") // StringEnvironment is such a map
+  public static void setEnvironment(Map<String, String> given) {
+    Map<Object, Object> table = new LinkedHashMap<>();
+    Map<String, String> all =
+        (Map<String, String>)
+            Internals.call(
+                Internals.method(ENVIRONMENT + "$StringEnvironment", "<init>", Map.class), table);
+    all.put("HOME", "/root");
+    all.put("PATH", PATH);
+    all.putAll(given);
+    Statics.set(ENVIRONMENT, "theEnvironment", table);
+    Statics.set(ENVIRONMENT, "theUnmodifiableEnvironment", Collections.unmodifiableMap(all));
   }
 
   /** Its standard streams are neither a terminal nor a socket. */

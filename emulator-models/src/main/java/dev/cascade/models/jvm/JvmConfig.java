@@ -2,9 +2,11 @@ package dev.cascade.models.jvm;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.http.ProgramSettings;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
+import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
@@ -38,7 +40,9 @@ public record JvmConfig(
             "Main class and arguments of a program that prepares a new host. It runs to its end before the first start, and its files are synced.")
         List<String> setUp,
     @JsonPropertyDescription("System properties, as after -D.") Map<String, String> properties,
-    @JsonPropertyDescription("Environment variables.") Map<String, String> environment,
+    @JsonPropertyDescription(
+            "Environment variables, beside HOME and PATH. JAVA_TOOL_OPTIONS may hold -D and --add-opens.")
+        Map<String, String> environment,
     @JsonPropertyDescription("Texts of the files that a new host has, by their paths.")
         Map<String, String> files,
     @JsonPropertyDescription(
@@ -77,7 +81,8 @@ public record JvmConfig(
         Duration grace,
     @JsonPropertyDescription(
             "How each start gets its own static fields. If absent, a run has fresh classes, and a search has shared ones that it checks.")
-        @Nullable Classes classes)
+        @Nullable Classes classes,
+    @JsonUnwrapped JvmExtras extras)
     implements ProgramSettings {
   /** The ways to give each start its own static fields. */
   public enum Classes {
@@ -135,8 +140,60 @@ public record JvmConfig(
       throw new IllegalArgumentException(
           "Nothing waits for a last check. Maybe leave out its readyWhen and readyAfter?");
     }
+    if (lastCheck && !extras.dependsOn().isEmpty()) {
+      throw new IllegalArgumentException(
+          "A last check starts at a fixed time. Maybe leave out its dependsOn?");
+    }
     opens.forEach(JvmConfig::checkOpens);
     checkFiles(files.keySet());
+  }
+
+  /** Creates the settings of release 0.6. */
+  public JvmConfig(
+      String main,
+      List<String> arguments,
+      List<String> jars,
+      List<String> upgradeTo,
+      @Nullable String relativeTo,
+      List<String> setUp,
+      Map<String, String> properties,
+      Map<String, String> environment,
+      Map<String, String> files,
+      List<String> opens,
+      @Nullable Integer httpPort,
+      List<String> decoders,
+      int cores,
+      List<CostRule> costs,
+      @Nullable DiskSpace diskSpace,
+      Duration restartAfter,
+      @Nullable ReadyWhen readyWhen,
+      @Nullable Duration readyAfter,
+      boolean lastCheck,
+      Duration grace,
+      @Nullable Classes classes) {
+    this(
+        main,
+        arguments,
+        jars,
+        upgradeTo,
+        relativeTo,
+        setUp,
+        properties,
+        environment,
+        files,
+        opens,
+        httpPort,
+        decoders,
+        cores,
+        costs,
+        diskSpace,
+        restartAfter,
+        readyWhen,
+        readyAfter,
+        lastCheck,
+        grace,
+        classes,
+        Settings.defaults(JvmExtras.class));
   }
 
   /** Returns its sign of readiness; null if it has none. */
@@ -156,7 +213,7 @@ public record JvmConfig(
             .isPresent();
   }
 
-  private static void checkOpens(String opened) {
+  static void checkOpens(String opened) {
     if (!isPackageOfJdk(opened)) {
       throw new IllegalArgumentException(
           "The opens (%s) names no package of this JDK. Maybe a module and a package, as in java.base/java.nio?"

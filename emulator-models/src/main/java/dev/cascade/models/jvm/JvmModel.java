@@ -112,7 +112,8 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
     if (others != null) {
       HttpBridge.place(placement, config.httpPort(), others);
     }
-    List<Address> awaited = others == null ? List.of() : StartOrder.awaitedBy(config, others);
+    List<Address> awaited =
+        others == null ? List.of() : new Dependencies(placement.entry(), config, others).awaited();
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.cores()).diskSpace(config.diskSpace()),
@@ -126,6 +127,12 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
   @Override
   public void check(String entry, JvmConfig config, Surroundings others) {
     jars().check(config, (where, message) -> others.problem(entry, where, message));
+    new Dependencies(entry, config, others).check();
+    try {
+      var unused = new JavaOptions(config);
+    } catch (IllegalArgumentException wrong) {
+      others.problem(entry, "environment", String.valueOf(wrong.getMessage()));
+    }
     for (String decoder : config.decoders()) {
       try {
         var unused = Decoders.load(decoder, test);

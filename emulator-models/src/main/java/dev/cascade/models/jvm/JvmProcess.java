@@ -135,7 +135,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
       if (delay >= 0) { // a second start would report effects again
         timers.after(delay, this::start);
       }
-    } else if (isFirstBoot) {
+    } else if (isFirstBoot || (life.awaitsFirstStart() && !config.extras().dependsOn().isEmpty())) {
       awaitSign();
       startOrder.await(
           life,
@@ -162,7 +162,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
                       : "It does not listen on port %d.".formatted(sign.port()))
                   + (life.wasReady()
                       ? ""
-                      : " If it needs another program, give that a sign of readiness too.")));
+                      : " If it needs another program, name that in dependsOn.")));
     }
   }
 
@@ -238,13 +238,14 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
   }
 
   private void launch(String main, List<String> arguments, boolean isUpgraded) {
+    JavaOptions options = new JavaOptions(config);
     Launch launch =
         new Launch(
             main,
             arguments.stream().map(this::filled).toList(),
-            filled(config.properties()),
+            filled(options.properties()),
             filled(config.environment()),
-            config.opens(),
+            options.opens(),
             config.cores());
     ClassPath path = model.jars().open(config, isUpgraded);
     launcher =
@@ -255,7 +256,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
                 path,
                 config.classes() == JvmConfig.Classes.SHARED,
                 Driver.class,
-                config.opens(),
+                options.opens(),
                 JvmCosts.methodsOf(config),
                 phase == Phase.SETTING_UP ? null : adapter.classes()),
             this);

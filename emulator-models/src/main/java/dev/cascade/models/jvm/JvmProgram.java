@@ -205,6 +205,18 @@ public final class JvmProgram {
     return waitingFor(new JvmConfig.ReadyWhen(null, text, false));
   }
 
+  /**
+   * Holds its first start back until all hosts of these programs are ready. Restarts do not wait.
+   */
+  public JvmProgram dependsOn(JvmProgram... programs) {
+    return dependsOn(Stream.of(programs).map(program -> program.name).toArray(String[]::new));
+  }
+
+  /** The same for the names of entries. */
+  public JvmProgram dependsOn(String... entries) {
+    return with(copy().extras(new JvmExtras(plus(config.extras().dependsOn(), List.of(entries)))));
+  }
+
   JvmProgram waitingFor(JvmConfig.ReadyWhen sign) {
     return with(copy().readyWhen(sign));
   }

@@ -145,6 +145,8 @@ final class IsolatedNodes {
   private static Map<String, String> variablesOfCommand() {
     Map<String, String> all = new TreeMap<>(System.getenv());
     all.keySet().removeIf(name -> name.matches("TZ|CASCADE_.*|_|OLDPWD|SHLVL"));
+    // optionsOfCommand has their properties, and the rest is meant for the real JVM.
+    all.keySet().removeIf(name -> name.matches("(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS"));
     return all;
   }
 

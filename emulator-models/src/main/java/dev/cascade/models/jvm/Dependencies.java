@@ -1,0 +1,120 @@
+package dev.cascade.models.jvm;
+
+import dev.cascade.node.Address;
+import dev.cascade.node.Suggestion;
+import dev.cascade.node.Surroundings;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Finds the programs for which one entry waits: those that it names, and those of an earlier rank.
+ * A program moves up to the rank of any that depends on it, so ranks never close a cycle.
+ */
+final class Dependencies {
+  private enum Rank {
+    INFRASTRUCTURE,
+    SERVER,
+    CLIENT
+  }
+
+  private final String entry;
+  private final Surroundings others;
+  private final Map<String, JvmConfig> programs;
+
+  Dependencies(String entry, JvmConfig config, Surroundings others) {
+    this.entry = entry;
+    this.others = others;
+    this.programs = new TreeMap<>(others.configs(JvmConfig.class));
+    others
+        .configs(ProgramAdapter.Config.class)
+        .forEach(
+            (name, other) -> {
+              JvmConfig own = other.jvm();
+              if (own != null) {
+                programs.put(name, own);
+              }
+            });
+    programs.put(entry, config);
+  }
+
+  /** Reports each name for which the entry would wait forever. */
+  void check() {
+    for (String name : namedBy(entry)) {
+      JvmConfig other = programs.get(name);
+      List<String> back = path(name, entry, new TreeSet<>());
+      if (other == null && others.model(name).isPresent()) {
+        problem(
+            name,
+            "is no JVM program. Maybe leave it out? Pekko nodes count only with settings under jvm, such as readyWhen.");
+      } else if (other == null) {
+        problem(
+            name,
+            "is no entry of the scenario."
+                + Suggestion.maybe(
+                    name, programs.keySet().stream().filter(one -> !one.equals(entry)).toList()));
+      } else if (other.lastCheck()) {
+        problem(name, "is a last check, which starts only near the end. Maybe leave it out?");
+      } else if (!back.isEmpty()) {
+        problem(
+            name,
+            "closes a cycle: %s -> %s. Maybe let one of them retry instead?"
+                .formatted(entry, String.join(" -> ", back)));
+      }
+    }
+  }
+
+  private void problem(String name, String words) {
+    others.problem(entry, "dependsOn", "The dependsOn of %s (%s) %s".formatted(entry, name, words));
+  }
+
+  List<Address> awaited() {
+    List<Address> all = new ArrayList<>();
+    Rank own = rankOf(entry);
+    for (String name : programs.keySet()) {
+      if (namedBy(entry).contains(name) || rankOf(name).compareTo(own) < 0) {
+        for (int number = 1; number <= others.replicas(name); number++) {
+          all.add(Address.of(name + "-" + number, name));
+        }
+      }
+    }
+    return List.copyOf(all);
+  }
+
+  private Rank rankOf(String name) {
+    return programs.entrySet().stream()
+        .filter(one -> !path(one.getKey(), name, new TreeSet<>()).isEmpty())
+        .map(one -> rankBySign(one.getValue()))
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
+  }
+
+  private static Rank rankBySign(JvmConfig config) {
+    JvmConfig.ReadyWhen sign = config.sign();
+    return sign == null ? Rank.CLIENT : sign.infrastructure() ? Rank.INFRASTRUCTURE : Rank.SERVER;
+  }
+
+  private List<String> namedBy(String name) {
+    JvmConfig config = programs.get(name);
+    return config == null ? List.of() : config.extras().dependsOn();
+  }
+
+  /** Returns a chain of dependencies with both its ends; empty if there is none. */
+  private List<String> path(String source, String target, Set<String> visited) {
+    if (source.equals(target)) {
+      return List.of(target);
+    }
+    for (String next : namedBy(source)) {
+      List<String> rest = visited.add(next) ? path(next, target, visited) : List.of();
+      if (!rest.isEmpty()) {
+        return Stream.concat(Stream.of(source), rest.stream()).toList();
+      }
+    }
+    return List.of();
+  }
+}

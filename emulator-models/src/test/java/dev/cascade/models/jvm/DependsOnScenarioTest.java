@@ -1,0 +1,123 @@
+package dev.cascade.models.jvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunResult;
+import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.Settings;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+@OnLinux
+class DependsOnScenarioTest {
+  static final class App {
+    public static void main(String[] arguments) throws Exception {
+      Thread.sleep(3000);
+      System.out.println("up");
+    }
+  }
+
+  private static JvmProgram job(String name) {
+    return JvmProgram.of(name, 2).main(App.class);
+  }
+
+  private static JvmProgram server(String name) {
+    return job(name).waitingForLine("up");
+  }
+
+  private static Emulation emulation(JvmProgram... programs) {
+    var scenario = Scenario.named("order").duration(Duration.ofSeconds(30));
+    for (JvmProgram program : programs) {
+      scenario = scenario.entry(program.entry());
+    }
+    return Emulation.of(scenario);
+  }
+
+  private static void assertOrder(RunResult run, String earlier, String later) {
+    assertThat(run.end().failure()).isNull();
+    assertThat(
+            run.recording().log().stream()
+                .map(line -> line.split("s ", 2)[1].replaceFirst("-\\d", "")))
+        .containsSubsequence(
+            earlier + " up",
+            earlier + " up",
+            later + " === starts DependsOnScenarioTest$App",
+            later + " === starts DependsOnScenarioTest$App");
+  }
+
+  @Test
+  void serverWaitsForAllHostsOfAnother() {
+    JvmProgram index = server("index");
+    RunResult run =
+        emulation(
+                server("web").dependsOn("api"), server("api").dependsOn(index), index, job("user"))
+            .run();
+
+    assertOrder(run, "index", "api");
+    assertOrder(run, "api", "web");
+    assertOrder(run, "web", "user");
+  }
+
+  @Test
+  void jobsThatServersNeedDoNotWaitForServers() {
+    RunResult run =
+        emulation(
+                server("api").dependsOn("seed"),
+                server("web").dependsOn("assets"),
+                job("seed"),
+                job("assets"))
+            .run();
+
+    assertOrder(run, "seed", "api");
+    assertOrder(run, "assets", "web");
+  }
+
+  @Test
+  void crashBeforeTheFirstStartDoesNotEndTheWait() {
+    assertOrder(
+        emulation(server("api").dependsOn("index"), server("index"))
+            .with(
+                DrawnSteps.adding(
+                    List.of("{at: 500ms, action: crash, target: api, duration: 100ms}")))
+            .run(),
+        "index",
+        "api");
+  }
+
+  @Test
+  void dependencyThatNeverStartsIsBlamed() {
+    assertThat(
+            emulation(server("api").dependsOn("index"), job("index").waitingForPort(80))
+                .run()
+                .end()
+                .failure()
+                .actor())
+        .startsWith("index-");
+  }
+
+  @Test
+  void yamlHasTheSameSetting() {
+    assertThat(Settings.of(JvmConfig.class, "{main: A, dependsOn: [db]}"))
+        .isEqualTo(JvmProgram.of("a", 1).main("A").dependsOn("db").entry().config());
+  }
+
+  @Test
+  void endlessWaitsAreRefused() {
+    assertThatThrownBy(() -> emulation(job("a").dependsOn("indx"), job("index")))
+        .hasMessageContainingAll("(indx) is no entry", "Maybe \"index\"?");
+    assertThatThrownBy(() -> emulation(job("a").dependsOn("a"))).hasMessageContaining("a -> a");
+    assertThatThrownBy(
+            () ->
+                emulation(
+                    job("a").dependsOn("b"), job("b").dependsOn("c"), server("c").dependsOn("b")))
+        .hasMessageContaining("b -> c -> b");
+    assertThatThrownBy(() -> emulation(job("a").dependsOn("b"), job("b").asLastCheck()))
+        .hasMessageContaining("(b) is a last check");
+    assertThatThrownBy(() -> job("a").asLastCheck().dependsOn("b"))
+        .hasMessageContaining("fixed time");
+  }
+}
