@@ -39,7 +39,7 @@ public final class Launcher {
   /** The properties that describe the real JDK. */
   private static final Pattern OF_JDK =
       Pattern.compile(
-          "java\\.(home|class\\.version|(version|vendor|runtime|specification|vm\\.(name|vendor|version|specification)).*)|os\\.(name|arch)|\\w+\\.separator|sun\\.(arch|cpu|io\\.unicode|boot)\\..*");
+          "java\\.(home|class\\.version|(version|vendor|runtime|specification|vm\\.(name|vendor|version|specification)).*)|os\\.arch|\\w+\\.separator|sun\\.(arch|cpu|io\\.unicode|boot)\\..*");
 
   private final GuestJvm jvm;
   private final Loaders loaders;
@@ -106,6 +106,7 @@ public final class Launcher {
     all.setProperty("java.vm.info", "mixed mode");
     all.setProperty("java.io.tmpdir", "/tmp");
     all.setProperty("java.library.path", "/usr/lib");
+    all.setProperty("os.name", "Linux"); // also on macOS, as the emulated kernel is Linux
     all.setProperty("os.version", "6.12.0");
     all.setProperty("user.dir", "/");
     all.setProperty("user.home", "/root");

@@ -33,6 +33,7 @@ public final class GuestJvm {
   private @Nullable Throwable failure;
   private @Nullable Integer status;
   private long readNanos;
+  private long instantNanos;
   private boolean isDead;
   private boolean isKilled;
 
@@ -134,6 +135,16 @@ public final class GuestJvm {
 
   public void countClockReading(long nanos) {
     readNanos = Math.max(readNanos + nanos, nowNanos());
+  }
+
+  /** Counts a reading of the wall clock that shows more than milliseconds. */
+  public void countInstantReading(long nanos) {
+    instantNanos = Math.max(instantNanos + nanos, nowNanos());
+  }
+
+  /** The host's wall clock, which those readings move ahead of the engine. */
+  public long wallNanos() {
+    return env.nowNanos() + Math.max(0, instantNanos - nowNanos());
   }
 
   public long startNanos() {
