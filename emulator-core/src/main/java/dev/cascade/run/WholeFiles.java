@@ -28,6 +28,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Writes files that belong together: all of them whole, or none, and then the earlier ones stay.
@@ -300,24 +301,35 @@ public final class WholeFiles {
   }
 
   /**
-   * Points a symbolic link at a file beside it; does nothing where there are no such links.
+   * Points a symbolic link at a file beside it. Where no link can be made, it removes the earlier
+   * one, which would mislead.
    *
-   * @throws WriteException if it cannot be written; the earlier link stays
+   * @throws WriteException if the earlier link can be neither replaced nor removed
    */
   public static void link(Path link, Path sibling, String wayOut) {
+    Optional<Path> fresh = temporaryLink(sibling);
     try {
-      Path fresh =
-          temporaryBeside(link, path -> Files.createSymbolicLink(path, sibling.getFileName()));
-      try {
-        Files.move(fresh, link, StandardCopyOption.ATOMIC_MOVE);
-      } catch (IOException failed) {
-        remove(fresh);
-        throw failed;
+      if (fresh.isPresent()) {
+        Files.move(fresh.get(), link, StandardCopyOption.ATOMIC_MOVE);
+      } else {
+        Files.deleteIfExists(link);
       }
-    } catch (UnsupportedOperationException noLinks) {
-      // the file keeps its own name
     } catch (IOException failed) {
+      fresh.ifPresent(WholeFiles::remove);
       throw new WriteException("link", link, failed, wayOut);
+    }
+  }
+
+  private static Optional<Path> temporaryLink(Path target) {
+    // Windows wants a privilege for a link, and its rename does not replace a link to a folder.
+    if (!target.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(
+          temporaryBeside(target, path -> Files.createSymbolicLink(path, target.getFileName())));
+    } catch (UnsupportedOperationException | IOException noLinks) { // as on FAT
+      return Optional.empty();
     }
   }
 }

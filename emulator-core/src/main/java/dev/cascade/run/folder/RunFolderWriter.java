@@ -94,7 +94,7 @@ public final class RunFolderWriter {
       RunFolderWriter begun = new RunFolderWriter(scenario, start, partial, whole);
       try {
         files().add(partial.resolve("scenario.yaml"), scenario.merged()).write();
-        link(partial, "current");
+        RunLink.CURRENT.pointAt(partial);
       } catch (WriteException full) {
         begun.discard();
         throw full;
@@ -172,8 +172,8 @@ public final class RunFolderWriter {
       RuntimeException defect = defectOf(more);
       others.await();
       WholeFiles.renameFolder(partial, whole);
-      link(whole, "latest");
-      link(whole, "current");
+      RunLink.LATEST.pointAt(whole);
+      RunLink.CURRENT.pointAt(whole);
       if (defect != null) {
         throw defect;
       }
@@ -215,12 +215,12 @@ public final class RunFolderWriter {
         Files.delete(file);
       }
       Files.deleteIfExists(partial);
-      Path current = partial.resolveSibling("current");
+      Path current = RunLink.CURRENT.beside(partial);
       if (Files.isSymbolicLink(current) && !Files.exists(current)) {
         Files.delete(current);
-        Path latest = partial.resolveSibling("latest");
+        Path latest = RunLink.LATEST.beside(partial);
         if (Files.isSymbolicLink(latest)) {
-          link(latest.resolveSibling(Files.readSymbolicLink(latest)), "current");
+          RunLink.CURRENT.pointAt(latest.resolveSibling(Files.readSymbolicLink(latest)));
         }
       }
       Path parent = partial.resolve("..").normalize();
@@ -309,9 +309,5 @@ public final class RunFolderWriter {
         // name taken within the same second: try the next number
       }
     }
-  }
-
-  private static void link(Path folder, String name) {
-    WholeFiles.link(folder.resolveSibling(name), folder, WholeFiles.OTHER_OUT);
   }
 }

@@ -21,7 +21,8 @@ public final class RunFolders {
    */
   public static RunFolder find(Path runs, String name) {
     for (Path candidate : List.of(Path.of(name), runs.resolve(name))) {
-      for (Path folder : List.of(candidate, candidate.resolve("latest"))) {
+      for (Path path : List.of(candidate, RunLink.LATEST.in(candidate))) {
+        Path folder = RunLink.resolve(path);
         if (Files.isRegularFile(folder.resolve("run.json"))) {
           try {
             return RunFolder.at(folder.toRealPath());
@@ -51,7 +52,7 @@ public final class RunFolders {
     return found;
   }
 
-  private static List<Path> children(Path folder) {
+  static List<Path> children(Path folder) {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }

@@ -17,10 +17,12 @@ import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.graph.SystemGraph;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -241,6 +243,40 @@ class RunFolderTest {
 
     assertThat(before.resolveSibling("current").toRealPath()).isEqualTo(before);
     assertThat(before.resolveSibling("latest").toRealPath()).isEqualTo(before);
+  }
+
+  @Test
+  void newestRunIsFoundWithoutLinks() throws IOException {
+    RunResult result = Stage.run(FILE);
+    Path newest =
+        RunFolderWriter.begin(runs, result.scenario(), START.plusMillis(1))
+            .finish(result, AnswerSearch.of(result), "")
+            .path()
+            .toRealPath();
+    keep(result); // began earlier, but has the later name and the younger files
+    RunFolderWriter unfinished = RunFolderWriter.begin(runs, result.scenario());
+    Path partial = runs.resolve("stage/current").toRealPath();
+    Files.writeString(partial.resolve("run.json"), "{}");
+    Files.delete(runs.resolve("stage/latest"));
+    Files.delete(runs.resolve("stage/current"));
+
+    assertThat(List.of("stage", "stage/latest", runs + "/stage", runs + "/stage/latest"))
+        .map(name -> RunFolders.find(runs, name).path())
+        .containsOnly(newest);
+    assertThat(RunFolders.find(runs, "stage/current").path()).isEqualTo(partial);
+    unfinished.discard();
+    assertThat(RunFolders.find(runs, "stage/current").path()).isEqualTo(newest);
+  }
+
+  @Test
+  void fileSystemWithoutLinksKeepsNoOutdatedOne() throws IOException {
+    try (var zip = FileSystems.newFileSystem(runs.resolve("a.zip"), Map.of("create", "true"))) {
+      Path outdated = Files.createFile(zip.getPath("/latest"));
+
+      RunLink.LATEST.pointAt(Files.createDirectory(zip.getPath("/run")));
+
+      assertThat(outdated).doesNotExist();
+    }
   }
 
   /** Tools that copy folders, such as those for a build's artifacts, turn links into folders. */
