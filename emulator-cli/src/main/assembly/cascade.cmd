@@ -8,5 +8,5 @@ set "HOME_OF_CASCADE=%~dp0.."
 set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java.exe"
 chcp 65001 >nul
-"%JAVA%" -XX:+UseParallelGC -XX:+EnableDynamicAgentLoading -Dfile.encoding=UTF-8 "-Dcascade.home=%HOME_OF_CASCADE%" %CASCADE_JAVA_OPTS% -cp "%HOME_OF_CASCADE%\lib\emulator-cli.jar" dev.cascade.cli.CascadeMain %*
+"%JAVA%" -XX:+UseParallelGC -XX:+EnableDynamicAgentLoading -Dfile.encoding=UTF-8 "-Dcascade.home=%HOME_OF_CASCADE%" "-Dcascade.batchFile=%~0" %CASCADE_JAVA_OPTS% -cp "%HOME_OF_CASCADE%\lib\emulator-cli.jar" dev.cascade.cli.CascadeMain %*
 exit /b %ERRORLEVEL%

@@ -1,5 +1,6 @@
 package dev.cascade.run;
 
+import java.io.File;
 import java.util.regex.Pattern;
 
 /** Quotes arguments for a shell. */
@@ -10,8 +11,16 @@ public final class Shell {
 
   private Shell() {}
 
-  /** The word, in quotes if it needs them. */
+  /** The word, in quotes if it needs them: those of cmd on Windows, and else those of sh. */
   public static String quoted(String word) {
-    return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    if (PLAIN.matcher(word).matches()) {
+      return word;
+    }
+    return File.separatorChar == '\\' ? forCmd(word) : "'" + word.replace("'", "'\\''") + "'";
+  }
+
+  /** Doubles each quote, and the backslashes before a quote, as Microsoft's C runtime expects. */
+  static String forCmd(String word) {
+    return '"' + word.replaceAll("\\\\+(?=\"|\\z)", "$0$0").replace("\"", "\"\"") + '"';
   }
 }

@@ -14,6 +14,11 @@ public record CommandName(String word) {
 
   /** Returns the name that an installed launcher has passed, or else {@code ./cascade}. */
   public static CommandName ofProcess() {
+    String batchFile = System.getProperty("cascade.batchFile"); // which cannot quote its own name
+    if (batchFile != null) {
+      return new CommandName(
+          batchFile.matches("[\\w.:\\\\-]+") ? batchFile : '"' + batchFile + '"');
+    }
     return new CommandName(System.getProperty("cascade.command", IN_OWN_FOLDER));
   }
 
