@@ -1,4 +1,4 @@
-# Publishes a tag v<cascade.version of pom.xml> in this repository's own releases and container registry (docs/guide/install.md).
+# Publishes a tag v<version of pom.xml> in this repository's own releases and container registry (docs/guide/install.md).
 name: Release
 on:
   push:
@@ -38,6 +38,13 @@ jobs:
         run: |
           tar -xzf target/dist/*.tar.gz -C "$RUNNER_TEMP" --strip-components 1
           "$RUNNER_TEMP/bin/cascade" run three-services
+      - name: Test the starter of a JVM program
+        timeout-minutes: 15
+        working-directory: ${{ runner.temp }}
+        run: |
+          /bin/bash bin/cascade doctor # bash 3.2 on macOS
+          /bin/bash bin/cascade init tickets --program
+          mvn -B test -f tickets/pom.xml
       - uses: actions/upload-artifact@v4
         with: {name: '${{ matrix.runner }}', path: target/dist/*.tar.gz, if-no-files-found: error}
 

@@ -16,6 +16,7 @@ import dev.cascade.jvm.disk.FileChannelHooks;
 import dev.cascade.jvm.disk.FileGuards;
 import dev.cascade.jvm.disk.FileHooks;
 import dev.cascade.jvm.disk.FileStreamHooks;
+import dev.cascade.jvm.disk.MacHooks;
 import dev.cascade.jvm.disk.MappedAccessHooks;
 import dev.cascade.jvm.disk.MappingHooks;
 import dev.cascade.jvm.disk.PathHooks;
@@ -107,6 +108,7 @@ public final class Installation implements ClassFileTransformer {
           MappedAccessHooks.class,
           PathHooks.class,
           AttributeHooks.class,
+          MacHooks.class,
           // The rest of the JDK
           ClockHooks.class,
           ChanceHooks.class,
@@ -139,6 +141,10 @@ public final class Installation implements ClassFileTransformer {
    * @throws IllegalStateException if this JVM does not fit
    */
   public static void require() {
+    Optional<String> refusal = Platform.current().refusal();
+    if (refusal.isPresent()) {
+      throw new IllegalStateException(refusal.get());
+    }
     List<Class<?>> hooks = new ArrayList<>(HOOKS);
     if (IdentityHashes.Debugged.IS_NEEDED) {
       hooks.add(IdentityHashes.Debugged.class);
@@ -199,12 +205,13 @@ public final class Installation implements ClassFileTransformer {
         String.join(
             "\n",
             Wrapping.ofLines(
-                "JVM programs cannot run in this JVM (%s %s on %s): %s. Maybe a HotSpot JDK 17, 21 or 25 on Linux, with -XX:+EnableDynamicAgentLoading?"
+                "JVM programs cannot run in this JVM (%s %s on %s): %s. Maybe a HotSpot %s on Linux, with -XX:+EnableDynamicAgentLoading?"
                     .formatted(
                         System.getProperty("java.vm.name"),
                         Runtime.version(),
                         System.getProperty("os.name"),
-                        Objects.requireNonNullElse(cause.getMessage(), cause)))),
+                        Objects.requireNonNullElse(cause.getMessage(), cause),
+                        Platform.JDKS))),
         cause);
   }
 

@@ -9,6 +9,8 @@ import dev.cascade.cli.process.Home;
 import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Screen;
+import dev.cascade.jvm.Platform;
+import dev.cascade.models.jvm.JvmModel;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.text.Wrapping;
 import java.io.IOException;
@@ -65,7 +67,16 @@ public final class DoctorCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     List<Check> checks =
-        List.of(java(), memory(), cores(), collector(), start(), folder(), terminal(), scenarios());
+        List.of(
+            java(),
+            memory(),
+            cores(),
+            collector(),
+            start(),
+            folder(),
+            terminal(),
+            scenarios(),
+            programs());
     if (output.isText()) {
       print(checks);
     } else {
@@ -214,5 +225,28 @@ public final class DoctorCommand implements Callable<Integer> {
         "scenarios",
         String.join(", ", found),
         "No bundled scenarios were found. Maybe start it as ./cascade or bin/cascade.");
+  }
+
+  /** Models run everywhere, so a platform without JVM programs is not broken. */
+  private static Check programs() {
+    Platform platform = Platform.current();
+    String where = "Java %d on %s".formatted(platform.release(), platform.system());
+    if (platform.isTested()) {
+      return new Check("programs", State.WELL, where + " is supported", "");
+    }
+    try {
+      new JvmModel().prepare();
+      return new Check(
+          "programs",
+          State.COULD_BE_BETTER,
+          where + " is untested",
+          "The self-test passes. If a JVM program fails here, try it on Linux.");
+    } catch (IllegalStateException unfit) {
+      return new Check(
+          "programs",
+          State.COULD_BE_BETTER,
+          where + " runs only models",
+          String.valueOf(unfit.getMessage()).replace('\n', ' '));
+    }
   }
 }

@@ -5,6 +5,7 @@ import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.process.Home;
 import dev.cascade.cli.process.UsageException;
+import dev.cascade.jvm.Platform;
 import dev.cascade.run.Shell;
 import dev.cascade.run.Version;
 import dev.cascade.run.WholeFiles;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -198,9 +200,11 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private void tell(List<Path> files) {
+    Optional<String> refusal = program ? Platform.current().refusal() : Optional.empty();
     if (!output.isText()) {
       ObjectNode json = RunJson.MAPPER.createObjectNode();
       files.forEach(file -> json.withArray("files").add(file.toString()));
+      refusal.ifPresent(sentence -> json.put("warning", sentence));
       output.print(json);
       return;
     }
@@ -218,7 +222,10 @@ public final class InitCommand implements Callable<Integer> {
       next.add("mvn test -f " + Shell.quoted(files.get(1).toString()));
     }
     next.forEach(command -> out.println("  next     " + command));
-    if (program) {
+    if (refusal.isPresent()) {
+      out.println();
+      out.println("  " + refusal.get());
+    } else if (program) {
       programAdvice().lines().forEach(out::println);
     }
     out.flush();

@@ -9,6 +9,8 @@ import dev.cascade.cli.process.Home;
 import dev.cascade.cli.process.Models;
 import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.PrintableWriter;
+import dev.cascade.jvm.Platform;
+import dev.cascade.run.Design;
 import dev.cascade.run.DryRun;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.run.result.RunJson;
@@ -57,7 +59,12 @@ public final class ValidateCommand implements Callable<Integer> {
         DryRun.of(file.scenario());
         file.experiments().forEach(one -> DryRun.of(file.experiment(one.name()).scenario()));
         problems.addAll(file.warnings());
-        for (String warning : LoadWarnings.of(file.scenario())) {
+        List<String> warnings = new ArrayList<>(LoadWarnings.of(file.scenario()));
+        Platform.current()
+            .refusal()
+            .filter(any -> Design.runsPrograms(file.scenario()))
+            .ifPresent(warnings::add);
+        for (String warning : warnings) {
           problems.add(
               new ScenarioProblem(
                   ScenarioProblem.Severity.WARNING, Location.of(scenario), warning));

@@ -46,7 +46,9 @@ final class UnixCalls {
   }
 
   static int numberOf(Errno errno) {
-    return CONSTANTS.getOrDefault(errno.name(), errno.number);
+    // For a missing extended attribute, macOS has another error than ENODATA.
+    String name = errno == Errno.ENODATA ? "XATTR_NOT_FOUND" : errno.name();
+    return CONSTANTS.getOrDefault(name, errno.number);
   }
 
   /** Throws a UnixException; never returns. */

@@ -42,7 +42,17 @@ final class Mirror {
                 stale.set(block.intValue());
               }
             });
-    stale.stream().forEach(block -> region.set(block, file.cached.get(block)));
+    byte[] buffer = new byte[BLOCK_BYTES];
+    stale.stream().forEach(block -> refresh(block, buffer));
+  }
+
+  /** Without a page map each hole counts as stale, and to write its zeros would cost a page. */
+  private void refresh(int block, byte[] buffer) {
+    byte[] data = file.cached.get(block);
+    region.get(block, buffer);
+    if (!Arrays.equals(buffer, data)) {
+      region.set(block, data);
+    }
   }
 
   /** Copies the stores in a range of bytes to the page cache. */

@@ -22,6 +22,10 @@ final class Region {
   /** Bits 62 and 63 of an entry in the page map say "swapped" and "present"; see proc(5). */
   private static final int USED_SHIFT = 62;
 
+  /** Only Linux has it. Tests name a missing file, to act as macOS. */
+  private static final String PAGE_MAP =
+      System.getProperty("cascade.pageMap", "/proc/self/pagemap");
+
   final long address;
   final long bytes;
   private final long allocated;
@@ -53,7 +57,7 @@ final class Region {
     if (end - first < ASKED_MIN) {
       return touched;
     }
-    try (RandomAccessFile map = new RandomAccessFile("/proc/self/pagemap", "r")) {
+    try (RandomAccessFile map = new RandomAccessFile(PAGE_MAP, "r")) {
       if (entries(map, allocated / PAGE_BYTES, 1).get(0) >>> USED_SHIFT != 0) {
         long page = addressOf(first) / PAGE_BYTES;
         LongBuffer entries = entries(map, page, end - first);
