@@ -32,6 +32,7 @@ class JvmProgramIT {
         public static void main(String[] arguments) throws Exception {
           String next = "ring-" + (Integer.parseInt(arguments[0]) % 3 + 1);
           if (arguments.length > 1 && !new File("/lock").mkdir()) throw new IOException("stale lock");
+          if (Boolean.getBoolean("flaw")) new Thread(() -> Integer.parseInt("x")).start();
           ServerSocket server = new ServerSocket(7000);
           new Thread(() -> {
             while (true) {
@@ -135,6 +136,27 @@ class JvmProgramIT {
     assertThat(said.out())
         .contains("programs recover", "shared; 1 of", "stale lock", "programs.log")
         .containsPattern("faults: \\d+ \\S+ 1\\b");
+  }
+
+  @Test
+  void passCountsDeadThreadsAndNamesALog() throws IOException {
+    String file =
+        file(
+            text ->
+                text.replaceFirst(
+                    "( +)jars:", "$1environment: {JAVA_TOOL_OPTIONS: -Dflaw=true}\n$0").replace("thread-failed", "jvm-exited"));
+    Cli.Said search = cli.keeping("explore", file, "--runs", "2");
+    Cli.Said replay = cli.call("replay", latest().toString());
+    Cli.Said run =
+        cli.keeping("run", file, "--no-report", "--no-causes", "--no-why", "--jvms", "2");
+
+    // Three hosts start, and one starts again.
+    assertThat(search.out())
+        .as(search.err())
+        .contains("exception: 8, in 2 of 2 runs", "programs.log");
+    assertThat(run.out()).contains("exception: 4.", "programs.log");
+    assertThat(replay.code()).as(replay.err()).isZero();
+    assertThat(run.code()).isZero();
   }
 
   @Test

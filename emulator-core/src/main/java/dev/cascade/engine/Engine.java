@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.census.Census;
 import dev.cascade.engine.check.CostUse;
+import dev.cascade.engine.check.Mishap;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.host.CpuUse;
 import dev.cascade.engine.parallel.Prospect;
@@ -279,6 +280,19 @@ public final class Engine implements AutoCloseable {
         .flatMap(part -> part.programs().stream())
         .sorted(Comparator.comparing(ProgramLife.Outage::process))
         .toList();
+  }
+
+  /** The failures in whole programs that have not ended the run, in the order of time. */
+  public List<Mishap> mishaps() {
+    return team.all(new Order.FindMishaps()).stream()
+        .flatMap(part -> part.all().stream())
+        .sorted(Comparator.comparingLong(Mishap::timeNanos).thenComparing(Mishap::process))
+        .toList();
+  }
+
+  /** Fails the run because memory has run out between two events. */
+  public void outOfMemory(OutOfMemoryError full) {
+    shard().guard().escaped(full);
   }
 
   /** Returns a reason for which a real JVM has not emulated its programs in full. */

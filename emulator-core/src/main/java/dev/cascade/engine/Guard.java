@@ -259,6 +259,7 @@ public final class Guard {
 
   /** Fails the run because of an actor's exception that no supervisor handles. */
   void unplanned(@Nullable ProcessQueue process, Throwable cause) {
+    releaseMemoryFor(cause);
     failedWith(
         cause,
         RunFailure.Kind.MODEL,
@@ -280,6 +281,7 @@ public final class Guard {
 
   /** Reports an exception that reached the shard's loop, from the current actor or the engine. */
   void escaped(Throwable cause) {
+    releaseMemoryFor(cause);
     ProcessQueue process = shard.current();
     boolean ours = process == null || process.host() == null;
     failedWith(cause, ours ? RunFailure.Kind.INTERNAL : RunFailure.Kind.MODEL, shard.currentName());
@@ -339,6 +341,15 @@ public final class Guard {
           actor,
           Objects.requireNonNullElse(assertion.getMessage(), "An assertion failed.").strip(),
           assertion);
+    } else if (cause instanceof OutOfMemoryError full && !shard.inspection().programs().isEmpty()) {
+      ProcessQueue process = shard.current();
+      HostRuntime host = process == null ? null : process.host();
+      fail(
+          RunFailure.Kind.MEMORY,
+          actor,
+          FullMemory.describe(
+              full, host == null ? null : host.name(), shard.inspection().programs()),
+          FullMemory.detached(full));
     } else if (cause instanceof OutOfMemoryError full) {
       fail(RunFailure.Kind.MEMORY, actor, RunFailure.fullMemory(full), cause);
     } else {
@@ -347,6 +358,12 @@ public final class Guard {
           actor,
           String.valueOf(cause instanceof CannotEmulateException ? cause.getMessage() : cause),
           cause);
+    }
+  }
+
+  private static void releaseMemoryFor(Throwable cause) {
+    if (cause instanceof OutOfMemoryError) {
+      FullMemory.release();
     }
   }
 

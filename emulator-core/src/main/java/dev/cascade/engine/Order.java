@@ -2,6 +2,7 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.census.Census;
 import dev.cascade.engine.check.CostUse;
+import dev.cascade.engine.check.Mishap;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.parallel.ThreadTime;
 import dev.cascade.network.HostSet;
@@ -161,6 +162,26 @@ public sealed interface Order<A extends Record> {
     @Override
     public Class<Teamwork.Member> answer() {
       return Teamwork.Member.class;
+    }
+  }
+
+  /** Failures in whole programs. */
+  record Mishaps(List<Mishap> all) {}
+
+  /** Asks for the failures in programs that have not ended the run. */
+  record FindMishaps() implements Order<Mishaps> {
+    @Override
+    public Mishaps perform(ShardGroup group) {
+      return new Mishaps(
+          group.shards().stream()
+              .flatMap(shard -> shard.inspection().programs().values().stream())
+              .flatMap(life -> life.mishaps().stream())
+              .toList());
+    }
+
+    @Override
+    public Class<Mishaps> answer() {
+      return Mishaps.class;
     }
   }
 

@@ -31,6 +31,7 @@ import dev.cascade.jvm.jdk.ClockHooks;
 import dev.cascade.jvm.jdk.CollectorHooks;
 import dev.cascade.jvm.jdk.CostHooks;
 import dev.cascade.jvm.jdk.DescriptorHooks;
+import dev.cascade.jvm.jdk.FutureHooks;
 import dev.cascade.jvm.jdk.IndirectCallHooks;
 import dev.cascade.jvm.jdk.ManagementHooks;
 import dev.cascade.jvm.jdk.MemoryBeanHooks;
@@ -121,6 +122,7 @@ public final class Installation implements ClassFileTransformer {
           StaticStateHooks.class,
           IndirectCallHooks.class,
           PropertyHooks.class,
+          FutureHooks.class,
           RefusalHooks.class);
 
   /** The classes of the JDK that are rewritten, or need not be. */

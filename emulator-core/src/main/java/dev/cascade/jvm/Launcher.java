@@ -6,6 +6,7 @@ import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkStatics;
 import dev.cascade.jvm.jdk.CollectorHooks;
 import dev.cascade.jvm.jdk.ManagementHooks;
+import dev.cascade.jvm.jdk.MissingLibraries;
 import dev.cascade.jvm.jdk.ProcessHooks;
 import dev.cascade.jvm.jdk.PropertyHooks;
 import dev.cascade.jvm.jdk.StaticStateHooks;
@@ -61,6 +62,7 @@ public final class Launcher {
     jvm.add(new ProcessFiles(jvm, loaders.path().filesOf(launch.mainClass())));
     jvm.add(new ThreadHooks());
     jvm.add(new ProcessHooks());
+    jvm.add(new MissingLibraries());
     jvm.add(new ThreadBeanHooks());
     jvm.add(new StaticStateHooks());
     jvm.add(new ManagementHooks(env.nowNanos()));

@@ -60,6 +60,7 @@ final class Checking {
   private final List<Outage> outages;
   private final List<CostUse.OfHost> costUses;
   private final List<Usage> costs;
+  private final ProgramMishaps mishaps;
 
   Checking(Scenario scenario, Engine engine, long quietFromNanos, long endNanos) {
     Timing timing = scenario.timing();
@@ -78,6 +79,7 @@ final class Checking {
             endNanos);
     this.costUses = Design.runsPrograms(scenario) ? engine.costUses() : List.of();
     this.costs = CostUse.usagesOf(costUses);
+    this.mishaps = new ProgramMishaps(Design.runsPrograms(scenario) ? engine.mishaps() : List.of());
     this.outages =
         Design.runsPrograms(scenario) ? engine.outages(liveness.quietFromNanos()) : List.of();
   }
@@ -97,6 +99,11 @@ final class Checking {
                 refusal(
                     outage.process().toString(), "The program never starts. " + outage.reason()))
         .orElse(null);
+  }
+
+  /** Returns the failure for an error that is still in a program's future, or null. */
+  @Nullable RunFailure swallowedError() {
+    return mishaps.failure();
   }
 
   /** Returns the failure of a run in which a cost matched nothing. That is no find either. */
@@ -166,7 +173,11 @@ final class Checking {
             count(history, Status.UNKNOWN)),
         isWhole && failure == null ? unused(series) : List.of(),
         new Checks.Contents(operations.resultsHash(), bytesHash, invariants.statesHash()),
-        Stream.of(scenario.faults() == null ? List.<Usage>of() : usages.all(), costs, unisolated())
+        Stream.of(
+                scenario.faults() == null ? List.<Usage>of() : usages.all(),
+                costs,
+                unisolated(),
+                mishaps.counts())
             .flatMap(List::stream)
             .toList(),
         inspection.patterns().sightings());
@@ -211,6 +222,7 @@ final class Checking {
                 ? Stream.<String>empty()
                 : inspection.unisolatedNodes().differences().stream(),
             uncheckedOutages(),
+            mishaps.counts().stream().map(ProgramMishaps::warning),
             Stream.concat(costProblems(), CostUse.warningsOf(costUses)).distinct(),
             uses.keySet().stream())
         .flatMap(warnings -> warnings)

@@ -1,6 +1,7 @@
 package dev.cascade.run;
 
 import dev.cascade.engine.Engine;
+import dev.cascade.engine.FullMemory;
 import dev.cascade.engine.MessageCounts;
 import dev.cascade.engine.RecordedEvent;
 import dev.cascade.engine.RunFailure;
@@ -217,6 +218,19 @@ public final class Run implements AutoCloseable {
    * result.
    */
   synchronized void advanceTo(long timeNanos) {
+    try {
+      step(timeNanos);
+    } catch (OutOfMemoryError full) {
+      FullMemory.release();
+      if (!Design.runsPrograms(scenario)) {
+        throw full;
+      }
+      engine.outOfMemory(full);
+      failure = engine.failure();
+    }
+  }
+
+  private void step(long timeNanos) {
     advance(
         Math.min(
             Math.min(timeNanos, endNanos),
@@ -343,6 +357,17 @@ public final class Run implements AutoCloseable {
       return null;
     }
     return new Checking(scenario, engine, method.quietFromNanos(), nowNanos()).unmatchedCost();
+  }
+
+  /** Throws an error that is still in a program's future, if a test leaves before the run's end. */
+  synchronized void requireNothingSwallowed() {
+    boolean isLeft = failure == null && (ending == null || ending == Ending.STOPPED);
+    if (isLeft && !isClosed && isLocal && Design.runsPrograms(scenario)) {
+      RunFailure swallowed = new ProgramMishaps(engine.mishaps()).failure();
+      if (swallowed != null) {
+        throw new AssertionError(swallowed.actor() + ": " + swallowed.message());
+      }
+    }
   }
 
   /** Aborts the run at its current time. */
@@ -513,6 +538,9 @@ public final class Run implements AutoCloseable {
     String jvmProblem = Design.runsPrograms(scenario) ? engine.jvmProblem().orElse(null) : null;
     if (jvmProblem != null) { // it may be the reason of any other failure
       failure = checking.refusal("the system", jvmProblem);
+    }
+    if (failure == null && ending == Ending.COMPLETED) {
+      failure = checking.swallowedError();
     }
     if (failure == null && ending == Ending.COMPLETED) {
       failure = checking.failedStart();

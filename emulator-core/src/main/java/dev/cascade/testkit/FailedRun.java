@@ -72,6 +72,7 @@ record FailedRun(RunResult result, @Nullable String test) {
                   violated.map("\"%s\" "::formatted).orElse(""), failed.actor(), failed.message());
       lines.addAll(
           failed.kind() == RunFailure.Kind.VIOLATION
+                  || failed.kind() == RunFailure.Kind.MEMORY
                   || failed.cause() instanceof CannotEmulateException
               ? Wrapping.ofLines(what.replace("\n", "\n  "))
               : List.of(what));
@@ -116,6 +117,19 @@ record FailedRun(RunResult result, @Nullable String test) {
 
   private Failure saved(
       List<String> message, @Nullable Explanation explanation, boolean addsCommand, Answer answer) {
+    RunFailure failed = result.end().failure();
+    return new Failure(
+        String.join(System.lineSeparator(), save(message, explanation, addsCommand, answer)),
+        failed == null ? null : failed.cause());
+  }
+
+  /** Saves a run that has passed with a warning, and returns the lines with its paths. */
+  List<String> keep() {
+    return save(List.of(), null, false, AnswerSearch.of(result));
+  }
+
+  private List<String> save(
+      List<String> message, @Nullable Explanation explanation, boolean addsCommand, Answer answer) {
     List<String> lines = new ArrayList<>(message);
     Path runs = Path.of(System.getProperty(FOLDER_PROPERTY, "target/cascade")).toAbsolutePath();
     try {
@@ -135,9 +149,7 @@ record FailedRun(RunResult result, @Nullable String test) {
     } catch (WriteException unsaved) {
       lines.addAll(Wrapping.ofLines("  not saved: " + unsaved.getMessage()));
     }
-    RunFailure failed = result.end().failure();
-    return new Failure(
-        String.join(System.lineSeparator(), lines), failed == null ? null : failed.cause());
+    return lines;
   }
 
   static String line(PropertyVerdict property) {

@@ -172,7 +172,9 @@ public final class FaultSearchAssert {
    * have tested each check. Prints what they covered.
    */
   public void holdsIn(int runs) {
-    print(passing(runs));
+    try (SearchExecution search = execution(runs, null)) {
+      requirePass(search);
+    }
   }
 
   /**
@@ -181,14 +183,19 @@ public final class FaultSearchAssert {
    */
   public void holdsFor(Duration time) {
     try (SearchExecution search = execution(Integer.MAX_VALUE, Objects.requireNonNull(time))) {
-      print(search.passing());
+      requirePass(search);
     }
   }
 
-  private static void print(Search.Outcome outcome) {
+  private static void requirePass(SearchExecution search) {
+    Search.Outcome outcome = search.passing();
     System.out.println(
         SearchFailure.covered(
             Objects.requireNonNullElse(RunningTest.name(), "The search") + " holds", outcome));
+    outcome
+        .coverage()
+        .runWithMishap()
+        .ifPresent(run -> search.keep(run).forEach(System.out::println));
   }
 
   /** Returns the outcome of a search that holds, or throws. */
@@ -254,7 +261,7 @@ public final class FaultSearchAssert {
       throw new FailedRun(run).failure("Expected all checks to hold, but the run is inconclusive.");
     }
     run.findings().properties().forEach(new Warnings()::printNotesOf);
-    new Warnings().printAll(run.findings().checks().unused());
+    new Warnings().printWarningsOf(run);
     new Warnings().printDoubtsOf(run);
   }
 

@@ -134,6 +134,11 @@ final class SearchExecution implements AutoCloseable {
     return outcome;
   }
 
+  /** Repeats a run for its log, saves it, and returns the lines with its paths. */
+  List<String> keep(Look run) {
+    return new FailedRun(search.repeat(run.plan()).withDrawnSteps()).keep();
+  }
+
   /** Returns the violation of a search that fails, or throws. */
   Counterexample failing() {
     Search.Outcome outcome = run(true);

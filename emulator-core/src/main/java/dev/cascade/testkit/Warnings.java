@@ -3,8 +3,10 @@ package dev.cascade.testkit;
 import dev.cascade.engine.check.Usage;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Checks;
+import dev.cascade.run.ProgramMishaps;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.Verdict;
 import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.text.Wrapping;
@@ -28,12 +30,20 @@ final class Warnings implements Runner.Listener {
 
   /** For a single run, in which a check may have had nothing to judge. */
   void printNotesOf(RunResult run) {
-    printAll(run.findings().checks().unused());
+    printWarningsOf(run);
     run.findings().properties().forEach(this::printNotesOf);
     run.findings()
         .checks()
         .with(Checks.Outcome.UNTESTED)
         .forEach(check -> print(test, check.name() + " is untested: " + check.reason()));
+  }
+
+  /** Also keeps the log of a pass with dead threads or unplanned exits. */
+  void printWarningsOf(RunResult run) {
+    printAll(run.findings().checks().unused());
+    if (run.verdict() == Verdict.PASS && !ProgramMishaps.countsOf(run).isEmpty()) {
+      new FailedRun(run).keep().forEach(System.err::println);
+    }
   }
 
   void printNotesOf(PropertyVerdict property) {

@@ -1,5 +1,6 @@
 package dev.cascade.cli.command;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.cli.batch.CommandRunner;
 import dev.cascade.cli.batch.SavedRun;
@@ -170,6 +171,7 @@ public final class ExploreCommand implements Callable<Integer> {
     SavedRun smallest = null;
     Path messages = null;
     ShrunkFile shrunk = null;
+    SavedRun warned = null;
     try {
       if (hit != null) {
         first = keep(file, search, hit);
@@ -197,12 +199,16 @@ public final class ExploreCommand implements Callable<Integer> {
                           .forEach(output.screen().out()::println));
         }
         messages = noReport ? null : draw(folderOf(shown), property);
+      } else if (answer.end() != Search.End.FAILED && answer.end() != Search.End.INTERRUPTED) {
+        warned = answer.coverage().runWithMishap().map(run -> keep(file, search, run)).orElse(null);
       }
     } finally {
       if (output.isText()) {
-        SearchAnswer.printPlaces(first, smallest, messages, output.screen().out());
+        SearchAnswer.printPlaces(
+            first == null ? warned : first, smallest, messages, output.screen().out());
       } else {
-        output.print(answer.json(asked, first, shrunk, smallest, messages));
+        ObjectNode json = answer.json(asked, first, shrunk, smallest, messages);
+        output.print(warned == null ? json : json.put("warningRunFolder", warned.folder()));
       }
     }
   }
@@ -273,7 +279,7 @@ public final class ExploreCommand implements Callable<Integer> {
     }
   }
 
-  /** Reruns the first deviating run to its end and saves it. */
+  /** Repeats a run of the search to its end and saves it. */
   private SavedRun keep(ScenarioFile file, Search search, Look hit) {
     return keep(
         Emulation.of(

@@ -22,7 +22,7 @@ public final class FailureReport {
         .with(Checks.Outcome.VIOLATED)
         .forEach(check -> err.println("  check     " + check.name()));
     String what = "  what      " + failure.message().replace("\n", "\n  ");
-    if (CannotEmulateException.caused(failure)) {
+    if (CannotEmulateException.caused(failure) || failure.kind() == RunFailure.Kind.MEMORY) {
       what.lines().forEach(line -> Wrapping.of(line, 12).forEach(err::println));
     } else {
       err.println(what);

@@ -1,9 +1,14 @@
 package dev.cascade.engine.check;
 
 import dev.cascade.node.Address;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The starts and failures of one host's program, across reboots. */
@@ -17,6 +22,12 @@ public final class ProgramLife {
   private static final long MARGIN_NANOS = 1_000_000_000;
 
   private final CostUse costs = new CostUse();
+  private final Map<Mishap.Kind, Mishap> mishaps = new EnumMap<>(Mishap.Kind.class);
+
+  /** The errors in the futures of its latest JVM, which that may still collect. */
+  private Collection<Mishap> uncollected = List.of();
+
+  private int keptReferents;
   private BooleanSupplier isHalted = () -> true;
   private @Nullable Failure last;
   private long startNanos = -1;
@@ -47,6 +58,29 @@ public final class ProgramLife {
 
   public CostUse costs() {
     return costs;
+  }
+
+  public void add(Mishap mishap) {
+    mishaps.merge(mishap.kind(), mishap, Mishap::plus);
+  }
+
+  /** Takes a live view of a new JVM's uncollected errors. Those of the former JVM become final. */
+  public void watchUncollected(Collection<Mishap> view) {
+    uncollected.forEach(this::add);
+    uncollected = view;
+  }
+
+  public List<Mishap> mishaps() {
+    return Stream.concat(mishaps.values().stream(), uncollected.stream()).toList();
+  }
+
+  /** The weak, soft and phantom references whose referents its latest JVM has kept alive. */
+  public int keptReferents() {
+    return keptReferents;
+  }
+
+  public void keepsReferents(int count) {
+    keptReferents = count;
   }
 
   public void started(long nowNanos) {

@@ -47,7 +47,9 @@ public record Usage(Topic topic, String owner, String subject, long asked, long 
     /** A mutable static field that two unisolated nodes have used. */
     SHARED_FIELD,
     /** A warning about a call whose result in an unisolated node may not be the real one. */
-    DIFFERENCE
+    DIFFERENCE,
+    /** The label of a kind of {@link Mishap}, and their number. The subject describes the first. */
+    MISHAP
   }
 
   /** Something that was wanted once. */

@@ -16,7 +16,7 @@ enum Entry {
   ENTER_JDK_BLOCK("enterJdkBlock", "(Ljava/lang/Object;)V"),
   ENTER_JDK_METHOD("enterJdkMethod", "(Ljava/lang/Object;)V"),
   EXIT("exitMonitor", "()V"),
-  LEAVE_IF_DEAD("leaveIfDead", "()V"),
+  CAUGHT("caught", "(Ljava/lang/Object;Z)V"),
   LOOP("loop", "()V"),
   SPIN("spin", "()V"),
   PAY("payForCall", "(Ljava/lang/String;)V"),

@@ -2,6 +2,8 @@ package dev.cascade.jvm.hook;
 
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.GOTO;
+import static org.objectweb.asm.Opcodes.ICONST_0;
+import static org.objectweb.asm.Opcodes.ICONST_1;
 import static org.objectweb.asm.Opcodes.IINC;
 import static org.objectweb.asm.Opcodes.ISTORE;
 import static org.objectweb.asm.Opcodes.POP2;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
 import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
@@ -26,6 +29,14 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 final class Polls {
   /** The handlers that would catch the error with which a dead thread unwinds. */
   private static final List<String> CATCH_ALL = List.of("java/lang/Throwable", "java/lang/Error");
+
+  /** The handlers that expect native code to be missing. */
+  private static final List<String> LINKAGE =
+      List.of(
+          "java/lang/UnsatisfiedLinkError",
+          "java/lang/NoClassDefFoundError",
+          "java/lang/ExceptionInInitializerError",
+          "java/lang/LinkageError");
 
   private Polls() {}
 
@@ -42,8 +53,12 @@ final class Polls {
       }
     }
     Set<AbstractInsnNode> handlers = new LinkedHashSet<>();
+    Set<AbstractInsnNode> ofLinkage = new LinkedHashSet<>();
     for (TryCatchBlockNode block : new ArrayList<>(body.method.tryCatchBlocks)) {
       handlers.add(Body.instructionAt(block.handler)); // the JDK may wrap that error
+      if (block.type != null && LINKAGE.contains(block.type)) {
+        ofLinkage.add(Body.instructionAt(block.handler));
+      }
       if (block.type == null || CATCH_ALL.contains(block.type)) {
 
         int at = code.indexOf(block.handler); // one that covers itself would loop
@@ -55,7 +70,8 @@ final class Polls {
       }
     }
     for (AbstractInsnNode first : handlers) {
-      body.before(first, Code.of(Entry.LEAVE_IF_DEAD.call()));
+      InsnNode isOfLinkage = new InsnNode(ofLinkage.contains(first) ? ICONST_1 : ICONST_0);
+      body.before(first, Code.of(new InsnNode(DUP), isOfLinkage, Entry.CAUGHT.call()));
     }
     for (Map.Entry<AbstractInsnNode, Entry> poll : polls.entrySet()) {
       body.before(poll.getKey(), Code.of(poll.getValue().call()));

@@ -4,6 +4,8 @@ import static dev.cascade.jvm.hook.Hook.At.AFTER;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 import static dev.cascade.jvm.hook.Hook.At.OUTSIDE;
 
+import dev.cascade.engine.LowLevel;
+import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.process.GuestJvm;
 import java.lang.ref.Cleaner;
@@ -29,6 +31,7 @@ public final class CollectorHooks {
   private static final int FIRST_SWEEP = 1 << 16;
 
   private final List<Keeper> keepers = new ArrayList<>();
+  private final ProgramLife life;
   private int sweepAt = FIRST_SWEEP;
 
   /** Keeps a referent for as long as its reference lives. */
@@ -44,6 +47,8 @@ public final class CollectorHooks {
 
   /** Creates the state of a process. */
   public CollectorHooks(GuestJvm jvm) {
+    life = ((LowLevel) jvm.env()).life();
+    life.keepsReferents(0);
     jvm.onEnd(keepers::clear);
   }
 
@@ -56,6 +61,7 @@ public final class CollectorHooks {
     }
     CollectorHooks own = GuestJvm.current().part(CollectorHooks.class);
     own.keepers.add(new Keeper(reference, referent));
+    own.life.keepsReferents(own.keepers.size());
     if (own.keepers.size() == own.sweepAt) {
       own.keepers.removeIf(keeper -> keeper.refersTo(null));
       own.sweepAt = Math.max(FIRST_SWEEP, 2 * own.keepers.size());

@@ -1,6 +1,7 @@
 package dev.cascade.jvm.jdk;
 
 import static dev.cascade.jvm.hook.Hook.At.BEFORE;
+import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
 import dev.cascade.jvm.hook.Confines;
@@ -74,23 +75,13 @@ public final class ProcessHooks {
     Internals.call(Internals.method("jdk/internal/misc/Signal", "dispatch", int.class), signal);
   }
 
-  @Hook(at = BEFORE, of = "java/util/concurrent/CompletableFuture.encodeThrowable")
-  public static void stageFailed(Throwable thrown) {
-    if (thrown instanceof AssertionError) {
-      GuestThread.current().reportSwallowed(thrown);
-    }
-  }
-
-  /** A failure in the callback of whenComplete is only attached to an earlier one. */
-  @Hook(
-      at = BEFORE,
-      of = {
-        "java/util/concurrent/FutureTask.setException",
-        "java/util/concurrent/ForkJoinTask.trySetThrown",
-        "java/lang/Throwable.addSuppressed"
-      })
-  public static void keeps(Object holder, Throwable thrown) {
-    stageFailed(thrown);
+  /** Begins each exception handler of a program. None runs after its death, or without memory. */
+  @Hook(at = ENTRY)
+  public static void caught(@Nullable Object thrown, boolean namesLinkageError) {
+    GuestThread thread = GuestThread.current();
+    thread.jvm().endIfOutOfMemory(thrown);
+    thread.leaveIfDead();
+    thread.jvm().part(MissingLibraries.class).caught(thread, thrown, namesLinkageError);
   }
 
   /** A ForkJoinPool calls the handler of uncaught exceptions itself. */

@@ -8,6 +8,7 @@ import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.process.GuestThread;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -174,7 +175,12 @@ public final class RefusalHooks {
 
   @Hook(at = BEFORE, of = "java/lang/foreign/SymbolLookup.libraryLookup")
   public static void openLibrary(Object name) {
-    throw new UnsatisfiedLinkError("Native code (%s) is not emulated.".formatted(name));
+    throw GuestJvm.current().part(MissingLibraries.class).refuse(String.valueOf(name));
+  }
+
+  @Hook(at = BEFORE, of = "java/lang/Thread.exit")
+  public static void threadEnds() {
+    GuestJvm.current().part(MissingLibraries.class).ended(GuestThread.current());
   }
 
   /** Libraries with a fallback in Java take it. */

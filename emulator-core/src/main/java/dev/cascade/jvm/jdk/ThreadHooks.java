@@ -210,11 +210,6 @@ public final class ThreadHooks {
     }
   }
 
-  @Hook(at = ENTRY)
-  public static void leaveIfDead() {
-    GuestThread.current().leaveIfDead();
-  }
-
   @Hook(at = ENTRY, onEveryThread = true)
   public static void loop() {
     if (StuckThreads.isStuck()) {

@@ -1,6 +1,7 @@
 package dev.cascade.jvm.process;
 
 import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.engine.FullMemory;
 import dev.cascade.engine.LowLevel;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.StaticLayout;
@@ -47,8 +48,11 @@ public final class GuestJvm {
     /** A thread ends with an exception. */
     void uncaught(GuestThread thread, Throwable thrown);
 
-    /** A future of the JDK keeps an AssertionError, where nobody may look. */
-    void swallowed(Throwable assertion);
+    /** A future of the JDK keeps an AssertionError, or the LinkageError of refused native code. */
+    void swallowed(Throwable error);
+
+    /** The program takes such an error out of a future. */
+    void collected(Throwable error);
 
     /** The JVM has ended by itself. */
     void exited(int status);
@@ -65,6 +69,8 @@ public final class GuestJvm {
       IntFunction<StaticLayout> layouts,
       boolean hasSharedClasses,
       Observer observer) {
+    FullMemory.reserve();
+    endIfOutOfMemory(new OutOfMemoryError()); // links that method while there is memory
     this.hasSharedClasses = hasSharedClasses;
     this.env = env;
     this.launch = launch;
@@ -226,6 +232,15 @@ public final class GuestJvm {
   void abort(Throwable cause) {
     fail(cause);
     isDead = true;
+  }
+
+  /** Fails the run if the real JVM's lack of memory has caused an exception. */
+  public void endIfOutOfMemory(@Nullable Object thrown) {
+    OutOfMemoryError full = Causes.innermost(thrown, OutOfMemoryError.class);
+    if (full != null && FullMemory.isReal(full)) {
+      FullMemory.release();
+      abort(full);
+    }
   }
 
   boolean hasSharedClasses() {

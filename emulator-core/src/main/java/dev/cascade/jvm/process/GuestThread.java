@@ -121,6 +121,7 @@ public final class GuestThread {
         jvm.monitors().exit(this);
       }
     } catch (Throwable ofHandler) {
+      jvm.endIfOutOfMemory(ofHandler);
       if (!jvm.isDead()) {
 
         Outside.run(
@@ -136,14 +137,21 @@ public final class GuestThread {
 
   /** Shows an exception to the process, before it goes to the handler of uncaught ones. */
   public void reportUncaught(Throwable thrown) {
+    jvm.endIfOutOfMemory(thrown);
     leaveIfDead();
     Outside.run(() -> jvm.observer().uncaught(this, thrown));
   }
 
-  /** Shows an AssertionError to the process, before a future keeps it. */
-  public void reportSwallowed(Throwable assertion) {
+  /** Shows an error to the process, before a future keeps it. */
+  public void reportSwallowed(Throwable error) {
     leaveIfDead();
-    Outside.run(() -> jvm.observer().swallowed(assertion));
+    Outside.run(() -> jvm.observer().swallowed(error));
+  }
+
+  /** Tells the process that the program takes an error out of a future. */
+  public void reportCollected(Throwable error) {
+    leaveIfDead();
+    Outside.run(() -> jvm.observer().collected(error));
   }
 
   public void leaveIfDead() {

@@ -98,8 +98,12 @@ final class PlatformCarrier extends Carrier {
       wasInterrupted |= Thread.interrupted();
       if (hasBaton && System.nanoTime() - lookAt > 0) {
         lookAt = System.nanoTime() + LOOK_NANOS;
-        hangs = hangs == null ? new Hangs(this, jvm) : hangs;
-        hang = hangs.look();
+        try {
+          hangs = hangs == null ? new Hangs(this, jvm) : hangs;
+          hang = hangs.look();
+        } catch (OutOfMemoryError full) {
+          // The engine must not go on beside the guest, which will meet that error too.
+        }
       }
     }
     if (wasInterrupted) {

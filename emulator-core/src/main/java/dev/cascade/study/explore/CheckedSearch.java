@@ -1,5 +1,6 @@
 package dev.cascade.study.explore;
 
+import dev.cascade.engine.RunFailure;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
 import java.util.List;
@@ -55,6 +56,9 @@ public final class CheckedSearch {
     }
     Search.Outcome outcome =
         runs.apply(new Search(cheaper, search.schedule(), search.properties(), search.seed()));
+    if (isOutOfMemory(outcome.tally())) {
+      return outcome; // no repeat would end at the same event
+    }
     List<Look> samples = samples(outcome);
     for (Look sample : samples) {
       RunResult fresh = search.repeat(sample.plan());
@@ -70,6 +74,15 @@ public final class CheckedSearch {
     }
     return noted(
         outcome, "shared; %d of the runs repeated with fresh ones".formatted(samples.size()));
+  }
+
+  private static boolean isOutOfMemory(Tally tally) {
+    return tally.hits().isEmpty()
+        && Optional.ofNullable(tally.failed())
+            .map(Look::failed)
+            .map(run -> run.end().failure())
+            .filter(failure -> failure.kind() == RunFailure.Kind.MEMORY)
+            .isPresent();
   }
 
   private static List<Look> samples(Search.Outcome outcome) {

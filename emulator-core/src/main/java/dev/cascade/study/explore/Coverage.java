@@ -9,6 +9,7 @@ import dev.cascade.property.PropertyResult;
 import dev.cascade.property.Result;
 import dev.cascade.run.Checks;
 import dev.cascade.run.Ending;
+import dev.cascade.run.ProgramMishaps;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.batch.UnmatchedCosts;
@@ -45,6 +46,7 @@ public final class Coverage {
   private final Usages usages = new Usages();
   private final Map<String, Doubt> doubts = new LinkedHashMap<>(); // by check
   private final UnmatchedCosts costs = new UnmatchedCosts();
+  private final MishapTally mishaps = new MishapTally();
   private int clockRuns;
   private int cued;
   private int inside;
@@ -81,8 +83,10 @@ public final class Coverage {
       return;
     }
     if (run.end().ending().isWhole()) {
-      unused =
-          unused == null ? own.unused() : unused.stream().filter(own.unused()::contains).toList();
+      List<String> ofRun = new ArrayList<>(own.unused());
+      // The search has its own sums of these.
+      ProgramMishaps.countsOf(run).forEach(count -> ofRun.remove(ProgramMishaps.warning(count)));
+      unused = (unused == null ? ofRun : unused).stream().filter(ofRun::contains).toList();
     }
     if (own.usage().stream().anyMatch(one -> one.topic() == Usage.Topic.CLOCK)
         && ++clockRuns <= CLOCK_READERS_MAX) {
@@ -96,6 +100,7 @@ public final class Coverage {
     }
     Plan plan = new Plan(run.scenario().timing().seed(), look.plan().branches());
     add(own.usage(), plan);
+    mishaps.add(run, look, plan);
     for (Checks.Check check : own.results()) {
       if (List.of(Checks.ASSERTIONS, Checks.EXCEPTIONS).contains(check.name())) {
         continue; // every run checks these, but lists them only if they fail
@@ -175,12 +180,18 @@ public final class Coverage {
                 "\"%s\" is doubtful in %d of %d runs. With %s: %s"
                     .formatted(check, doubt.runs, runs, doubt.run.words(), doubt.sentence)));
     all.addAll(further);
+    all.addAll(mishaps.warnings(runs));
     return all;
   }
 
   /** Returns the warnings about unisolated nodes, which concern a violation as much as a pass. */
   public List<String> isolationWarnings() {
     return OutsideCheck.ofUnisolated(this::subjects);
+  }
+
+  /** Returns a run with a dead thread or an unplanned exit, whose log a pass keeps. */
+  public Optional<Look> runWithMishap() {
+    return mishaps.example();
   }
 
   void addGap(String gap) {

@@ -2,6 +2,7 @@ package dev.cascade.models.jvm;
 
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.check.LastCheck;
+import dev.cascade.engine.check.Mishap;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.jvm.Installation;
 import dev.cascade.jvm.Launcher;
@@ -12,6 +13,7 @@ import dev.cascade.jvm.decode.Decoders;
 import dev.cascade.jvm.disk.ProcessFiles;
 import dev.cascade.jvm.driver.DriverCalls;
 import dev.cascade.jvm.driver.ProgramException;
+import dev.cascade.jvm.jdk.MissingLibraries;
 import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.os.RestartOrder;
 import dev.cascade.jvm.os.Step;
@@ -269,6 +271,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
       jvm.part(ProcessSockets.class).decodeWith(() -> Decoders.create(type));
     }
     costs.applyTo(jvm);
+    jvm.add(new UncollectedErrors(jvm, life));
     jvm.add(new DriverCalls(env, model.test(), this::withdraw));
     if (phase != Phase.SETTING_UP) {
       adapter.launched(jvm, model.test());
@@ -387,6 +390,9 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     timers.after(
         config.grace().toNanos(),
         () -> {
+          reports.mishap(
+              Mishap.Kind.HUNG_SHUTDOWN,
+              "It still ran %s after SIGTERM.".formatted(DurationText.format(config.grace())));
           running.jvm().kill();
           exited(KILLED);
         });
@@ -411,8 +417,16 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
   }
 
   @Override
-  public void swallowed(Throwable assertion) {
-    adapter.swallowed(assertion);
+  public void swallowed(Throwable error) {
+    if (error instanceof AssertionError) {
+      adapter.swallowed(error);
+    }
+    GuestJvm.current().part(UncollectedErrors.class).add(error);
+  }
+
+  @Override
+  public void collected(Throwable error) {
+    GuestJvm.current().part(UncollectedErrors.class).remove(error);
   }
 
   @Override
@@ -422,12 +436,13 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     GuestJvm jvm = thread.jvm();
     reports.threadFailed(name, thrown.getClass());
     ProgramException assertion = copy.find(AssertionError.class).orElse(null);
-    if (assertion != null) {
+    LinkageError unlinked = jvm.part(MissingLibraries.class).errorIn(thrown);
+    if (unlinked != null) {
+      jvm.fail(refusal(jvm.part(MissingLibraries.class).describe(unlinked)));
+    } else if (assertion != null) {
       String words = "The thread \"%s\" threw %s".formatted(name, assertion.withPlace());
       if (config.lastCheck()) {
-        phase = Phase.DONE;
-        timers.cancelAll();
-        env.publish(new LastCheck(env.host().name(), words, true));
+        failLastCheck(words);
       } else {
         jvm.fail(new AssertionError(words, copy));
       }
@@ -453,6 +468,13 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     } else if (Threads.idOf(thread.thread()) == Threads.FIRST_ID) {
       down("Its main thread threw " + copy.withPlace());
     }
+    reports.mishap(Mishap.Kind.DEAD_THREAD, "\"%s\" threw %s".formatted(name, copy));
+  }
+
+  private void failLastCheck(String words) {
+    phase = Phase.DONE;
+    timers.cancelAll();
+    env.publish(new LastCheck(env.host().name(), words, true));
   }
 
   @Override
@@ -465,6 +487,9 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     GuestJvm ended = Objects.requireNonNull(launcher).jvm();
     launcher = null;
     timers.cancelAll();
+    if (phase != Phase.TERMINATING) {
+      ended.part(UncollectedErrors.class).expire();
+    }
     if (phase == Phase.SETTING_UP) {
       ended.part(ProcessFiles.class).syncAll();
       finishSetUp(status);
@@ -474,6 +499,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     boolean hasFailed = status != 0 && !isPlanned;
     reports.exited(status, hasFailed);
     if (config.lastCheck()) { // its states stay, for the invariants at the end
+      ended.part(UncollectedErrors.class).takeAssertion().ifPresent(this::failLastCheck);
       if (phase != Phase.DONE) {
         noteLastCheck(
             hasFailed
@@ -486,6 +512,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     }
     env.withdraw();
     if (hasFailed) {
+      reports.mishap(Mishap.Kind.EXIT, "Its status was %d.".formatted(status));
       down(
           "It exited with status %d at %s."
               .formatted(status, DurationText.instant(Duration.ofNanos(env.monotonicNanos()))));
@@ -496,6 +523,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
       startAfter(config.restartAfter());
     } else {
       if (ended.part(ProcessSockets.class).isServer() && !env.isEnding()) {
+        reports.mishap(Mishap.Kind.EXIT, "Its status was 0, but it had opened a port.");
         life.down(
             env.monotonicNanos(),
             false,

@@ -2,6 +2,7 @@ package dev.cascade.models.jvm;
 
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.PrintedLines;
+import dev.cascade.engine.check.Mishap;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
@@ -89,6 +90,17 @@ final class JvmReports {
     env.event("thread-failed", "thread", thread, "exception", exception.getName());
   }
 
+  /** Counts a failure that a pass must mention. */
+  void mishap(Mishap.Kind kind, String words) {
+    ((LowLevel) env)
+        .life()
+        .add(new Mishap(kind, env.self(), env.monotonicNanos(), shortened(words), 1));
+  }
+
+  private static String shortened(String line) {
+    return line.length() > LAST_LENGTH ? line.substring(0, LAST_LENGTH) + "..." : line;
+  }
+
   /** Logs a line of Cascade's own. */
   void note(String text) {
     ((LowLevel) env).print(PrintedLines.MARK + " " + text);
@@ -100,7 +112,7 @@ final class JvmReports {
     }
     if (!line.isBlank()
         && !STACK_FRAME.matcher(line).lookingAt()) { // frames would hide their cause
-      last.add(line.length() > LAST_LENGTH ? line.substring(0, LAST_LENGTH) + "..." : line);
+      last.add(shortened(line));
       if (last.size() > LAST_LINES) {
         last.remove();
       }

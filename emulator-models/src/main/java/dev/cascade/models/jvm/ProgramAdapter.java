@@ -60,7 +60,7 @@ public interface ProgramAdapter {
     return false;
   }
 
-  /** See {@link GuestJvm.Observer#swallowed}. */
+  /** A future keeps an AssertionError, which the program may still collect. */
   default void swallowed(Throwable assertion) {}
 
   /** The program has given its sign of readiness. */

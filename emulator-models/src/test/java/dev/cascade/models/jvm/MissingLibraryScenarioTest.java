@@ -1,0 +1,117 @@
+package dev.cascade.models.jvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.engine.RunFailure;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@OnLinux
+class MissingLibraryScenarioTest {
+  static final class Codec {
+    static {
+      System.loadLibrary("squeeze");
+    }
+
+    static void use() {}
+  }
+
+  static final class Apps {
+    static native void compress();
+
+    static void probe(Runnable load) {
+      try {
+        load.run();
+      } catch (Throwable missing) {
+        System.out.println("falls back");
+      }
+    }
+
+    static void ownHandler() {
+      Thread.setDefaultUncaughtExceptionHandler((thread, thrown) -> System.exit(0));
+      new Thread(() -> Codec.use()).start();
+    }
+
+    static void wrapped() {
+      CompletableFuture.runAsync(() -> Codec.use()).join();
+    }
+
+    static void inFuture() {
+      Executors.newFixedThreadPool(1).submit(() -> Codec.use());
+    }
+
+    static void secondUse() {
+      probe(() -> Codec.use());
+      probe(() -> System.loadLibrary("optional"));
+      Codec.use();
+    }
+
+    static void nativeMethod() {
+      probe(() -> System.loadLibrary("squeeze"));
+      compress();
+    }
+
+    static void workerGivesUp() {
+      new Thread(
+              () -> {
+                try {
+                  Codec.use();
+                } catch (Throwable any) {
+                  System.out.println("stops");
+                }
+              })
+          .start();
+    }
+
+    static void namedFallback() {
+      new Thread(
+              () -> {
+                try {
+                  Codec.use();
+                } catch (UnsatisfiedLinkError missing) {
+                  System.out.println("falls back");
+                }
+              })
+          .start();
+    }
+
+    static void deepFallback() {
+      new Thread(
+              () -> {
+                probe(() -> Codec.use());
+                throw new IllegalStateException("unrelated");
+              })
+          .start();
+    }
+
+    static void collectedFallback() {
+      probe(Apps::wrapped);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"ownHandler", "wrapped", "inFuture", "secondUse", "nativeMethod", "workerGivesUp"})
+  void threadThatEndsWithoutItsLibraryRefusesTheRun(String name) {
+    for (JvmConfig.Classes classes : JvmConfig.Classes.values()) {
+      RunFailure failure =
+          Programs.emulation(Programs.of(1, Apps.class, name).classes(classes))
+              .run()
+              .end()
+              .failure();
+
+      assertThat(CannotEmulateException.caused(failure)).as("%s: %s", classes, failure).isTrue();
+      assertThat(failure.message().replaceAll("\\s+", " "))
+          .contains("native library (squeeze)", "Maybe a setting");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"namedFallback", "deepFallback", "collectedFallback"})
+  void fallbackRuns(String name) {
+    assertThat(Programs.log(Programs.of(1, Apps.class, name))).contains("app-1 falls back");
+  }
+}

@@ -1,0 +1,265 @@
+package dev.cascade.models.jvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.run.Checks;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunResult;
+import dev.cascade.run.Verdict;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@OnLinux
+class SwallowedAssertionsScenarioTest {
+  static final class Tasks {
+    static <T> T fail() {
+      throw new AssertionError("negative balance");
+    }
+
+    static Future<Object> submitted() {
+      return Executors.newFixedThreadPool(1).submit(() -> fail());
+    }
+
+    static CompletableFuture<Object> stage() {
+      return CompletableFuture.supplyAsync(Tasks::fail);
+    }
+
+    static void tolerate(Callable<?> call) {
+      try {
+        call.call();
+      } catch (Exception | AssertionError expected) {
+        System.out.println("tolerated");
+      }
+    }
+  }
+
+  static final class Swallowing {
+    static void submit() {
+      Tasks.submitted();
+    }
+
+    static void periodic() {
+      Executors.newScheduledThreadPool(1).scheduleAtFixedRate(Tasks::fail, 1, 1, TimeUnit.SECONDS);
+    }
+
+    static void stages() throws Exception {
+      Tasks.stage().thenApply(String::valueOf);
+      Thread.sleep(10);
+    }
+
+    static void callback() {
+      CompletableFuture.completedFuture(1).whenComplete((value, thrown) -> Tasks.fail());
+    }
+
+    static void callbackAfterAFailure() {
+      CompletableFuture.failedFuture(new Exception()).whenComplete((value, thrown) -> Tasks.fail());
+    }
+
+    static void forked() {
+      new ForkJoinPool().submit(() -> Tasks.fail()).quietlyJoin();
+    }
+
+    static void wrappedInAnother() {
+      new FutureTask<>(() -> Tasks.submitted().get()).run();
+    }
+
+    static void forwarded() {
+      Tasks.stage().exceptionally(new CompletableFuture<>()::completeExceptionally).join();
+    }
+
+    static void besideACollectedOne() {
+      Tasks.submitted();
+      Tasks.tolerate(Tasks.stage()::get);
+    }
+
+    static void afterACollectedOne() {
+      Tasks.tolerate(Tasks.submitted()::get);
+      Tasks.submitted();
+    }
+  }
+
+  static final class Collecting {
+    static void lateGet() throws Exception {
+      Future<?> task = Tasks.submitted();
+      Thread.sleep(20_000);
+      Tasks.tolerate(task::get);
+    }
+
+    static void join() {
+      Tasks.tolerate(Tasks.stage().thenApply(String::valueOf)::join);
+    }
+
+    static void allOf() {
+      Tasks.tolerate(CompletableFuture.allOf(Tasks.stage(), Tasks.stage())::get);
+    }
+
+    static void handle() {
+      Tasks.stage().handle((value, thrown) -> 1).join();
+    }
+
+    static void exceptionally() {
+      Tasks.stage().exceptionallyAsync(thrown -> 1).join();
+    }
+
+    static void compose() {
+      Tasks.stage().exceptionallyCompose(CompletableFuture::completedFuture).join();
+    }
+
+    static void whenComplete() throws Exception {
+      Tasks.stage().whenComplete((value, thrown) -> {}).thenRun(() -> {});
+      Thread.sleep(10);
+    }
+
+    static void forked() {
+      Tasks.tolerate(new ForkJoinPool().submit(() -> Tasks.fail())::join);
+    }
+
+    static void parallelStream() throws Exception {
+      Tasks.tolerate(
+          () ->
+              IntStream.range(0, 64)
+                  .parallel()
+                  .mapToObj(
+                      i -> {
+                        LockSupport.parkNanos(1000);
+                        return Tasks.fail();
+                      })
+                  .toList());
+      Thread.sleep(10);
+    }
+
+    static void suppressedOutsideAFuture() {
+      new Exception().addSuppressed(new AssertionError());
+    }
+
+    static void cancelled() throws Exception {
+      Future<?> task =
+          Executors.newFixedThreadPool(1)
+              .submit(
+                  () -> {
+                    try {
+                      Thread.sleep(9000);
+                    } catch (InterruptedException stopped) {
+                      throw new AssertionError(stopped);
+                    }
+                  });
+      Thread.sleep(10);
+      task.cancel(true);
+    }
+
+    static void awaitility() {
+      AtomicInteger polls = new AtomicInteger();
+      Awaitility.await()
+          .untilAsserted(
+              () -> {
+                assert polls.incrementAndGet() > 3;
+              });
+      Awaitility.await()
+          .ignoreException(AssertionError.class)
+          .until(() -> polls.incrementAndGet() > 8 || Tasks.<Boolean>fail());
+      Tasks.tolerate(() -> Awaitility.await().until(Tasks::fail, value -> true));
+    }
+  }
+
+  static final class Late {
+    static void collectsAfterFiveSeconds() throws Exception {
+      Thread.sleep(4900 - System.currentTimeMillis() % 1000);
+      Future<?> task = Tasks.submitted();
+      Thread.sleep(200);
+      Tasks.tolerate(task::get);
+    }
+  }
+
+  static Stream<String> swallowing() {
+    return namesIn(Swallowing.class);
+  }
+
+  static Stream<String> collecting() {
+    return namesIn(Collecting.class);
+  }
+
+  private static Stream<String> namesIn(Class<?> type) {
+    return Stream.of(type.getDeclaredMethods())
+        .filter(one -> !one.isSynthetic())
+        .map(Method::getName)
+        .sorted();
+  }
+
+  @ParameterizedTest
+  @MethodSource("swallowing")
+  void uncollectedAssertionIsAViolation(String name) {
+    for (JvmConfig.Classes classes : JvmConfig.Classes.values()) {
+      RunResult run =
+          Programs.emulation(Programs.of(1, Swallowing.class, name).classes(classes)).run();
+
+      assertThat(run.verdict()).isEqualTo(Verdict.FAIL);
+      assertThat(run.findings().checks().named(Checks.ASSERTIONS).orElseThrow().reason())
+          .contains("negative balance", "Tasks.fail(", "never collected");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("collecting")
+  void collectedAssertionIsLeftToTheProgram(String name) {
+    for (JvmConfig.Classes classes : JvmConfig.Classes.values()) {
+      RunResult run =
+          Programs.emulation(Programs.of(1, Collecting.class, name).classes(classes)).run();
+
+      assertThat(run.end().failure()).isNull();
+      assertThat(run.findings().checks().unused()).isEmpty();
+    }
+  }
+
+  @Test
+  void laterCrashDoesNotHideIt() {
+    assertThat(
+            Programs.emulation(
+                    Programs.of(1, Swallowing.class, "submit"),
+                    "{at: 5s, action: crash, target: app}")
+                .run()
+                .firstViolation(Checks.ASSERTIONS))
+        .isLessThan(Duration.ofSeconds(2));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"crash", "pause"})
+  void faultRightBeforeTheCollectionGivesOnlyAWarning(String action) {
+    RunResult run =
+        Programs.emulation(
+                Programs.of(1, Late.class, "collectsAfterFiveSeconds"),
+                "{at: 5s, action: %s, target: app}".formatted(action))
+            .run();
+
+    assertThat(run.end().failure()).isNull();
+    assertThat(run.findings().checks().unused())
+        .singleElement()
+        .asString()
+        .contains("no time to collect: 1");
+  }
+
+  @Test
+  void lastCheckViolatesItsOwnCheck() {
+    JvmProgram check =
+        JvmProgram.of("check", 1)
+            .main(Programs.Main.class, Swallowing.class.getName(), "callback")
+            .asLastCheck();
+
+    assertThat(Programs.emulation(check).run().firstViolation("the last check")).isNotNull();
+  }
+}
