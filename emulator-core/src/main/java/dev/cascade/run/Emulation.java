@@ -840,6 +840,9 @@ public final class Emulation implements AutoCloseable {
     try {
       variants.closeAll();
       requireMatchedCosts();
+      if (run != null && !stopped && isPlain()) {
+        run.requireNothingSwallowed();
+      }
     } finally {
       unmatchedAtGiveUp = null;
       if (run != null) {

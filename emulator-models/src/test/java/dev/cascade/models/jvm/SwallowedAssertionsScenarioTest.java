@@ -254,6 +254,16 @@ class SwallowedAssertionsScenarioTest {
   }
 
   @Test
+  void closingAnUnfinishedRunThrowsIt() {
+    Emulation emulation =
+        Programs.emulation(Programs.of(1, Swallowing.class, "submit"))
+            .start()
+            .advanceTo(Duration.ofSeconds(5));
+
+    assertThat(Programs.failureOf(emulation::close)).contains("negative balance");
+  }
+
+  @Test
   void lastCheckViolatesItsOwnCheck() {
     JvmProgram check =
         JvmProgram.of("check", 1)
