@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Writes files that belong together: all of them whole, or none, and then the earlier ones stay.
@@ -275,6 +277,14 @@ public final class WholeFiles {
     } catch (IOException kept) {
       // the failure that led here is the one to report
     }
+  }
+
+  /** Whether a file is the temporary one of a process that was killed while it wrote. */
+  public static boolean isAbandoned(Path file) {
+    Matcher name =
+        Pattern.compile("\\.cascade-(\\d{1,18})-\\d+\\.partial")
+            .matcher(String.valueOf(file.getFileName()));
+    return name.matches() && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty();
   }
 
   /**

@@ -15,6 +15,9 @@ import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
@@ -50,36 +53,38 @@ final class FatJar {
 
   /**
    * Returns the class path. A file's folder is named by its checksum, so rebuilds share the
-   * libraries.
+   * libraries. Damaged files are replaced.
    */
   static synchronized List<Path> unpack(Path path) {
     try (ZipFile jar = new ZipFile(path.toFile())) {
       Map<String, ZipEntry> own = new LinkedHashMap<>();
-      Map<Path, WholeFiles.Bytes> libraries = new LinkedHashMap<>();
+      Map<Path, ZipEntry> libraries = new LinkedHashMap<>();
       long checksum = 0;
       for (ZipEntry entry : Collections.list(jar.entries())) {
         String name = entry.getName();
         checksum = Hash64.combine(Hash64.combine(checksum, Hash64.of(name)), entry.getCrc());
         if (name.startsWith(LIBRARIES) && !entry.isDirectory()) {
-          libraries.put(place(entry.getCrc(), Path.of(name)), out -> copy(jar, entry, out));
+          libraries.put(place(entry.getCrc(), Path.of(name)), entry);
         } else if (name.startsWith(CLASSES) && !name.equals(CLASSES)) {
           own.putIfAbsent(name.substring(CLASSES.length()), entry);
         } else if (name.startsWith("META-INF/") && !name.equals(OWN_SERVICE)) {
           own.putIfAbsent(name, entry);
         }
       }
-      Map<Path, WholeFiles.Bytes> all = new LinkedHashMap<>();
-      all.put(place(checksum, path), out -> repack(jar, own, out));
-      all.putAll(libraries);
+      removeAbandonedFiles();
       WholeFiles missing = new WholeFiles("run the test in another folder").makingFolders();
-      all.forEach(
-          (file, bytes) -> {
-            if (!Files.exists(file)) {
-              missing.addBytes(file, bytes);
+      Path application = place(checksum, path);
+      if (!holds(application, own)) {
+        missing.addBytes(application, out -> repack(jar, own, out));
+      }
+      libraries.forEach(
+          (file, entry) -> {
+            if (!isCopy(file, entry)) {
+              missing.addBytes(file, out -> copy(jar, entry, out));
             }
           });
       missing.write();
-      return List.copyOf(all.keySet());
+      return Stream.concat(Stream.of(application), libraries.keySet().stream()).toList();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
@@ -97,6 +102,45 @@ final class FatJar {
           : paths;
     } catch (IOException noJar) {
       return paths;
+    }
+  }
+
+  private static void removeAbandonedFiles() {
+    try (Stream<Path> files = Files.walk(FOLDER, 2)) {
+      for (Path file : files.filter(WholeFiles::isAbandoned).toList()) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException | UncheckedIOException absentOrChanging) {
+      // They only take space, and the next test tries again.
+    }
+  }
+
+  private static boolean isCopy(Path file, ZipEntry original) {
+    try {
+      return checksumOf(Files.newInputStream(file)) == original.getCrc();
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
+  private static boolean holds(Path file, Map<String, ZipEntry> originals) {
+    try (ZipFile jar = new ZipFile(file.toFile())) {
+      for (Map.Entry<String, ZipEntry> original : originals.entrySet()) {
+        ZipEntry copy = jar.getEntry(original.getKey());
+        if (copy == null || checksumOf(jar.getInputStream(copy)) != original.getValue().getCrc()) {
+          return false;
+        }
+      }
+      return true;
+    } catch (IOException missingOrDamaged) {
+      return false;
+    }
+  }
+
+  private static long checksumOf(InputStream bytes) throws IOException {
+    try (CheckedInputStream in = new CheckedInputStream(bytes, new CRC32())) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return in.getChecksum().getValue();
     }
   }
 

@@ -93,6 +93,38 @@ class ExecutableJarScenarioTest {
   }
 
   @Test
+  void unpackingReplacesDamagedJarsAndRemovesAbandonedFiles() throws IOException {
+    Path fat =
+        Files.write(
+            folder.resolve("mended.jar"),
+            zip(
+                "BOOT-INF/classes/" + APP_FILE,
+                app(),
+                "BOOT-INF/lib/mended-lib.jar",
+                zip("b", "c")));
+    for (Path jar : FatJar.unpack(fat)) {
+      Files.delete(jar); // an earlier run's has other times
+      FatJar.unpack(fat);
+      byte[] whole = Files.readAllBytes(jar);
+      byte[] flipped = whole.clone();
+      flipped[whole.length / 2] ^= 1;
+      Path abandoned = Files.writeString(jar.resolveSibling(".cascade-999999999-1.partial"), "");
+      Path inUse =
+          Files.writeString(
+              jar.resolveSibling(".cascade-" + ProcessHandle.current().pid() + "-9.partial"), "");
+      for (byte[] damaged : List.of(new byte[0], flipped)) {
+        Files.write(jar, damaged);
+
+        FatJar.unpack(fat);
+
+        assertThat(jar).hasBinaryContent(whole);
+      }
+      assertThat(abandoned).doesNotExist();
+      assertThat(inUse).exists();
+    }
+  }
+
+  @Test
   void onlyAJarThatNamesOthersSeesItsFolder() throws IOException {
     String manifest = "Main-Class: %s\n".formatted(App.class.getName());
 
