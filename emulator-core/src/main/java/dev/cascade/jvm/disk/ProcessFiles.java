@@ -42,6 +42,14 @@ public final class ProcessFiles implements FileTree.Host {
   /** The size that a disk without a limit shows; a guess that alarms no program. */
   private static final long SHOWN_BYTES = 1L << 40;
 
+  private static final List<String> SYSTEM_FOLDERS = List.of("/etc", "/var/log", "/var/tmp");
+
+  /** Other hosts are left to the name server, as they come and go. */
+  private static final List<Map.Entry<String, String>> SYSTEM_FILES =
+      List.of(
+          Map.entry("/etc/hosts", "127.0.0.1 localhost\n"),
+          Map.entry("/etc/resolv.conf", "nameserver 127.0.0.53\n"));
+
   /** Changes that are no effects, and always have room. */
   private static final FileTree.Host INSTALLER =
       new FileTree.Host() {
@@ -98,15 +106,33 @@ public final class ProcessFiles implements FileTree.Host {
   }
 
   /**
-   * Writes and syncs some files with their folders, if this is the host's first process.
+   * Writes and syncs some files with their folders, if this is the host's first process. Then adds
+   * those of the operating system that are still missing.
    *
    * @throws IllegalArgumentException if a path cannot be written
    */
   public void install(Map<String, String> texts) {
     if (isFirstBoot) {
       texts.forEach((path, text) -> install(FileTree.normal(path), text));
+      volume.withoutCharge(this::installSystem);
       volume.sync();
       claimSpace();
+    }
+  }
+
+  private void installSystem() {
+    SYSTEM_FOLDERS.stream().filter(this::isFree).forEach(installer::makeFolders);
+    SYSTEM_FILES.stream()
+        .filter(file -> isFree(file.getKey()))
+        .forEach(file -> install(file.getKey(), file.getValue()));
+  }
+
+  private boolean isFree(String path) {
+    try {
+      var unused = installer.find(path);
+      return false;
+    } catch (Errno.Failure failure) {
+      return failure.errno == Errno.ENOENT && !mounts.covers(path);
     }
   }
 

@@ -31,6 +31,7 @@ public final class HostNetwork extends HostKernel {
   final Kernel tcp;
   final Ports<TcpSocket> tcpPorts = new Ports<>();
   final Ports<UdpSocket> udpPorts = new Ports<>();
+  final HostNames names = new HostNames(this);
   final int ip;
 
   /** The hosts that it has had a route to. */
@@ -78,6 +79,8 @@ public final class HostNetwork extends HostKernel {
       Ports.choose(tcpPorts.at(syn.to(), TcpSocket::isListening), syn.from())
           .ifPresentOrElse(
               listener -> listener.backlog().arrived(syn), () -> env().refuse(syn, "closed"));
+    } else if (message instanceof Packet.Datagram query && query.to().equals(NameServer.ADDRESS)) {
+      NameServer.answer(this, query);
     } else if (message instanceof Packet.Datagram datagram) {
       deliver(datagram);
     } else if (message instanceof Packet.Unreachable notice) {

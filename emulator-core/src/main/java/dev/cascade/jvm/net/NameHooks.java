@@ -7,7 +7,6 @@ import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.tcp.IpPort;
-import dev.cascade.node.HostInfo;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.SocketException;
@@ -15,13 +14,9 @@ import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The names of hosts, as if /etc/hosts listed them all. An entry's name stands for all its hosts.
- */
+/** The JDK's resolver, which reads {@link HostNames} without a query. */
 @Confines({
   "java/net/Inet4AddressImpl",
   "java/net/Inet6AddressImpl",
@@ -34,7 +29,6 @@ public final class NameHooks {
    */
   private static final String RESOLVER = "java/net/InetAddressImpl.";
 
-  private static final String LOCALHOST = "localhost";
   private static final int ECHO_PORT = 7;
 
   private NameHooks() {}
@@ -66,17 +60,10 @@ public final class NameHooks {
 
   @Hook(at = INSTEAD, of = RESOLVER + "lookupAllHostAddr")
   public static InetAddress[] lookUp(Object resolver, String name) throws UnknownHostException {
-    String wanted = name.toLowerCase(Locale.ROOT);
-    if (wanted.equals(LOCALHOST)) {
-      return new InetAddress[] {Ipv4.toInet(name, Ipv4.LOOPBACK)};
-    }
+    HostNames names = HostNetwork.current().names;
     List<InetAddress> found = new ArrayList<>();
-    for (HostInfo host : GuestThread.current().systemCall(HostNetwork.current()::hosts)) {
-      if (host.name().equals(wanted)) {
-        return new InetAddress[] {Ipv4.toInet(name, Ipv4.ofHost(wanted))};
-      } else if (host.entry().equals(wanted)) {
-        found.add(Ipv4.toInet(name, Ipv4.ofHost(host.name())));
-      }
+    for (int ip : GuestThread.current().systemCall(() -> names.addressesOf(name))) {
+      found.add(Ipv4.toInet(name, ip));
     }
     if (found.isEmpty()) {
       throw new UnknownHostException(name + ": Name or service not known");
@@ -86,15 +73,13 @@ public final class NameHooks {
 
   @Hook(at = INSTEAD, of = RESOLVER + "getHostByAddr")
   public static String nameOf(Object resolver, byte[] address) throws UnknownHostException {
-    return nameAt(ByteBuffer.wrap(address).getInt())
+    int ip = ByteBuffer.wrap(address).getInt();
+    HostNetwork network = HostNetwork.current();
+    var unused = network.hostAt(ip); // refuses an address that two hosts have
+    return GuestThread.current()
+        .systemCall(() -> network.names.nameAt(ip))
         .filter(any -> address.length == Integer.BYTES)
         .orElseThrow(UnknownHostException::new);
-  }
-
-  private static Optional<String> nameAt(int ip) {
-    return ip == Ipv4.LOOPBACK
-        ? Optional.of(LOCALHOST)
-        : HostNetwork.current().hostAt(ip).map(HostInfo::name);
   }
 
   /** Tries the echo port, as the JDK does without the right to ping. A refusal is an answer too. */

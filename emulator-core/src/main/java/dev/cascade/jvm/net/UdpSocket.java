@@ -140,10 +140,12 @@ final class UdpSocket extends IpSocket {
                       target,
                       Ipv4.isMulticast(target.ip()) && usesLoopback(target.ip()),
                       bytes,
-                      label(
-                          bytes.length(),
-                          source.port() < target.port(),
-                          Math.min(source.port(), target.port())));
+                      target.equals(NameServer.ADDRESS)
+                          ? NameServer.QUERY
+                          : label(
+                              bytes.length(),
+                              source.port() < target.port(),
+                              Math.min(source.port(), target.port())));
               receivers.forEach(receiver -> process.env.send(receiver, datagram));
             });
     GuestThread.current().spin(); // no buffer ever stops a sender

@@ -166,9 +166,9 @@ class FileFaultsScenarioTest {
     public static void main(String[] arguments) throws Exception {
       System.out.println(
           "> "
-              + Stream.of(new File("/etc").list()).sorted().toList()
-              + Files.readString(Path.of("etc/id")));
-      new File("/etc/once").deleteOnExit();
+              + Stream.of(new File("/opt").list()).sorted().toList()
+              + Files.readString(Path.of("opt/id")));
+      new File("/opt/once").deleteOnExit();
       Thread.sleep(3000);
       System.exit(1);
     }
@@ -179,16 +179,16 @@ class FileFaultsScenarioTest {
     run(
         JvmProgram.of("app", 1)
             .main(Restarted.class)
-            .file("etc/id", "{number}")
-            .file("/etc/once", ""),
+            .file("opt/id", "{number}")
+            .file("/opt/once", ""),
         new Fault.Crash(ALL, ofSeconds(1)));
 
     assertThat(printed).containsExactly("[id, once]1", "[id, once]1", "[id]1");
   }
 
   static void listAndCreate() throws Exception {
-    System.out.println(String.join("", new File("/etc").list()));
-    Files.createDirectories(Path.of("/etc/z"));
+    System.out.println(String.join("", new File("/opt").list()));
+    Files.createDirectories(Path.of("/opt/z"));
     Thread.sleep(Long.MAX_VALUE);
   }
 
@@ -196,7 +196,7 @@ class FileFaultsScenarioTest {
   void eachHostListsInItsOwnLastingOrder() {
     JvmProgram program = Programs.of(2, getClass(), "listAndCreate");
     for (char name = 'a'; name < 'k'; name++) {
-      program = program.file("/etc/" + name, "");
+      program = program.file("/opt/" + name, "");
     }
     List<String> orders =
         Programs.log(program, "{at: 9s, action: crash, target: app, duration: 1s}").stream()
@@ -214,14 +214,14 @@ class FileFaultsScenarioTest {
     RunResult run =
         Programs.emulation(
                 Programs.of(HOSTS, getClass(), "listAndCreate")
-                    .file("/etc/a", "")
+                    .file("/opt/a", "")
                     .classes(JvmConfig.Classes.SHARED),
                 "{at: %s, action: disk, target: app, latency: %s}".formatted(at, latency),
                 "{at: 50s, action: crash, target: app}")
             .run();
 
     assertThat(run.end().failure()).isNull();
-    assertThat(run.recording().journal().toString().contains("/etc/z")).isEqualTo(loses);
+    assertThat(run.recording().journal().toString().contains("/opt/z")).isEqualTo(loses);
   }
 
   /** Prints the milliseconds of a synchronous write, or its error: before, in and after a fault. */

@@ -64,7 +64,7 @@ final class FileProbes {
     return Files.createFile(Path.of("é")).toFile().exists();
   }
 
-  @Gives("[[dev, root, tmp], /a, /a, /tmp, /tmp, root, ext4]")
+  @Gives("[[dev, etc, root, tmp, var], /a, /a, /tmp, /tmp, root, ext4]")
   public static Object newHost() throws IOException {
     return List.of(
         new TreeSet<>(List.of(new File(".").list())),
@@ -230,9 +230,7 @@ final class FileProbes {
 
   @Gives("true")
   public static Object contentTypesOfItsOwn() throws IOException {
-    Files.writeString(
-        Files.createDirectory(Path.of("/etc")).resolve("mime.types"),
-        "text/" + Driver.host() + " own");
+    Files.writeString(Path.of("/etc/mime.types"), "text/" + Driver.host() + " own");
     return ("text/" + Driver.host()).equals(Files.probeContentType(Path.of("a.own")));
   }
 

@@ -113,7 +113,14 @@ public final class Volume implements HostFiles {
   }
 
   public long usedBytes() {
-    return blocks * BLOCK_BYTES;
+    return Math.max(0, blocks) * BLOCK_BYTES;
+  }
+
+  /** Adds files that take none of the space which the scenario gives to the program. */
+  public void withoutCharge(Runnable installation) {
+    long before = blocks;
+    installation.run();
+    blocks = before;
   }
 
   /** The reason why the emulation cannot go on; null if it can. */

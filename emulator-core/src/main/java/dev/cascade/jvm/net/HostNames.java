@@ -1,0 +1,45 @@
+package dev.cascade.jvm.net;
+
+import dev.cascade.node.HostInfo;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** The names that a host can resolve, both through the JDK and through its {@link NameServer}. */
+final class HostNames {
+  private static final String LOCALHOST = "localhost";
+
+  private final HostNetwork network;
+
+  HostNames(HostNetwork network) {
+    this.network = network;
+  }
+
+  /** Returns none for an unknown name. An entry's name stands for all its hosts. */
+  List<Integer> addressesOf(String name) {
+    String wanted =
+        (name.endsWith(".") ? name.substring(0, name.length() - 1) : name).toLowerCase(Locale.ROOT);
+    if (wanted.equals(LOCALHOST)) {
+      return List.of(Ipv4.LOOPBACK);
+    }
+    List<Integer> found = new ArrayList<>();
+    for (HostInfo host : network.hosts()) {
+      if (host.name().equals(wanted)) {
+        return List.of(Ipv4.ofHost(wanted));
+      } else if (host.entry().equals(wanted)) {
+        found.add(Ipv4.ofHost(host.name()));
+      }
+    }
+    return found;
+  }
+
+  Optional<String> nameAt(int ip) {
+    return ip == Ipv4.LOOPBACK
+        ? Optional.of(LOCALHOST)
+        : network.hosts().stream()
+            .map(HostInfo::name)
+            .filter(name -> Ipv4.ofHost(name) == ip)
+            .findFirst();
+  }
+}
