@@ -9,6 +9,7 @@ import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,9 @@ public final class RefusalHooks {
 
   @Hook(at = BEFORE, of = "java/lang/ProcessImpl.start")
   public static void startProcess(String[] command) {
+    if (Arrays.asList(command).contains("net.bytebuddy.agent.Attacher")) {
+      attach(); // that child would only attach to its parent, so the same advice applies
+    }
     throw GuestJvm.current()
         .refuse(
             "The program starts a process (%s), which is not emulated. Maybe a setting turns that off?"
@@ -96,7 +100,13 @@ public final class RefusalHooks {
 
   @Hook(at = BEFORE, of = "com/sun/tools/attach/spi/AttachProvider.providers")
   public static void attach() {
-    throw refuseUse("the Attach API");
+    throw GuestJvm.current()
+        .refuse(
+            """
+            The program uses the Attach API, but can have no agent. If Mockito attaches one, \
+            put two files into src/test/resources/mockito-extensions:
+            org.mockito.plugins.MockMaker with the line mock-maker-subclass
+            org.mockito.plugins.MemberAccessor with the line member-accessor-reflection""");
   }
 
   @Hook(
