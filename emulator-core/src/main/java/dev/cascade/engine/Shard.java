@@ -76,7 +76,7 @@ public class Shard {
   private long eventTie; // current event's key, copied because a timer is rekeyed as it fires
   private long eventOrigin;
   private long eventSequence;
-  private long turnsStarted; // the watchdog reads this and current unsynchronized; stale is fine
+  private long progress; // the watchdog reads this and current unsynchronized; stale is fine
 
   Shard(
       int index,
@@ -237,7 +237,7 @@ public class Shard {
     process.inLine = false;
     currentHost = host;
     current = process;
-    turnsStarted++;
+    progress++;
     census.lineage = host == null ? null : process.wokenBy;
     process.wokenBy = null;
     bill = null;
@@ -474,9 +474,16 @@ public class Shard {
     return nowNanos;
   }
 
-  /** Returns the turn count; if it stops rising, {@link #currentName} names the busy actor. */
-  long turnsStarted() {
-    return turnsStarted;
+  void noteProgress() {
+    progress++;
+  }
+
+  /**
+   * Counts turns, and steps of long ones; if it stops rising, {@link #currentName} names the busy
+   * actor.
+   */
+  long progress() {
+    return progress;
   }
 
   // ---- events

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.node.Env;
 import java.time.Duration;
 import java.util.List;
 
@@ -35,6 +36,11 @@ public final class Watchdog implements AutoCloseable {
     thread.start();
   }
 
+  /** Restarts the time limit of a process's turn, whose long work gets on; no API. */
+  public static void noteProgress(Env<?> process) {
+    ((ProcessEnv<?>) process).runtime().shard().noteProgress();
+  }
+
   private void watch() {
     try {
       while (true) {
@@ -49,7 +55,7 @@ public final class Watchdog implements AutoCloseable {
   }
 
   private void look(Shard shard, int index) {
-    long turns = shard.turnsStarted() + shard.eventCount();
+    long turns = shard.progress() + shard.eventCount();
     boolean busy = shard.current() != null || shard.currentHost() != null; // tasks have no actor
     still[index] = busy && turns == seen[index] ? still[index] + 1 : 0;
     seen[index] = turns;

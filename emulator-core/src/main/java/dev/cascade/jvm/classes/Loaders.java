@@ -1,5 +1,6 @@
 package dev.cascade.jvm.classes;
 
+import dev.cascade.engine.Watchdog;
 import dev.cascade.jvm.hook.CostedMethods;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkClasses;
@@ -129,7 +130,7 @@ public final class Loaders {
       return null;
     }
     if (thread != null) {
-      thread.countLoadedClass();
+      Watchdog.noteProgress(thread.jvm().env()); // the start of a large program is one turn
     }
     if (!(loader instanceof ProgramLoader program)) {
       return rewriteOwn(file);

@@ -42,17 +42,19 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
 
   private int outsideDepth = 1;
   private boolean waitsAtMonitor;
-  private int classesSeen;
 
   /**
    * A virtual thread cannot wait inside a real static initializer, so it serves only shared
-   * classes.
+   * classes. Nor can it have a larger stack.
    */
   static Carrier of(GuestThread guest) {
+    long stackBytes = ThreadStatus.stackBytes(guest.thread());
     Carrier carrier =
-        VIRTUAL != null && guest.jvm().hasSharedClasses()
+        VIRTUAL != null
+                && guest.jvm().hasSharedClasses()
+                && stackBytes <= PlatformCarrier.STACK_BYTES
             ? new VirtualCarrier()
-            : PlatformCarrier.take();
+            : PlatformCarrier.take(stackBytes);
     carrier.guest = guest;
     carrier.statics = guest.jvm().statics();
     if (Hangs.IS_DEBUGGED) {
@@ -166,13 +168,10 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
     return hasBaton && waiting.equals(engine);
   }
 
-  /** The start of a large program is one turn, and a breakpoint may last for any time. */
+  /** A breakpoint may last for any time. */
   @Override
   public final boolean hasAdvanced() {
-    GuestThread running = guest;
-    int before = classesSeen;
-    classesSeen = running == null ? before : running.classesLoaded;
-    return Hangs.IS_DEBUGGED || classesSeen != before;
+    return Hangs.IS_DEBUGGED;
   }
 
   /** The engine finds a thread's deputy as its handler. */

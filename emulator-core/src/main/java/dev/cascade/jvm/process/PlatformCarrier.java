@@ -14,28 +14,40 @@ final class PlatformCarrier extends Carrier {
   /** An idle carrier ends after this real time. */
   private static final long IDLE_NANOS = 5_000_000_000L;
 
-  /** Twice HotSpot's default on Linux, as hooks and the engine need frames too. */
-  private static final long STACK_BYTES = 2 << 20;
+  /** HotSpot's default on Linux, and its largest -Xss. */
+  static final long STACK_BYTES = 1 << 20;
+
+  private static final long STACK_BYTES_MAX = 1 << 30;
+
+  /** The real stack over the program's, as hooks and the engine need frames too; a guess. */
+  private static final int STACK_FACTOR = 2;
 
   private static final Deque<PlatformCarrier> IDLE = new ConcurrentLinkedDeque<>();
 
-  private final Real real = new Real(this);
+  private final Real real;
+  private final boolean hasLargeStack;
   private boolean isRetired;
 
   /** Hooks recognize it by its class. */
   static final class Real extends Thread {
     final PlatformCarrier carrier;
 
-    private Real(PlatformCarrier carrier) {
-      super(null, carrier::serve, "cascade-carrier", STACK_BYTES, false);
+    private Real(PlatformCarrier carrier, long stackBytes) {
+      super(null, carrier::serve, "cascade-carrier", STACK_FACTOR * stackBytes, false);
       this.carrier = carrier;
     }
   }
 
-  static PlatformCarrier take() {
-    PlatformCarrier carrier = IDLE.pollFirst();
+  private PlatformCarrier(long stackBytes) {
+    this.hasLargeStack = stackBytes > STACK_BYTES;
+    this.real = new Real(this, hasLargeStack ? Math.min(stackBytes, STACK_BYTES_MAX) : STACK_BYTES);
+  }
+
+  /** One with a large stack serves a single guest, so that no other depends on its luck. */
+  static PlatformCarrier take(long stackBytes) {
+    PlatformCarrier carrier = stackBytes > STACK_BYTES ? null : IDLE.pollFirst();
     if (carrier == null) {
-      carrier = new PlatformCarrier();
+      carrier = new PlatformCarrier(stackBytes);
       carrier.real.setDaemon(true);
       carrier.real.setUncaughtExceptionHandler(carrier);
       carrier.real.setContextClassLoader(ClassLoader.getPlatformClassLoader());
@@ -54,7 +66,7 @@ final class PlatformCarrier extends Carrier {
       isRetired = true;
       try {
         carry();
-        isRetired = StuckThreads.isStuck() || engine == null;
+        isRetired = hasLargeStack || StuckThreads.isStuck() || engine == null;
       } finally {
         giveBack();
       }

@@ -5,7 +5,7 @@ import static dev.cascade.jvm.hook.Internals.UNSAFE;
 import dev.cascade.jvm.hook.Internals;
 import org.jspecify.annotations.Nullable;
 
-/** Sets the field of a Thread by which the JVM tells the JDK that it has started or ended. */
+/** The fields of a Thread that the JVM uses to start it, and to tell the JDK of its end. */
 public final class ThreadStatus {
   /** JVMTI_THREAD_STATE_ALIVE with RUNNABLE, and TERMINATED. */
   private static final int RUNNABLE = 5;
@@ -15,12 +15,17 @@ public final class ThreadStatus {
   private static final boolean HAS_HOLDER = Runtime.version().feature() >= 19;
   private static final long HOLDER =
       HAS_HOLDER ? UNSAFE.objectFieldOffset(Thread.class, "holder") : 0;
-  private static final long STATUS =
-      UNSAFE.objectFieldOffset(
-          HAS_HOLDER ? Internals.type("java/lang/Thread$FieldHolder") : Thread.class,
-          "threadStatus");
+  private static final Class<?> FIELDS =
+      HAS_HOLDER ? Internals.type("java/lang/Thread$FieldHolder") : Thread.class;
+  private static final long STATUS = UNSAFE.objectFieldOffset(FIELDS, "threadStatus");
+  private static final long STACK_SIZE = UNSAFE.objectFieldOffset(FIELDS, "stackSize");
 
   private ThreadStatus() {}
+
+  /** The size that its constructor was given; 0 for the default. */
+  static long stackBytes(Thread thread) {
+    return UNSAFE.getLong(holderOf(thread), STACK_SIZE);
+  }
 
   static void setStarted(Thread thread) {
     UNSAFE.putInt(holderOf(thread), STATUS, RUNNABLE);
