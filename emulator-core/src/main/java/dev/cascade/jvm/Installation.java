@@ -49,6 +49,7 @@ import dev.cascade.jvm.net.InterfaceHooks;
 import dev.cascade.jvm.net.NameHooks;
 import dev.cascade.jvm.net.PollHooks;
 import dev.cascade.jvm.net.SocketHooks;
+import dev.cascade.jvm.process.BusyLoops;
 import dev.cascade.jvm.process.ConstantKeys;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
@@ -97,6 +98,7 @@ public final class Installation implements ClassFileTransformer {
 
           // Threads
           ThreadHooks.class,
+          BusyLoops.class,
           MonitorHooks.class,
           CostHooks.class,
           // Files

@@ -130,7 +130,7 @@ final class Body {
     code.remove(node);
   }
 
-  /** Returns code that skips other code, which must jump or return, unless a test is true. */
+  /** Returns code that skips other code unless a test is true. */
   InsnList when(InsnList test, InsnList then) {
     LabelNode otherwise = junction();
     test.add(new JumpInsnNode(IFEQ, otherwise));

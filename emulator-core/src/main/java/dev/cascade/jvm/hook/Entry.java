@@ -21,6 +21,8 @@ enum Entry {
   SPIN("spin", "()V"),
   PAY("payForCall", "(Ljava/lang/String;)V"),
   READS_CLOCK("readsClock", "()V"),
+  READS_INSTANT("readsInstant", "()V"),
+  ENDS_BATCH("endsBatch", "(Ljava/lang/String;I)V"),
   CREATED("createdWithoutConstructor", "(Ljava/lang/Object;)V"),
   ACCESS_MEMORY("accessMemory", "(Ljava/lang/Object;JJ)V"),
   STAMP("stamp", "(Ljava/lang/Object;)V"),

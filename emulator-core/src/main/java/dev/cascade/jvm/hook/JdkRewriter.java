@@ -91,12 +91,32 @@ public final class JdkRewriter {
       return !table.bodiesOf(name).isEmpty();
     }
     ClassReader reader = new ClassReader(file);
-    if (TableKeys.isView(name) || usesHookedMember(reader)) {
+    if (TableKeys.isView(name)
+        || usesHookedMember(reader)
+        || (maySpin(name) && hasCounters(reader))) {
       return true;
     }
     MonitorScan scan = new MonitorScan(isInitialized);
     reader.accept(scan, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
     return scan.isConcerned;
+  }
+
+  /**
+   * The JDK's code without locks is in one package. Its hash map waits at monitors, and holds the
+   * caches that processes share with real threads.
+   */
+  private static boolean maySpin(String name) {
+    return name.startsWith("java/util/concurrent/")
+        && !name.startsWith("java/util/concurrent/ConcurrentHashMap");
+  }
+
+  private static boolean hasCounters(ClassReader reader) {
+    for (MethodNode method : Body.read(reader).methods) {
+      if (!new RoundCounters(method, true).isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean usesHookedMember(ClassReader reader) {
@@ -169,7 +189,9 @@ public final class JdkRewriter {
   }
 
   Body rewrite(ClassNode type, MethodNode method) {
+    RoundCounters counters = new RoundCounters(method, maySpin(type.name));
     Body body = new Body(type, method);
+    counters.addTo(body);
     if (body.code.size() == 0) {
       return body;
     }

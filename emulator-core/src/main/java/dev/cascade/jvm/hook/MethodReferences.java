@@ -36,6 +36,7 @@ public final class MethodReferences {
     }
     boolean isStatic = target.getTag() == H_INVOKESTATIC;
     if (table.target(target.getOwner(), target.getName(), target.getDesc(), isStatic) == null
+        && !Polls.readsInstant(target.getOwner(), target.getName())
         && Calls.stampFor(target.getOwner(), target.getName(), target.getDesc()) == null) {
       return;
     }

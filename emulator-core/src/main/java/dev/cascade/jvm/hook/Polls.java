@@ -46,6 +46,8 @@ final class Polls {
     for (AbstractInsnNode node = code.getFirst(); node != null; node = node.getNext()) {
       if (node instanceof JumpInsnNode jump && code.indexOf(jump.label) < code.indexOf(jump)) {
         polls.put(jump, onlyReads(jump) ? Entry.SPIN : Entry.LOOP);
+      } else if (node instanceof MethodInsnNode call && readsInstant(call.owner, call.name)) {
+        polls.put(call, Entry.READS_INSTANT);
       } else if (node instanceof MethodInsnNode call && readsClock(call)) {
         polls.put(call, Entry.READS_CLOCK);
       } else if (node instanceof MethodInsnNode call && call.name.equals("onSpinWait")) {
@@ -81,10 +83,12 @@ final class Polls {
   private static boolean readsClock(MethodInsnNode call) {
     return call.owner.equals("java/lang/System")
         ? call.name.equals("nanoTime") || call.name.equals("currentTimeMillis")
-        : call.owner.startsWith("java/time/")
-            && (call.name.equals("now")
-                || call.name.equals("instant")
-                || call.name.equals("millis"));
+        : call.owner.startsWith("java/time/") && call.name.equals("millis");
+  }
+
+  /** Whether a method reads the wall clock with its full precision. */
+  static boolean readsInstant(String owner, String method) {
+    return owner.startsWith("java/time/") && (method.equals("now") || method.equals("instant"));
   }
 
   /** Whether a loop stores and discards nothing, so that it probably waits for another thread. */

@@ -100,12 +100,14 @@ public final class ProgramRewriter {
   }
 
   private Body rewrite(MethodNode method) {
+    RoundCounters counters = new RoundCounters(method, !tooLarge.contains(method.name));
     Body body = new Body(type, method);
     if (body.code.size() == 0) {
       return body;
     }
     AbstractInsnNode[] original = body.code.toArray();
     Polls.addTo(body);
+    counters.addTo(body);
     for (AbstractInsnNode node : original) {
       rewrite(body, node);
     }

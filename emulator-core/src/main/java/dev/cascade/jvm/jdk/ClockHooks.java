@@ -30,6 +30,13 @@ public final class ClockHooks {
     thread.jvm().countClockReading(READING_NANOS);
   }
 
+  /** The same for java.time, whose instants are fine enough to show the time of a reading. */
+  @Hook(at = ENTRY)
+  public static void readsInstant() {
+    readsClock();
+    GuestJvm.current().countInstantReading(READING_NANOS);
+  }
+
   /**
    * A wait of no time never parks, and the JDK's KeepAliveStreamCleaner repeats one until the clock
    * moves.
@@ -62,6 +69,6 @@ public final class ClockHooks {
 
   /** The host's wall clock. */
   public static long epochNanos() {
-    return START_NANOS + GuestJvm.current().env().nowNanos();
+    return START_NANOS + GuestJvm.current().wallNanos();
   }
 }

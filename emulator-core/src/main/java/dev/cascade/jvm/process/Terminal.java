@@ -18,6 +18,7 @@ public final class Terminal extends OutputStream implements Descriptor {
   private final GuestJvm jvm;
   private final byte[] line = new byte[LINE_BYTES_MAX];
   private int length;
+  private long lines;
 
   /** It never ends, as many servers run until a key is pressed. */
   public static final class Input extends InputStream {
@@ -57,6 +58,12 @@ public final class Terminal extends OutputStream implements Descriptor {
   private void endLine() {
     jvm.observer().printed(new String(line, 0, length, StandardCharsets.UTF_8));
     length = 0;
+    lines++;
+  }
+
+  /** The number of lines that the process has printed. */
+  long lines() {
+    return lines;
   }
 
   /** Logs a last line that has no end. */

@@ -2,6 +2,7 @@ package dev.cascade.jvm.process;
 
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
+import dev.cascade.engine.Watchdog;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
@@ -28,6 +29,8 @@ public final class Threads {
   private static final int LIVING_MAX = 12_000;
 
   private static final long ID = UNSAFE.objectFieldOffset(Thread.class, "tid");
+
+  final BusyLoops busyLoops = new BusyLoops();
 
   private final GuestJvm jvm;
   private final Timers timers;
@@ -175,6 +178,7 @@ public final class Threads {
 
   private void ended(GuestThread thread) {
     living.remove(idOf(thread.thread()));
+    busyLoops.ended(thread);
     ThreadStatus.setEnded(thread.thread());
     jvm.monitors().signal(thread.thread(), true);
     if (!thread.thread().isDaemon() && --users == 0) {
@@ -190,6 +194,7 @@ public final class Threads {
     for (GuestThread one : all) {
       if (one.carrier != null) {
         resume(one);
+        Watchdog.noteProgress(jvm.env()); // thousands of threads take long on a busy machine
       }
     }
     living.clear();
