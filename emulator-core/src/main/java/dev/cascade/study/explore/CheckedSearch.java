@@ -56,7 +56,7 @@ public final class CheckedSearch {
     }
     Search.Outcome outcome =
         runs.apply(new Search(cheaper, search.schedule(), search.properties(), search.seed()));
-    if (isOutOfMemory(outcome.tally())) {
+    if (hasMetRealLimit(outcome.tally())) {
       return outcome; // no repeat would end at the same event
     }
     List<Look> samples = samples(outcome);
@@ -76,12 +76,14 @@ public final class CheckedSearch {
         outcome, "shared; %d of the runs repeated with fresh ones".formatted(samples.size()));
   }
 
-  private static boolean isOutOfMemory(Tally tally) {
+  /** Whether the real heap or the real time of a turn has ended the search. */
+  private static boolean hasMetRealLimit(Tally tally) {
     return tally.hits().isEmpty()
         && Optional.ofNullable(tally.failed())
             .map(Look::failed)
             .map(run -> run.end().failure())
-            .filter(failure -> failure.kind() == RunFailure.Kind.MEMORY)
+            .map(RunFailure::kind)
+            .filter(kind -> kind == RunFailure.Kind.MEMORY || kind == RunFailure.Kind.STUCK)
             .isPresent();
   }
 

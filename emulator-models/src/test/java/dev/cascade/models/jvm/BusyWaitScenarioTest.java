@@ -4,8 +4,11 @@ import static dev.cascade.models.jvm.ConcurrencyProbes.go;
 import static dev.cascade.models.jvm.ConcurrencyProbes.nap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.fault.FaultKind;
 import dev.cascade.models.world.Slow;
+import dev.cascade.testkit.EmulationAssertions;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
@@ -15,6 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -174,6 +179,20 @@ class BusyWaitScenarioTest {
       return millisSince(start);
     }
 
+    public static void countsForever() {
+      System.out.println("counting");
+      for (long odd = 1; odd != 0; odd += 2) {
+        step();
+      }
+    }
+
+    public static void startsThreadsForever() {
+      while (true) {
+        go(LockSupport::park);
+        nap(1);
+      }
+    }
+
     public static Object printsForever() {
       while (true) {
         System.out.write('\n');
@@ -200,6 +219,29 @@ class BusyWaitScenarioTest {
   @CsvSource({"computes, one turn", "computesWithoutACounter, 0"})
   void computationIsNotTakenForAWait(String probe, String result) {
     Probes.assertGives(Loops.class, probe, result);
+  }
+
+  /** The watchdog waits for half a minute of real time. */
+  @Tag("long")
+  @Test
+  void searchDoesNotRepeatAStuckRun() {
+    List<String> lines = Collections.synchronizedList(new ArrayList<>());
+    var emulation =
+        Programs.emulation(Programs.of(1, Loops.class, "countsForever").logging(lines::add));
+
+    assertThat(
+            Programs.failureOf(
+                () ->
+                    EmulationAssertions.assertThat(emulation).under(FaultKind.delays()).holdsIn(1)))
+        .contains("stuck in one turn", "Loops.countsForever");
+    assertThat(lines).filteredOn(line -> line.endsWith("counting")).hasSize(1);
+  }
+
+  @Tag("long")
+  @Test
+  void tooManyThreadsAreRefusedHoweverLongTheirEndTakes() {
+    assertThat(Probes.failureOf(Loops.class, "startsThreadsForever"))
+        .contains("more than 12000 threads", "Loops.startsThreadsForever");
   }
 
   @Slow
