@@ -87,7 +87,7 @@ public final class BusyLoops {
     streak.lines += jvm.terminal().lines() - streak.linesSeen;
     if (streak.lines > LINES_MAX) {
       throw jvm.refuse(
-          "A loop has printed %d lines without a wait. Maybe it never ends, or retries without a sleep?"
+          "A loop has printed %d lines without a wait. Maybe it lacks a sleep?"
               .formatted(LINES_MAX));
     } else if (streak.lines > (long) GAP_BATCHES_MAX * RoundCounters.BATCH) {
       streak.gapBatches = GAP_BATCHES_MIN; // no real program prints faster than that
