@@ -16,6 +16,7 @@ import dev.cascade.engine.check.VoidStates;
 import dev.cascade.engine.copy.Copied;
 import dev.cascade.engine.copy.DeepCopy;
 import dev.cascade.engine.copy.UncopyableException;
+import dev.cascade.engine.dump.RunningProgram;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.history.Invocation;
 import dev.cascade.history.SequentialOperation;
@@ -136,6 +137,11 @@ public final class Inspection {
   /** The whole programs that have run on this shard. */
   SortedMap<Address, ProgramLife> programs() {
     return programs;
+  }
+
+  /** The whole programs that run now, in the order of their addresses. */
+  public List<RunningProgram> runningPrograms() {
+    return programs.values().stream().flatMap(life -> life.running().stream()).toList();
   }
 
   void checkJvmAtEnd(Supplier<Optional<String>> check) {

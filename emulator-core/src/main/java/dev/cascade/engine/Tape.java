@@ -7,6 +7,7 @@ import dev.cascade.node.Caption;
 import dev.cascade.node.WireMessage;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -422,6 +423,17 @@ public final class Tape {
   /** The messages that are only counted; they are not among {@link #messages}. */
   public List<Taped> folded() {
     return new ArrayList<>(folded);
+  }
+
+  /** Moves a message that was only counted to {@link #messages}, so that it can be drawn. */
+  public void unfold(Taped message) {
+    if (folded.remove(message)) {
+      List<Taped> all = messages();
+      all.add(message);
+      all.sort(Comparator.comparingLong(Taped::order));
+      messages.clear();
+      messages.addAll(all);
+    }
   }
 
   /** Returns the retained events and gauge values, in order. */

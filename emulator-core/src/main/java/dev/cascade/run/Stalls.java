@@ -92,12 +92,15 @@ final class Stalls {
       }
     }
     dropThoseUnderWay();
+    BlockedCallers blocked = new BlockedCallers(time, inspection, excused);
     Optional<Stall> found =
         FACETS.stream()
             .flatMap(facet -> find(facet).stream())
             .findFirst()
             .or(() -> hanging(excused))
-            .or(this::unansweredShare);
+            .or(this::unansweredShare)
+            .or(blocked::stall);
+    doubt = blocked.doubt().orElse(doubt);
     if (doubt != null) {
       doubts.add(Usage.doubt(Checks.PROGRESS, doubt));
     }

@@ -18,6 +18,7 @@ import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
 import dev.cascade.run.diagram.MessagesSvg;
 import dev.cascade.run.diagram.SpaceTime;
+import dev.cascade.run.diagram.WaitLines;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.run.folder.RunLog;
@@ -27,6 +28,7 @@ import dev.cascade.run.result.RunJson;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -40,9 +42,14 @@ import org.jspecify.annotations.Nullable;
  * @param answer a summary in a few sentences
  * @param folder the folder's path; null if it could not be written
  * @param problem the write error; null if there was none
+ * @param waits the lines on waiting threads, if its page has them
  */
 public record SavedRun(
-    RunResult result, Answer answer, @Nullable String folder, @Nullable WriteException problem) {
+    RunResult result,
+    Answer answer,
+    @Nullable String folder,
+    @Nullable WriteException problem,
+    List<String> waits) {
   /**
    * Saves a finished run. Write errors are returned, not thrown, so results are reported even if
    * the disk is full.
@@ -50,6 +57,7 @@ public record SavedRun(
   public static SavedRun of(
       RunFolderWriter begun, RunResult result, Answer answer, String command, PageKind page) {
     Map<String, List<String>> whys = new TreeMap<>();
+    List<String> waits = new ArrayList<>();
     SideBySide repetition = new SideBySide();
     Violations violations = Violations.of(result);
     if (violations.areExplainedOn(page)) {
@@ -70,6 +78,7 @@ public record SavedRun(
                 SpaceTime around = diagram(result, page);
                 WholeFiles files = new WholeFiles(WholeFiles.OTHER_OUT);
                 if (around != null) {
+                  waits.addAll(WaitLines.of(around));
                   files.add(folder.path().resolve(MessagesSvg.FILE), MessagesSvg.file(around));
                 }
                 files.add(file, RunPage.of(folder, series, file, whys, around)).write();
@@ -80,9 +89,9 @@ public record SavedRun(
             beside.await();
           };
       RunFolder folder = begun.finish(result, answer, command, more);
-      return new SavedRun(result, answer, folder.path().toString(), null);
+      return new SavedRun(result, answer, folder.path().toString(), null, waits);
     } catch (WriteException full) {
-      return new SavedRun(result, answer, null, full);
+      return new SavedRun(result, answer, null, full, waits);
     } finally {
       repetition.end();
     }

@@ -28,6 +28,8 @@ import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
 import dev.cascade.run.WriteException;
+import dev.cascade.run.diagram.SpaceTime;
+import dev.cascade.run.diagram.WaitLines;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.scenario.Overrides;
@@ -221,7 +223,11 @@ public final class ExploreCommand implements Callable<Integer> {
   /** A diagram that cannot be made must not change the exit code of what was found. */
   private @Nullable Path draw(RunFolder folder, String property) {
     try {
-      return ReportCommand.draw(folder, property);
+      SpaceTime around = ReportCommand.around(folder, property);
+      if (output.isText()) {
+        WaitLines.of(around).forEach(output.screen().out()::println);
+      }
+      return ReportCommand.draw(folder, around);
     } catch (WriteException unsaved) {
       throw unsaved;
     } catch (RuntimeException undrawn) {

@@ -158,8 +158,7 @@ public final class ReportCommand implements Callable<Integer> {
   }
 
   /** Writes the message diagram and the page to the run folder; returns the diagram's path. */
-  static Path draw(RunFolder folder, String property) {
-    SpaceTime around = around(folder, property);
+  static Path draw(RunFolder folder, SpaceTime around) {
     Path svg = folder.path().resolve(MessagesSvg.FILE);
     Path page = folder.path().resolve(RunPage.FILE);
     new WholeFiles(WholeFiles.OTHER_OUT)

@@ -161,6 +161,14 @@ public final class RunCommand implements Callable<Integer> {
       }
     }
     if (output.isText()) {
+      if (!output.isOneScreen()) {
+        kept.waits().forEach(output.screen().out()::println);
+      } else if (!kept.waits().isEmpty()) {
+        output
+            .screen()
+            .out()
+            .println("  waits    -v and the report show the waiting threads and connections");
+      }
       kept.printPlaces(output.screen().out(), output.isOneScreen());
     }
     kept.requireSaved();

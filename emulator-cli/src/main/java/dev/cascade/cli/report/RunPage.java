@@ -5,6 +5,7 @@ import dev.cascade.metrics.SeriesFile;
 import dev.cascade.run.Blueprint;
 import dev.cascade.run.diagram.MessagesSvg;
 import dev.cascade.run.diagram.SpaceTime;
+import dev.cascade.run.diagram.WaitLines;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
@@ -142,6 +143,11 @@ public final class RunPage {
           "messages-around",
           "Messages around the first violation of " + around.property(),
           "Message diagram");
+      List<String> waits = WaitLines.of(around);
+      if (!waits.isEmpty()) {
+        html.element("pre", String.join("\n", waits), "class", "wide");
+      }
+      html.trusted(WaitLines.allThreadsHtml(around));
       html.element("p", MessagesSvg.legend(around), "class", "quiet");
       html.open("div", "class", "wide").trusted(MessagesSvg.inline(around)).close("div");
       html.trusted(around.transcript().html());

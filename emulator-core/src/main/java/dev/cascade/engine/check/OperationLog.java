@@ -85,6 +85,11 @@ public final class OperationLog {
     return open;
   }
 
+  /** Returns the present record of an operation that {@link #invoke} has returned. */
+  public static RecordedOperation recordOf(Invocation<?> invocation) {
+    return ((Open<?>) invocation).recorded;
+  }
+
   private Point point() {
     return new Point(order++, clock.getAsLong());
   }

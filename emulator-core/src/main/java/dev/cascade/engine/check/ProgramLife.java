@@ -1,5 +1,6 @@
 package dev.cascade.engine.check;
 
+import dev.cascade.engine.dump.RunningProgram;
 import dev.cascade.node.Address;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -30,6 +31,7 @@ public final class ProgramLife {
   private int keptReferents;
   private BooleanSupplier isHalted = () -> true;
   private @Nullable Failure last;
+  private @Nullable RunningProgram running;
   private long startNanos = -1;
   private boolean isDown;
   private boolean hasRun;
@@ -54,6 +56,15 @@ public final class ProgramLife {
   /** Names the process that runs the program now. */
   public void runBy(BooleanSupplier halted) {
     isHalted = halted;
+  }
+
+  /** Sets the present start of the program; null once that has ended. */
+  public void runsAs(@Nullable RunningProgram program) {
+    running = program;
+  }
+
+  public Optional<RunningProgram> running() {
+    return isHalted.getAsBoolean() ? Optional.empty() : Optional.ofNullable(running);
   }
 
   public CostUse costs() {

@@ -229,6 +229,15 @@ public final class ClassPath {
     return find(name.replace('.', '/')) != null;
   }
 
+  /** Whether a class is in a folder, or in the jar of the main class. */
+  public boolean isOwn(String name, String mainClass) {
+    ClassFile file = find(name.replace('.', '/'));
+    ClassFile main = find(mainClass.replace('.', '/'));
+    return file != null
+        && (file.source.jar() == null
+            || (main != null && main.source.path().equals(file.source.path())));
+  }
+
   /** Returns why a method cannot have a cost here, with a suggestion; empty if it can. */
   public Optional<String> problemOfCost(String method) {
     return costProblems.computeIfAbsent(method, new MethodSearch(this)::problemOf);

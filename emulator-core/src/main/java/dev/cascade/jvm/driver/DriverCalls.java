@@ -12,6 +12,7 @@ import dev.cascade.jvm.process.Threads;
 import dev.cascade.node.Env;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,19 +50,22 @@ public final class DriverCalls {
 
   public <R> Invocation<R> invoke(SequentialOperation<?, R> operation) {
     SequentialOperation<?, R> copy = ValueCopy.of(operation, test);
-    return new Open<>(GuestThread.current().systemCall(() -> env.invoke(copy)), test, null);
+    return new Open<>(begin(() -> env.invoke(copy)), test, null);
   }
 
   public Invocation<Object> invoke(String operation) {
-    return new Open<>(GuestThread.current().systemCall(() -> env.invoke(operation)), test, null);
+    return new Open<>(begin(() -> env.invoke(operation)), test, null);
   }
 
   public Invocation<Object> send(String key, String id) {
     reach(MessageStage.SENT, id, key);
     return new Open<>(
-        GuestThread.current().systemCall(() -> env.invoke("send " + key)),
-        test,
-        () -> reach(MessageStage.CONFIRMED, id, key));
+        begin(() -> env.invoke("send " + key)), test, () -> reach(MessageStage.CONFIRMED, id, key));
+  }
+
+  private static <R> Invocation<R> begin(Supplier<Invocation<R>> invoke) {
+    GuestThread thread = GuestThread.current();
+    return thread.systemCall(() -> thread.operations().add(invoke.get()));
   }
 
   public void reach(String stage, String id, String key) {

@@ -114,10 +114,12 @@ abstract class Pollable implements Descriptor {
     GuestThread thread = GuestThread.current();
     thread.spin();
     watches.forEach(Watch::start);
+    thread.polls(watches.size() == 1 ? watches.get(0).target : null);
     boolean hasTime = true;
     while (hasTime && !hasEvent(watches) && !(parks && thread.isInterrupted())) {
       hasTime = thread.await(untilNanos, parks ? Thread.State.WAITING : Thread.State.RUNNABLE);
     }
+    thread.polls(null);
     watches.forEach(Watch::stop);
     if (!hasTime) {
       thread.polledInVain();

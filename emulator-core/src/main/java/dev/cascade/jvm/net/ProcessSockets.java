@@ -1,7 +1,9 @@
 package dev.cascade.jvm.net;
 
 import dev.cascade.engine.LowLevel;
+import dev.cascade.engine.dump.ConnectionState;
 import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.jvm.process.Descriptor;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.node.Env;
@@ -9,9 +11,11 @@ import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The open sockets of a process, which its end closes. */
 public final class ProcessSockets {
@@ -47,6 +51,15 @@ public final class ProcessSockets {
   /** Whether it has ever opened a port for connections. */
   public boolean isServer() {
     return hasListened;
+  }
+
+  /** Returns its TCP connections, the oldest first. */
+  public List<ConnectionState> connections() {
+    return open.stream().flatMap(socket -> connectionOf(socket).stream()).toList();
+  }
+
+  public static Optional<ConnectionState> connectionOf(@Nullable Descriptor descriptor) {
+    return descriptor instanceof TcpSocket socket ? socket.state() : Optional.empty();
   }
 
   private void closeAll() {

@@ -1,10 +1,13 @@
 package dev.cascade.jvm.net;
 
 import dev.cascade.engine.HostKernel;
+import dev.cascade.engine.dump.ConnectionState;
+import dev.cascade.engine.dump.ConnectionState.Phase;
 import dev.cascade.jvm.decode.Conversation;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.process.Threads;
 import dev.cascade.jvm.tcp.IpPort;
 import dev.cascade.jvm.tcp.Keepalive;
 import dev.cascade.jvm.tcp.Label;
@@ -20,6 +23,7 @@ import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +39,9 @@ final class TcpSocket extends IpSocket {
   /** Cancels the timeout of a connect, and afterwards the keepalive probes. */
   private Runnable cancelTimer = () -> {};
 
+  private Phase lastUse = Phase.UNUSED;
+  private long lastUseNanos;
+  private long lastUserId;
   private boolean isServer;
   private boolean isConnecting;
   private boolean isInputShut;
@@ -108,6 +115,7 @@ final class TcpSocket extends IpSocket {
 
   private void attach(Socket socket) {
     connection = socket;
+    noteUse(Phase.UNUSED);
     socket.labelFin(this::finLabel);
     configure();
     socket.onChange(
@@ -118,6 +126,39 @@ final class TcpSocket extends IpSocket {
           }
           changed();
         });
+  }
+
+  private void noteUse(Phase use) {
+    lastUse = use;
+    lastUseNanos = process.env.monotonicNanos();
+    lastUserId = Threads.idOf(GuestThread.current().thread());
+  }
+
+  /** Returns nothing for a listener, and for a connection that has broken. */
+  Optional<ConnectionState> state() {
+    return Optional.ofNullable(connection)
+        .filter(socket -> socket.error() == null)
+        .map(
+            socket ->
+                new ConnectionState(
+                    process.env.host().name(),
+                    local.port(),
+                    socket.peer().host(),
+                    remote.port(),
+                    isServer,
+                    phaseOf(socket),
+                    lastUseNanos,
+                    lastUserId,
+                    socket.retransmission()));
+  }
+
+  private Phase phaseOf(Socket socket) {
+    if (isConnecting) {
+      return Phase.CONNECTING;
+    } else if (socket.isFull()) {
+      return Phase.FULL;
+    }
+    return socket.unreadBytes() > 0 || socket.hasGotFin() ? Phase.RECEIVED : lastUse;
   }
 
   /** Whether its connect has succeeded; throws if it has failed. */
@@ -214,6 +255,7 @@ final class TcpSocket extends IpSocket {
 
   private byte[] receive(Socket socket, int length) {
     byte[] bytes = socket.read(length);
+    noteUse(Phase.RECEIVED);
     var unused = conversation.next(bytes, isServer);
     return bytes;
   }
@@ -237,6 +279,7 @@ final class TcpSocket extends IpSocket {
   }
 
   private void send(Socket socket, String bytes) {
+    noteUse(Phase.SENT);
     int length = bytes.length();
     Label name = conversation.next(bytes.getBytes(StandardCharsets.ISO_8859_1), !isServer);
     Label whole = label(name, length, true);

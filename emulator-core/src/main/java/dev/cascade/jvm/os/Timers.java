@@ -26,6 +26,10 @@ public final class Timers {
       this.task = task;
     }
 
+    public long dueNanos() {
+      return dueNanos;
+    }
+
     /** Returns whether it had yet to fire. */
     public boolean cancel() {
       return pending.remove(this);

@@ -52,13 +52,15 @@ public final class GuestThread {
   long deadlineNanos = NEVER;
   boolean isWoken;
   boolean isDone;
-  int classesLoaded;
 
   /** The monitor that must be free before it runs again. */
   @Nullable Object wanted;
 
   private final GuestJvm jvm;
   private final Thread thread;
+  private final BegunOperations operations = new BegunOperations();
+  private @Nullable Descriptor polled;
+  private long waitsSinceNanos;
   private Thread.State state = Thread.State.RUNNABLE;
   private boolean hasPermit;
   private boolean isParked;
@@ -69,6 +71,7 @@ public final class GuestThread {
   GuestThread(GuestJvm jvm, Thread thread) {
     this.jvm = jvm;
     this.thread = thread;
+    this.waitsSinceNanos = jvm.nowNanos();
   }
 
   /** Returns the calling thread, also while it is {@link Outside}; null for a real one. */
@@ -92,6 +95,29 @@ public final class GuestThread {
   /** The program's object for it. */
   public Thread thread() {
     return thread;
+  }
+
+  public BegunOperations operations() {
+    return operations;
+  }
+
+  /** When its present wait began. */
+  public long waitsSinceNanos() {
+    return waitsSinceNanos;
+  }
+
+  /** When its present wait times out, or {@link #NEVER}. */
+  public long deadlineNanos() {
+    return jvm.monitors().isEntering(this) ? NEVER : deadlineNanos;
+  }
+
+  /** The only socket or pipe at which it waits; null if there is none, or several. */
+  public @Nullable Descriptor polled() {
+    return polled;
+  }
+
+  public void polls(@Nullable Descriptor descriptor) {
+    polled = descriptor;
   }
 
   public Thread.State state() {
@@ -160,11 +186,6 @@ public final class GuestThread {
     }
   }
 
-  /** Tells the watchdog that this turn gets on. */
-  public void countLoadedClass() {
-    classesLoaded++;
-  }
-
   /** The monotonic time after a wait; {@link #NEVER} if that lies beyond any run. */
   public long deadlineAfter(long nanos) {
     // No wait may look too short by nanoTime; the wake-up covers a small lead of that clock.
@@ -185,6 +206,10 @@ public final class GuestThread {
       return false;
     }
     deadlineNanos = untilNanos;
+    waitsSinceNanos = jvm.nowNanos();
+    if (shown == Thread.State.WAITING) {
+      operations.countWait();
+    }
     state =
         shown == Thread.State.WAITING && untilNanos != NEVER ? Thread.State.TIMED_WAITING : shown;
     spins = 0;

@@ -18,10 +18,12 @@ public record Locks(@Nullable Object awaited, @Nullable GuestThread owner, List<
     Object wanted = thread.wanted;
     List<Object> held = Stream.of(thread.held.distinct()).filter(one -> one != wanted).toList();
     if (wanted != null) {
-      GuestThread caller = GuestThread.current();
+      GuestThread caller = GuestThread.carried();
       return new Locks(
           wanted,
-          caller.held.contains(wanted) ? caller : thread.jvm().monitors().ownerOf(wanted),
+          caller != null && caller.held.contains(wanted)
+              ? caller
+              : thread.jvm().monitors().ownerOf(wanted),
           held);
     }
     Object blocker = LockSupport.getBlocker(thread.thread());

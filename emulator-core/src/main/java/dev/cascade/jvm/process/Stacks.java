@@ -22,13 +22,24 @@ public final class Stacks {
         IntStream.range(0, all.size())
             .filter(i -> all.get(i).getClassName().startsWith(Bridge.class.getName()))
             .findFirst()
-            .orElse(0);
+            .orElseGet(() -> endOfWait(all));
     return withoutEmulation(all.subList(from, all.size())).stream()
         .filter(
             frame ->
                 frame.getFileName() != null
                     && !frame.getClassName().startsWith("java.lang.invoke."))
         .toList();
+  }
+
+  /** A wait for a cost has no hook, and the carrier's frames above it differ between runs. */
+  private static int endOfWait(List<StackTraceElement> frames) {
+    return IntStream.range(0, frames.size())
+        .filter(
+            i ->
+                frames.get(i).getClassName().equals(Carrier.class.getName())
+                    && frames.get(i).getMethodName().equals("suspend"))
+        .findFirst()
+        .orElse(0);
   }
 
   /** The frames of reflection go too, as they change after some calls. */

@@ -1,6 +1,7 @@
 package dev.cascade.jvm.tcp;
 
 import dev.cascade.engine.TcpTimers;
+import dev.cascade.engine.dump.ConnectionState;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.tcp.Packet.Ack;
 import dev.cascade.jvm.tcp.Packet.End;
@@ -549,6 +550,13 @@ public final class Socket {
 
   public boolean hasSentFin() {
     return hasSentFin;
+  }
+
+  /** Returns null unless a segment is overdue. A probe of a full peer does not count. */
+  public ConnectionState.@Nullable Retransmission retransmission() {
+    return retransmission == null || resent == 0 || isPeerFull
+        ? null
+        : new ConnectionState.Retransmission(resent, retransmission.dueNanos());
   }
 
   /** The time since the peer's last packet. */

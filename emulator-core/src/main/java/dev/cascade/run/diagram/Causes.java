@@ -9,9 +9,12 @@ import dev.cascade.engine.check.ExplainedCondition;
 import dev.cascade.engine.check.Identified;
 import dev.cascade.engine.check.InvariantWatch;
 import dev.cascade.engine.check.PublishedState;
+import dev.cascade.engine.dump.ConnectionState;
+import dev.cascade.engine.dump.ProgramDump;
 import dev.cascade.history.Linearizability;
 import dev.cascade.history.RecordedOperation;
 import dev.cascade.history.RecordedOperation.Status;
+import dev.cascade.jvm.tcp.Label;
 import dev.cascade.node.Invariant;
 import dev.cascade.property.CompiledProperty;
 import dev.cascade.run.Checks;
@@ -25,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -55,6 +59,10 @@ final class Causes {
   /** The guilty states in full, as the tape cuts long texts. */
   private final List<String> states = new ArrayList<>();
 
+  private final List<RecordedOperation> unsuccessful = new ArrayList<>();
+  private final List<Taped> unanswered = new ArrayList<>();
+  private Waits waits = Waits.NONE;
+  private boolean missesDeadline;
   private long timeNanos;
   private boolean isStandstill;
   private @Nullable Overlap overlap;
@@ -119,7 +127,8 @@ final class Causes {
 
   /** Returns the messages of all chains, those nearest to the evidence first. */
   List<Taped> nearestFirst() {
-    Set<Taped> all = new LinkedHashSet<>(consequences);
+    Set<Taped> all = new LinkedHashSet<>(unanswered);
+    all.addAll(consequences);
     for (int depth = 0; depth < CHAIN_MAX; depth++) {
       for (List<Taped> chain : chains) {
         if (depth < chain.size()) {
@@ -231,8 +240,52 @@ final class Causes {
       RecordedOperation stalled = inspection.operations().stalled();
       ofStandstill(stalled == null ? inspection.operations().history() : List.of(stalled));
     } else {
+      missesDeadline = !name.equals(Checks.ASSERTIONS) && !name.equals(Checks.EXCEPTIONS);
       ofThrown(name, failure);
     }
+  }
+
+  /** Adds the state of the programs, if the check waited for something in vain. */
+  void addWaits(long dumpNanos, List<ProgramDump> dumps) {
+    if (missesDeadline) {
+      waits = new Waits(dumpNanos, dumps, unsuccessful);
+    }
+    if (isStandstill) {
+      Stream.concat(waits.awaitedConnections(), waits.stalled().stream())
+          .filter(one -> one.phase() == ConnectionState.Phase.SENT)
+          .limit(TRACED_MAX)
+          .forEach(one -> lastWriteOf(one).ifPresent(unanswered::add));
+      unanswered.forEach(tape::unfold);
+    }
+  }
+
+  private Optional<Taped> lastWriteOf(ConnectionState connection) {
+    return Stream.concat(messages.stream(), tape.folded().stream())
+        .filter(one -> Predecessors.isSoonAfter(one.sentNanos(), connection.activeNanos()))
+        .filter(one -> !one.type().equals(Label.PART))
+        .filter(
+            one ->
+                one.from().host().equals(connection.host())
+                    && one.to().host().equals(connection.peer()))
+        .min(Comparator.comparingLong(Taped::order));
+  }
+
+  Waits waits() {
+    return waits;
+  }
+
+  /** Returns the last messages on the connections that wait. */
+  List<Taped> unanswered() {
+    return unanswered;
+  }
+
+  /** Whether a program sent it to itself in a standstill, and no thread waits for its answer. */
+  boolean isInternal(Taped one) {
+    return isStandstill
+        && tape.isInProgram(one.cause())
+        && one.from().host().equals(one.to().host())
+        && !isClient(Labels.process(one.from()))
+        && !unanswered.contains(one);
   }
 
   private void ofThrown(String name, RunFailure failure) {
@@ -255,6 +308,7 @@ final class Causes {
     isStandstill =
         watch.invariant().mode() == Invariant.Mode.EVENTUALLY
             || watch.invariant().mode() == Invariant.Mode.AT_END;
+    missesDeadline = isStandstill;
     List<PublishedState> read =
         watch.lapses().stream()
             .filter(lapse -> lapse.fromNanos() <= timeNanos)
@@ -265,7 +319,7 @@ final class Causes {
         .filter(state -> state.timeNanos() <= timeNanos)
         .forEach(state -> evidence.add(0, shown(state)));
     read.forEach(state -> states.add(state.value().toString()));
-    if (watch.invariant().condition() instanceof ExplainedCondition) {
+    if (watch.invariant().condition() instanceof ExplainedCondition condition) {
       // The messages before a last check's report are only its own queries.
       List<String> ids =
           read.stream()
@@ -278,6 +332,7 @@ final class Causes {
       history.stream()
           .filter(this::beginsWithEvidence)
           .forEach(one -> consequences.addAll(Consequences.of(one, tape, predecessors)));
+      missesDeadline &= ids.isEmpty() || condition.needsTime(); // no wait explains a duplicate
     }
     if (followsOperations()) {
       isStandstill = false;
@@ -322,6 +377,7 @@ final class Causes {
   /** Starts from each client's first operation after its last success. */
   private void ofStandstill(List<RecordedOperation> history) {
     isStandstill = true;
+    missesDeadline = true;
     Map<String, RecordedOperation> waiting = new LinkedHashMap<>();
     for (RecordedOperation one : history) {
       if (one.status() == Status.OK && endNanos(one) <= timeNanos) {
@@ -330,6 +386,7 @@ final class Causes {
         waiting.putIfAbsent(one.client(), one);
       }
     }
+    unsuccessful.addAll(waiting.values());
     waiting.values().stream().limit(TRACED_MAX).forEach(one -> ofOperation(one, true));
   }
 

@@ -34,6 +34,7 @@ public final class FailurePage {
     page.open("meta", "name", "color-scheme", "content", "light dark");
     page.element("title", title).open("style").trusted(STYLE + MessagesSvg.STYLE).close("style");
     page.close("head").open("body").element("h1", title).element("pre", message);
+    page.trusted(WaitLines.allThreadsHtml(diagram));
     page.open("div").trusted(MessagesSvg.inline(diagram)).close("div");
     page.element("p", MessagesSvg.legend(diagram)).element("h2", "Messages, timers and log lines");
     return page.trusted(diagram.transcript().html()).close("body").close("html").toString();

@@ -54,8 +54,13 @@ public final class MessageLines {
                     tracesCauses || Predecessors.isSoonAfter(last.timeNanos(), one.handledNanos()));
   }
 
-  /** Returns a heading and the messages, after the last events if those are listed. */
+  /** Returns the waits of a standstill, and the messages. */
   public static List<String> of(SpaceTime seen) {
+    return Stream.concat(WaitLines.of(seen).stream(), messages(seen).stream()).toList();
+  }
+
+  /** Returns a heading and the messages, after the last events if those are listed. */
+  private static List<String> messages(SpaceTime seen) {
     List<Taped> led = seen.messages().stream().filter(Arrow::led).map(Arrow::first).toList();
     List<Tape.Shown> evidence =
         seen.shown().stream()

@@ -2,6 +2,8 @@ package dev.cascade.run.diagram;
 
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.Tape;
+import dev.cascade.engine.dump.ProgramDump;
+import dev.cascade.engine.dump.RunningProgram;
 import dev.cascade.node.Metrics;
 import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.PropertySpec;
@@ -15,6 +17,7 @@ import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.schedule.Schedule;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,9 @@ final class Recorder implements Run.Witness {
   private final @Nullable PropertySpec property;
   private @Nullable Engine engine;
   private Tape tape = new Tape();
+  private List<ProgramDump> dumps = List.of();
+  private long dumpNanos;
+  private long lastTickNanos;
 
   Recorder(Scenario scenario, String name, Duration violation) {
     this.scenario =
@@ -51,6 +57,7 @@ final class Recorder implements Run.Witness {
             name,
             Objects.requireNonNull(engine).inspection(),
             Objects.requireNonNull(repeat.end().failure()));
+        causes.addWaits(dumpNanos, dumps);
       } else {
         throw new UnsupportedScenarioException(
             "A repeat of the run does not violate (%s) at %s. Maybe an actor keeps state between runs?"
@@ -82,6 +89,13 @@ final class Recorder implements Run.Witness {
 
   @Override
   public boolean onTick(Engine running, long timeNanos) {
+    // At the last tick before a deadline, since a wait that has missed it may end before the run.
+    long leftNanos = violation.toNanos() - timeNanos;
+    if (property == null && leftNanos >= 0 && leftNanos < timeNanos - lastTickNanos) {
+      dumps = running.inspection().runningPrograms().stream().map(RunningProgram::dump).toList();
+      dumpNanos = timeNanos;
+    }
+    lastTickNanos = timeNanos;
     return property == null || timeNanos < violation.toNanos(); // a history is judged at the end
   }
 }

@@ -155,7 +155,8 @@ final class Selection {
         causes.operations().stream().filter(bar -> processes.contains(bar.process())).toList(),
         gaps(left, drawn),
         Transcript.of(tape, causes, decisive, faults),
-        !tape.hasPrograms());
+        !tape.hasPrograms(),
+        causes.waits());
   }
 
   /** Returns the latest log lines from the turns of the evidence and of the listed messages. */
@@ -171,7 +172,8 @@ final class Selection {
 
   private boolean fits(Taped one) {
     return processes.contains(Labels.process(one.from()))
-        && processes.contains(Labels.process(one.to()));
+        && processes.contains(Labels.process(one.to()))
+        && !causes.isInternal(one);
   }
 
   /** Groups the repeats between two changes of the faults. */

@@ -22,6 +22,7 @@ import java.util.Objects;
  * @param messageCount all messages before the violation, drawn or not
  * @param rows those few as text, with the timers, states and disk uses between them
  * @param tracesCauses false in a run with programs, where only the order of messages is known
+ * @param waits the threads and connections of programs, if a deadline was missed
  */
 public record SpaceTime(
     String property,
@@ -36,7 +37,8 @@ public record SpaceTime(
     List<Bar> operations,
     List<Gap> gaps,
     Transcript transcript,
-    boolean tracesCauses) {
+    boolean tracesCauses,
+    Waits waits) {
 
   /**
    * A message and its repeats.

@@ -73,7 +73,10 @@ final class Story {
     this.facts = Fact.of(tape, messages, isChain ? List.of() : notesOn(tape, processes));
     List<Taped> fixed =
         led.stream()
-            .limit(causes.followsOperations() ? led.size() : isChain ? RACE_MAX : 0)
+            .limit(
+                causes.followsOperations()
+                    ? led.size()
+                    : isChain ? RACE_MAX : causes.unanswered().size())
             .toList();
     facts.stream().filter(one -> !Collections.disjoint(one.messages, fixed)).forEach(chosen::add);
     if (!causes.followsOperations()) {

@@ -13,6 +13,7 @@ import dev.cascade.jvm.decode.Decoders;
 import dev.cascade.jvm.disk.ProcessFiles;
 import dev.cascade.jvm.driver.DriverCalls;
 import dev.cascade.jvm.driver.ProgramException;
+import dev.cascade.jvm.driver.ProgramInspector;
 import dev.cascade.jvm.jdk.MissingLibraries;
 import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.os.RestartOrder;
@@ -272,6 +273,8 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     }
     costs.applyTo(jvm);
     jvm.add(new UncollectedErrors(jvm, life));
+    life.runsAs(new ProgramInspector(jvm));
+    jvm.onEnd(() -> life.runsAs(null));
     jvm.add(new DriverCalls(env, model.test(), this::withdraw));
     if (phase != Phase.SETTING_UP) {
       adapter.launched(jvm, model.test());

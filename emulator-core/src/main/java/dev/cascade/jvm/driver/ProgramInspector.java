@@ -1,0 +1,114 @@
+package dev.cascade.jvm.driver;
+
+import dev.cascade.engine.dump.Awaited;
+import dev.cascade.engine.dump.ConnectionState;
+import dev.cascade.engine.dump.OpenCall;
+import dev.cascade.engine.dump.ProgramDump;
+import dev.cascade.engine.dump.RunningProgram;
+import dev.cascade.engine.dump.ThreadState;
+import dev.cascade.engine.dump.ThreadState.Frame;
+import dev.cascade.engine.dump.ThreadState.Origin;
+import dev.cascade.history.RecordedOperation;
+import dev.cascade.jvm.classes.ClassPath;
+import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.net.ProcessSockets;
+import dev.cascade.jvm.process.BegunOperations;
+import dev.cascade.jvm.process.Deadlocks;
+import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.process.Locks;
+import dev.cascade.jvm.process.Threads;
+import java.util.List;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the threads and connections of an emulated JVM. It runs no code of the program. */
+public final class ProgramInspector implements RunningProgram {
+  private final GuestJvm jvm;
+  private final ClassPath path;
+  private final DriverCode code;
+
+  public ProgramInspector(GuestJvm jvm) {
+    this.jvm = jvm;
+    this.path = jvm.part(Loaders.class).path();
+    this.code = new DriverCode(path);
+  }
+
+  @Override
+  public ProgramDump dump() {
+    return new ProgramDump(
+        jvm.env().host().name(),
+        jvm.threads().all().stream().map(this::stateOf).toList(),
+        jvm.part(ProcessSockets.class).connections());
+  }
+
+  @Override
+  public List<ThreadState> callersSilentSince(long timeNanos) {
+    return jvm.threads().all().stream()
+        .filter(one -> one.operations().lastNanos() < timeNanos)
+        .filter(one -> one.operations().latestOpen().isPresent())
+        .map(this::stateOf)
+        .filter(one -> one.call() != null)
+        .toList();
+  }
+
+  private ThreadState stateOf(GuestThread thread) {
+    List<StackTraceElement> stack = thread.stack();
+    Awaited awaited = awaitedBy(thread);
+    return new ThreadState(
+        jvm.env().host().name(),
+        Threads.idOf(thread.thread()),
+        thread.thread().getName(),
+        awaited,
+        thread.waitsSinceNanos(),
+        thread.deadlineNanos(),
+        stack.stream().map(frame -> new Frame(frame, originOf(frame))).toList(),
+        callOf(thread.operations(), awaited, stack));
+  }
+
+  private @Nullable OpenCall callOf(
+      BegunOperations begun, Awaited awaited, List<StackTraceElement> stack) {
+    RecordedOperation open = begun.latestOpen().orElse(null);
+    if (open == null) {
+      return null;
+    } else if (code.hasOutcomeAhead(stack)) {
+      return new OpenCall(open, true);
+    } else if (!begun.isLastOpen() || awaited == Awaited.Other.WAKE_UP) {
+      return null;
+    } else if (code.beginsOperations(stack)) { // a callback may have the invocation
+      return new OpenCall(open, awaited == Awaited.Other.FUTURE && begun.hasWaitedOnce());
+    }
+    boolean mayBeIdle = awaited == Awaited.Other.SIGNAL || awaited == Awaited.Other.SYSTEM;
+    return mayBeIdle ? null : new OpenCall(open, false);
+  }
+
+  private static Awaited awaitedBy(GuestThread thread) {
+    ConnectionState connection = ProcessSockets.connectionOf(thread.polled()).orElse(null);
+    if (connection != null) {
+      return new Awaited.Peer(connection);
+    } else if (thread.polled() != null || thread.state() == Thread.State.RUNNABLE) {
+      return Awaited.Other.SYSTEM;
+    }
+    Locks locks = Locks.of(thread);
+    Object blocker = locks.awaited();
+    if (blocker == null) {
+      return Awaited.Other.WAKE_UP;
+    }
+    GuestThread holder = locks.owner();
+    Thread owner =
+        holder != null && thread.state() == Thread.State.BLOCKED
+            ? holder.thread()
+            : Deadlocks.ownerOf(blocker);
+    if (owner != null) {
+      return new Awaited.Lock(blocker.getClass().getName(), Threads.idOf(owner), owner.getName());
+    }
+    return blocker instanceof Future ? Awaited.Other.FUTURE : Awaited.Other.SIGNAL;
+  }
+
+  private Origin originOf(StackTraceElement frame) {
+    if (frame.getModuleName() != null) {
+      return Origin.JDK;
+    }
+    return path.isOwn(frame.getClassName(), jvm.launch().mainClass()) ? Origin.OWN : Origin.LIBRARY;
+  }
+}

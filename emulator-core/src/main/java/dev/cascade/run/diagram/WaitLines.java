@@ -1,0 +1,185 @@
+package dev.cascade.run.diagram;
+
+import dev.cascade.engine.Tape;
+import dev.cascade.engine.dump.Awaited;
+import dev.cascade.engine.dump.ConnectionState;
+import dev.cascade.engine.dump.OpenCall;
+import dev.cascade.engine.dump.ProgramDump;
+import dev.cascade.engine.dump.ThreadState;
+import dev.cascade.engine.dump.ThreadState.Frame;
+import dev.cascade.random.DurationText;
+import dev.cascade.text.Markup;
+import dev.cascade.text.Wrapping;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Describes the waiting threads and connections of a standstill. */
+public final class WaitLines {
+  /** Different stacks in a text, and further connections: about two screens. */
+  private static final int SHOWN_MAX = 4;
+
+  /** Different stacks of one host on a page: about 100 kB. */
+  private static final int PAGE_STACKS_MAX = 50;
+
+  private final Waits waits;
+
+  private WaitLines(Waits waits) {
+    this.waits = waits;
+  }
+
+  /** Returns a heading and the waits that may explain a violation; nothing if there are none. */
+  public static List<String> of(SpaceTime seen) {
+    return new WaitLines(seen.waits()).lines();
+  }
+
+  /** Returns the whole stacks of all threads, for a page that has {@link MessagesSvg#STYLE}. */
+  public static String allThreadsHtml(SpaceTime seen) {
+    return new WaitLines(seen.waits()).html();
+  }
+
+  private List<String> lines() {
+    List<String> lines = new ArrayList<>(threads(waits.stuck(), SHOWN_MAX, StackLines::brief));
+    for (ConnectionState one : waits.stalled().stream().limit(SHOWN_MAX).toList()) {
+      lines.addAll(
+          Wrapping.of(
+              "  %s: connection to %s.%s".formatted(one.host(), peer(one), details(one)), 4));
+    }
+    if (waits.stalled().size() > SHOWN_MAX) {
+      lines.add("  (connections not listed: %d)".formatted(waits.stalled().size() - SHOWN_MAX));
+    }
+    if (!lines.isEmpty()) {
+      lines.add(0, "Waiting at %s:".formatted(instant(waits.timeNanos())));
+    }
+    return lines;
+  }
+
+  private String html() {
+    Markup html = new Markup();
+    for (ProgramDump program : waits.programs()) {
+      html.open("details", "class", "transcript")
+          .element(
+              "summary",
+              "All threads of %s at %s (%d)"
+                  .formatted(program.host(), instant(waits.timeNanos()), program.threads().size()))
+          .element(
+              "pre",
+              String.join("\n", threads(program.threads(), PAGE_STACKS_MAX, StackLines::whole)),
+              "class",
+              "wide")
+          .close("details");
+    }
+    return html.toString();
+  }
+
+  private List<String> threads(
+      List<ThreadState> all, int stacksMax, Function<List<Frame>, List<String>> stack) {
+    List<String> lines = new ArrayList<>();
+    int left = all.size();
+    for (List<ThreadState> alike :
+        Story.grouped(all.stream(), WaitLines::likeness).stream().limit(stacksMax).toList()) {
+      lines.addAll(Wrapping.of("  " + words(alike.get(0)), 4));
+      stack.apply(alike.get(0).stack()).forEach(line -> lines.add("      " + line));
+      if (alike.size() > 1) {
+        lines.addAll(
+            Wrapping.of("    With the same stack: " + names(alike.subList(1, alike.size())), 6));
+      }
+      left -= alike.size();
+    }
+    if (left > 0) {
+      lines.add("  (threads not listed: %d)".formatted(left));
+    }
+    return lines;
+  }
+
+  private static Object likeness(ThreadState one) {
+    return List.of(
+        one.host(),
+        one.stack(),
+        one.connection().<Object>map(ConnectionState::peer).orElse(one.awaited()));
+  }
+
+  private static String names(List<ThreadState> all) {
+    return all.stream()
+            .limit(SHOWN_MAX)
+            .map(one -> "%s since %s".formatted(quoted(one.name()), instant(one.sinceNanos())))
+            .collect(Collectors.joining(", "))
+        + (all.size() > SHOWN_MAX ? ", and %d more.".formatted(all.size() - SHOWN_MAX) : ".");
+  }
+
+  private String words(ThreadState thread) {
+    OpenCall call = thread.call();
+    return "%s: thread %s waits for %s since %s (%s).%s%s"
+        .formatted(
+            thread.host(),
+            quoted(thread.name()),
+            awaited(thread),
+            instant(thread.sinceNanos()),
+            thread.untilNanos() == Long.MAX_VALUE
+                ? "untimed wait"
+                : "timed wait, until " + instant(thread.untilNanos()),
+            call == null
+                ? ""
+                : " Its operation (%s) began at %s."
+                    .formatted(
+                        Tape.text(call.operation().operation()),
+                        instant(call.operation().invoked().timeNanos())),
+            thread.connection().map(this::details).orElse(""));
+  }
+
+  private String awaited(ThreadState thread) {
+    if (thread.awaited() instanceof Awaited.Peer peer) {
+      return peer(peer.connection());
+    } else if (thread.awaited() instanceof Awaited.Lock lock) {
+      return "a lock (%s, held by %s%s)"
+          .formatted(
+              StackLines.withoutPackage(lock.className()),
+              quoted(lock.ownerName()),
+              waits.awaitedBy(thread).isEmpty() ? ", which has ended" : "");
+    }
+    return switch ((Awaited.Other) thread.awaited()) {
+      case FUTURE -> "a future";
+      case SIGNAL -> "another thread";
+      case WAKE_UP -> "its wake-up";
+      case SYSTEM -> "I/O or the CPU";
+    };
+  }
+
+  private static String peer(ConnectionState one) {
+    return one.isServer() ? "its client " + one.peer() : one.peer() + ":" + one.peerPort();
+  }
+
+  private String details(ConnectionState one) {
+    String time = instant(one.activeNanos());
+    return switch (one.phase()) {
+          case CONNECTING -> " The connect of " + time + " has no answer.";
+          case UNUSED -> " No data has come since the connect at " + time + ".";
+          case SENT -> " No data has come since the last write, at " + time + ".";
+          case FULL -> " The send buffer is full.";
+          case RECEIVED -> " The connection was last used at " + time + ".";
+        }
+        + retransmission(one)
+        + waits.otherEnd(one).map(WaitLines::retransmission).orElse("")
+        + (waits.isOrphan(one)
+            ? " The program on %s does not have this connection open.".formatted(one.peer())
+            : "");
+  }
+
+  private static String retransmission(ConnectionState one) {
+    ConnectionState.Retransmission last = one.retransmission();
+    return last == null
+        ? ""
+        : " Data from %s waits for TCP's next retransmission, number %d, at %s."
+            .formatted(one.host(), last.count() + 1, instant(last.nextNanos()));
+  }
+
+  private static String quoted(String name) {
+    return '"' + Tape.text(name) + '"';
+  }
+
+  private static String instant(long nanos) {
+    return DurationText.instant(Duration.ofNanos(nanos));
+  }
+}

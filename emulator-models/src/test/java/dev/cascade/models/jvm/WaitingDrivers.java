@@ -1,0 +1,296 @@
+package dev.cascade.models.jvm;
+
+import dev.cascade.history.Invocation;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Drivers that wait in different ways. Each argument names a method, which gets its own thread. */
+final class WaitingDrivers {
+  private static final int ECHO = 7;
+  private static final int SILENT = 9;
+
+  private WaitingDrivers() {}
+
+  interface Task {
+    void run() throws Exception;
+  }
+
+  public static void main(String[] methods) {
+    for (String method : methods) {
+      start(method, () -> WaitingDrivers.class.getDeclaredMethod(method).invoke(null));
+    }
+  }
+
+  private static void start(String name, Task task) {
+    new Thread(
+            () -> {
+              try {
+                task.run();
+              } catch (Exception unexpected) {
+                throw new IllegalStateException(unexpected);
+              }
+            },
+            name)
+        .start();
+  }
+
+  /** A server with idle workers, which also talks to itself. */
+  static void serve() throws Exception {
+    ExecutorService idle = Executors.newFixedThreadPool(12);
+    for (int i = 0; i < 12; i++) {
+      idle.execute(() -> {});
+    }
+    listen(ECHO);
+    listen(SILENT);
+    Socket self = new Socket("localhost", ECHO);
+    while (true) {
+      ask(self);
+      Thread.sleep(700);
+    }
+  }
+
+  private static void listen(int port) throws Exception {
+    ServerSocket listener = new ServerSocket(port);
+    start(
+        "acceptor",
+        () -> {
+          while (true) {
+            Socket client = listener.accept();
+            start("handler", () -> answer(client));
+          }
+        });
+  }
+
+  private static void answer(Socket client) throws Exception {
+    while (client.getInputStream().read() >= 0) {
+      if (client.getLocalPort() == SILENT) {
+        new Semaphore(0).acquire();
+      }
+      client.getOutputStream().write(1);
+    }
+  }
+
+  private static int ask(Socket server) throws Exception {
+    server.getOutputStream().write(1);
+    return server.getInputStream().read();
+  }
+
+  private static int askInVain() throws Exception {
+    return ask(new Socket("server-1", SILENT));
+  }
+
+  static void healthy() throws Exception {
+    while (!Driver.isEnding()) {
+      Driver.invoke("ask").ok();
+      Thread.sleep(300);
+    }
+  }
+
+  static void reads() throws Exception {
+    Driver.invoke("ask").ok(askInVain());
+  }
+
+  static void borrows() throws Exception {
+    var call = Driver.invoke("ask");
+    new LinkedBlockingQueue<>().take();
+    call.ok();
+  }
+
+  static void polls() throws Exception {
+    var call = Driver.invoke("ask");
+    while (!new Semaphore(0).tryAcquire()) {
+      Thread.sleep(100);
+    }
+    call.ok();
+  }
+
+  static void joinsItsCallback() {
+    var call = Driver.invoke("ask");
+    new CompletableFuture<>().thenAccept(call::ok).join();
+  }
+
+  static void nests() throws Exception {
+    var outer = Driver.invoke("ask");
+    Driver.invoke("ask").ok();
+    askInVain();
+    outer.ok();
+  }
+
+  private static final class Wrapper {
+    private final Invocation<Object> call = Driver.invoke("ask");
+
+    void succeed() {
+      call.ok();
+    }
+  }
+
+  static void wraps() throws Exception {
+    Wrapper wrapper = new Wrapper();
+    askInVain();
+    wrapper.succeed();
+  }
+
+  static void entersMonitor() throws Exception {
+    Object monitor = new Object();
+    start(
+        "owner",
+        () -> {
+          synchronized (monitor) {
+            askInVain();
+          }
+        });
+    Thread.sleep(10);
+    var call = Driver.invoke("ask");
+    synchronized (monitor) {
+      call.ok();
+    }
+  }
+
+  static void takesLeakedLock() throws Exception {
+    ReentrantLock lock = new ReentrantLock();
+    start("owner", lock::lock);
+    Thread.sleep(10);
+    var call = Driver.invoke("ask");
+    lock.lock();
+    call.ok();
+  }
+
+  /** Begins as a client of PostgreSQL does, with an SSLRequest, which diagrams only count. */
+  static void logsIn() throws Exception {
+    var call = Driver.invoke("ask");
+    Socket server = new Socket("server-1", SILENT);
+    server.getOutputStream().write(ByteBuffer.allocate(8).putInt(8).putInt(80_877_103).array());
+    call.ok(server.getInputStream().read());
+  }
+
+  static void confirmsBeforeSending() throws Exception {
+    Driver.send("orders", "order-1").ok();
+    askInVain();
+    Driver.effect("stored", "order-1");
+  }
+
+  static void usesSelector() throws Exception {
+    var request = HttpRequest.newBuilder(URI.create("http://server-1:9/stock")).build();
+    Driver.invoke("ask")
+        .ok(HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.discarding()));
+  }
+
+  static void keepsItsConnection() throws Exception {
+    Socket server = new Socket("server-1", ECHO);
+    while (!Driver.isEnding()) {
+      Driver.invoke("ask").ok(ask(server));
+      Thread.sleep(100);
+    }
+  }
+
+  static void failsWhileConnecting() throws Exception {
+    Socket server = new Socket("server-1", SILENT);
+    server.setSoTimeout(500);
+    server.getOutputStream().write(1);
+    start(
+        "connector",
+        () -> {
+          while (true) {
+            try {
+              server.getInputStream().read();
+            } catch (SocketTimeoutException quiet) {
+              // It tries again.
+            }
+          }
+        });
+    while (!Driver.isEnding()) {
+      Driver.invoke("ask").failed();
+      Thread.sleep(300);
+    }
+  }
+
+  private static void sendAsynchronously() {
+    var unused = new CompletableFuture<>().thenAccept(Driver.invoke("ask")::ok);
+  }
+
+  static void sendsAndGoesOn() throws Exception {
+    sendAsynchronously();
+    healthy();
+  }
+
+  static void sendsAndAwaitsShutdown() throws Exception {
+    var unused = new CompletableFuture<>().thenAccept(Driver.invoke("ask")::ok);
+    new CountDownLatch(1).await();
+  }
+
+  static void sendsFromPool() {
+    Executors.newFixedThreadPool(1).execute(WaitingDrivers::sendAsynchronously);
+  }
+
+  static void sendsFromPoolThatLaterBlocks() {
+    ExecutorService pool = Executors.newFixedThreadPool(1);
+    pool.execute(WaitingDrivers::sendAsynchronously);
+    var unused = pool.submit(WaitingDrivers::askInVain);
+  }
+
+  static void sendsAndCollectsReplies() throws Exception {
+    Map<String, Invocation<Object>> pending = Map.of("a", Driver.invoke("ask"));
+    BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+    while (true) {
+      pending.get(replies.take()).ok();
+    }
+  }
+
+  static void abandonsAndIdles() throws Exception {
+    BlockingQueue<Future<?>> jobs = new LinkedBlockingQueue<>(List.of(new CompletableFuture<>()));
+    while (true) {
+      Future<?> job = jobs.take();
+      var call = Driver.invoke("ask");
+      try {
+        call.ok(job.get(1, TimeUnit.SECONDS));
+      } catch (TimeoutException late) {
+        // The operation stays open.
+      }
+    }
+  }
+
+  static void timesOutOnItsWorker() throws Exception {
+    var call = Driver.invoke("ask");
+    try {
+      call.ok(
+          Executors.newFixedThreadPool(1)
+              .submit(WaitingDrivers::askInVain)
+              .get(1, TimeUnit.SECONDS));
+    } catch (TimeoutException late) {
+      call.unknown();
+    }
+    healthy();
+  }
+
+  static void endsItsWorkersOperation() throws Exception {
+    CompletableFuture<Invocation<Object>> begun = new CompletableFuture<>();
+    start(
+        "worker",
+        () -> {
+          var call = Driver.invoke("ask");
+          begun.complete(call);
+          call.ok(askInVain());
+        });
+    Thread.sleep(1000);
+    begun.get().unknown();
+  }
+}
