@@ -2,7 +2,7 @@ package dev.cascade.jvm.process;
 
 import dev.cascade.engine.agent.StuckThreads;
 import java.util.Deque;
-import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +14,12 @@ final class PlatformCarrier extends Carrier {
   /** An idle carrier ends after this real time. */
   private static final long IDLE_NANOS = 5_000_000_000L;
 
+  /**
+   * Beyond this many idle ones, a carrier ends with its guest; a guess above the threads of a large
+   * test. Thousands that time out together stall the JVM, so that a later turn looks stuck.
+   */
+  private static final int IDLE_MAX = 2000;
+
   /** HotSpot's default on Linux, and its largest -Xss. */
   static final long STACK_BYTES = 1 << 20;
 
@@ -22,7 +28,7 @@ final class PlatformCarrier extends Carrier {
   /** The real stack over the program's, as hooks and the engine need frames too; a guess. */
   private static final int STACK_FACTOR = 2;
 
-  private static final Deque<PlatformCarrier> IDLE = new ConcurrentLinkedDeque<>();
+  private static final Deque<PlatformCarrier> IDLE = new LinkedBlockingDeque<>();
 
   private final Real real;
   private final boolean hasLargeStack;
@@ -66,7 +72,8 @@ final class PlatformCarrier extends Carrier {
       isRetired = true;
       try {
         carry();
-        isRetired = hasLargeStack || StuckThreads.isStuck() || engine == null;
+        isRetired =
+            hasLargeStack || IDLE.size() >= IDLE_MAX || StuckThreads.isStuck() || engine == null;
       } finally {
         giveBack();
       }
