@@ -76,6 +76,12 @@
       <artifactId>resilience4j-ratelimiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+      <version>33.6.0-jre</version>
+      <scope>test</scope>
+    </dependency>
     <!-- One real ensemble for the tests of JVM programs; SLF4J comes with the core. -->
     <dependency>
       <groupId>io.netty</groupId>

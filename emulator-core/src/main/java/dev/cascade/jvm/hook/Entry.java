@@ -19,6 +19,8 @@ enum Entry {
   CAUGHT("caught", "(Ljava/lang/Object;Z)V"),
   LOOP("loop", "()V"),
   SPIN("spin", "()V"),
+  LIBRARY_FUTURE_FAILED("libraryFutureFailed", "(Ljava/lang/Object;Ljava/lang/Object;)V"),
+  LIBRARY_FUTURE_READ("libraryFutureRead", "(Ljava/lang/Object;)V"),
   PAY("payForCall", "(Ljava/lang/String;)V"),
   READS_CLOCK("readsClock", "()V"),
   READS_INSTANT("readsInstant", "()V"),

@@ -80,6 +80,7 @@ public final class ProgramRewriter {
     Set<String> tooLarge = new LinkedHashSet<>();
     while (true) {
       ClassNode type = Body.read(reader);
+      LibraryFutures.addCalls(type);
       CostedMethods.addCalls(type, costed);
       if (isShared) {
         StaticLayout.assignFirstValues(type);

@@ -2,6 +2,7 @@ package dev.cascade.jvm.jdk;
 
 import static dev.cascade.jvm.hook.Hook.At.AFTER;
 import static dev.cascade.jvm.hook.Hook.At.BEFORE;
+import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
 import dev.cascade.jvm.hook.Hook;
@@ -12,11 +13,12 @@ import dev.cascade.jvm.process.GuestThread;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountedCompleter;
 import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Reports the errors that enter the JDK's futures, and those that the program takes out again. */
+/** Reports the errors that enter futures, and those that the program takes out again. */
 public final class FutureHooks {
   private static final String TASK = "java/util/concurrent/FutureTask.";
   private static final String FORKED = "java/util/concurrent/ForkJoinTask.";
@@ -131,6 +133,21 @@ public final class FutureHooks {
           collect(thrown);
           return recovery.apply(thrown);
         };
+  }
+
+  /** To ask for a cancellation would run the program's code, so each interrupt counts as one. */
+  @Hook(at = ENTRY)
+  public static void libraryFutureFailed(Object receiver, @Nullable Object thrown) {
+    if (receiver instanceof Future
+        && thrown instanceof Throwable error
+        && Causes.innermost(error, InterruptedException.class) == null) {
+      failed(error);
+    }
+  }
+
+  @Hook(at = ENTRY)
+  public static void libraryFutureRead(@Nullable Object thrown) {
+    collect(thrown);
   }
 
   private static @Nullable Object failureIn(@Nullable Object result) {

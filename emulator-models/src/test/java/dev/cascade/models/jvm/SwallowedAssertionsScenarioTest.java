@@ -2,10 +2,14 @@ package dev.cascade.models.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.util.concurrent.Futures;
+import com.google.common.util.concurrent.ListenableFuture;
+import com.google.common.util.concurrent.MoreExecutors;
 import dev.cascade.run.Checks;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
+import io.netty.util.concurrent.DefaultEventExecutor;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.concurrent.Callable;
@@ -40,6 +44,14 @@ class SwallowedAssertionsScenarioTest {
       return CompletableFuture.supplyAsync(Tasks::fail);
     }
 
+    static ListenableFuture<Object> ofGuava() {
+      return MoreExecutors.listeningDecorator(Executors.newFixedThreadPool(1)).submit(() -> fail());
+    }
+
+    static io.netty.util.concurrent.Future<Object> ofNetty() {
+      return new DefaultEventExecutor().submit(() -> fail());
+    }
+
     static void tolerate(Callable<?> call) {
       try {
         call.call();
@@ -52,6 +64,18 @@ class SwallowedAssertionsScenarioTest {
   static final class Swallowing {
     static void submit() {
       Tasks.submitted();
+    }
+
+    static void guava() {
+      var unused = Futures.transform(Tasks.ofGuava(), String::valueOf, Runnable::run);
+    }
+
+    static void netty() {
+      Tasks.ofNetty();
+    }
+
+    static void nettyPeriodic() {
+      new DefaultEventExecutor().scheduleAtFixedRate(Tasks::fail, 1, 1, TimeUnit.SECONDS);
     }
 
     static void periodic() {
@@ -99,6 +123,22 @@ class SwallowedAssertionsScenarioTest {
       Future<?> task = Tasks.submitted();
       Thread.sleep(20_000);
       Tasks.tolerate(task::get);
+    }
+
+    static void guavaGet() {
+      Tasks.tolerate(Futures.transform(Tasks.ofGuava(), String::valueOf, Runnable::run)::get);
+    }
+
+    static void guavaCallback() {
+      var unused = Futures.catching(Tasks.ofGuava(), Error.class, thrown -> 1, Runnable::run);
+    }
+
+    static void nettyGet() {
+      Tasks.tolerate(Tasks.ofNetty()::get);
+    }
+
+    static void nettySync() {
+      Tasks.tolerate(Tasks.ofNetty()::sync);
     }
 
     static void join() {
