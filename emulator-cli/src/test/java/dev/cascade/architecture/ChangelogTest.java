@@ -33,6 +33,12 @@ class ChangelogTest {
           "a backlog includes failed messages",
           "`resource` is the deepest limit",
           "`ONE_INSTANCE` covers",
+          "a thread that stays blocked",
+          "an `AssertionError` that stays",
+          "a real `OutOfMemoryError`",
+          "a thread that ends for lack",
+          "a pass warns of dead threads",
+          "JVM programs are refused on",
 
           // fewer faults
           "for `atOnce`, a Pekko node",

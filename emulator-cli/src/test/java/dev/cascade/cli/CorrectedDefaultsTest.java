@@ -201,7 +201,7 @@ class CorrectedDefaultsTest {
     assertThat(said.out()).doesNotContainIgnoringCase("corrected default");
     assertThat(CorrectionTable.ROWS.get(CorrectionTable.ROWS.size() - 1).changedAfter().id())
         .as("later releases write metadata.imported, so their corrections must reach such files")
-        .isEqualTo("5932608a");
+        .isEqualTo("b29b13b37");
   }
 
   @Test

@@ -38,8 +38,9 @@ public final class CorrectedDefaults {
             || result.scenario().faults() != null
             || result.scenario().topology().stream()
                 .anyMatch(entry -> entry.model().name().equals("pekko"));
+    var since05 = List.of(CorrectionTable.FIFTH, CorrectionTable.SIXTH);
     return candidates(result).stream()
-        .filter(one -> !isSince05 || one.changedAfter().equals(CorrectionTable.FIFTH))
+        .filter(one -> !isSince05 || since05.contains(one.changedAfter()))
         .toList();
   }
 

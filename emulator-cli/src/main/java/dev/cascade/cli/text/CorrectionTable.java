@@ -32,6 +32,7 @@ public final class CorrectionTable {
   private static final Release THIRD = new Release("0.3", "24de5bf0");
   private static final Release FOURTH = new Release("0.4", "ff933897");
   static final Release FIFTH = new Release("0.5", "5932608a");
+  static final Release SIXTH = new Release("0.6", "b29b13b37");
 
   /** Values for limits that a release did not have. */
   private static final String NO_LIMIT = "1000000";
@@ -728,9 +729,50 @@ public final class CorrectionTable {
                       .onlyIf(
                           run.mentions(
                               "\\bgauge\\(\\W+((balancer|cache|consumer|producer|worker|database|log|broker_log|service_concurrency)_|\\w+_loading)"))
-                      .noSetting()));
+                      .noSetting()),
+
+          // ---- after 0.6: JVM programs
+          new Row(
+              SIXTH,
+              "options in variables",
+              "JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS and _JAVA_OPTIONS apply, or are refused.",
+              run -> programs(run).having("environment", "jvm.environment").noSetting()),
+          new Row(
+              SIXTH,
+              "a program's surroundings",
+              "A program has HOME and PATH.",
+              run -> programs(run).noSetting()),
+          new Row(
+              SIXTH,
+              "a program's surroundings",
+              "A host has /var/log, /var/tmp, /etc/hosts, /etc/resolv.conf and a DNS server.",
+              run -> programs(run).noSetting()),
+          new Row(
+              SIXTH,
+              "a program's surroundings",
+              "A JVM program sees Linux in os.name on macOS too.",
+              run -> programs(run).noSetting()),
+          new Row(
+              SIXTH,
+              "a program's surroundings",
+              "A thread gets the stack size that its constructor was given.",
+              run -> programs(run).noSetting()),
+          new Row(
+              SIXTH,
+              "a program's time",
+              "A loop that may wait for another thread lets time pass.",
+              run -> programs(run).noSetting()),
+          new Row(
+              SIXTH,
+              "a program's time",
+              "Each reading through java.time advances the wall clock.",
+              run -> programs(run).noSetting()));
 
   private CorrectionTable() {}
+
+  private static FileValues programs(RunFacts run) {
+    return run.entries("jvm").and(run.entries("pekko"));
+  }
 
   private static FileValues survives(RunFacts run) {
     return run.spec().at("survives").where(Setting::isGiven);
