@@ -144,7 +144,8 @@ class JvmProgramIT {
         file(
             text ->
                 text.replaceFirst(
-                    "( +)jars:", "$1environment: {JAVA_TOOL_OPTIONS: -Dflaw=true}\n$0").replace("thread-failed", "jvm-exited"));
+                        "( +)jars:", "$1environment: {JAVA_TOOL_OPTIONS: -Dflaw=true}\n$0")
+                    .replace("thread-failed", "jvm-exited"));
     Cli.Said search = cli.keeping("explore", file, "--runs", "2");
     Cli.Said replay = cli.call("replay", latest().toString());
     Cli.Said run =
