@@ -25,6 +25,8 @@ public final class FutureHooks {
   private static final String STAGE = "java/util/concurrent/CompletableFuture.";
   private static final Class<?> FAILED_RESULT =
       Internals.type("java/util/concurrent/CompletableFuture$AltResult");
+  private static final Class<?> CANCELLER =
+      Internals.type("java/util/concurrent/CompletableFuture$Canceller");
   private static final long FAILURE = UNSAFE.objectFieldOffset(FAILED_RESULT, "ex");
   private static final long OUTCOME = UNSAFE.objectFieldOffset(FutureTask.class, "outcome");
 
@@ -83,7 +85,6 @@ public final class FutureHooks {
   public static void suppressed(Throwable earlier, @Nullable Throwable thrown) {
     Throwable error = errorIn(thrown);
     if (error != null
-        && !error.equals(errorIn(earlier))
         && GuestThread.current().stack().stream()
             .limit(2)
             .anyMatch(frame -> frame.getClassName().equals(CompletableFuture.class.getName()))) {
@@ -118,9 +119,17 @@ public final class FutureHooks {
 
   @Hook(
       at = BEFORE,
-      of = {STAGE + "uniHandle", STAGE + "uniExceptionally", STAGE + "uniWhenComplete"})
+      of = {STAGE + "uniHandle", STAGE + "uniExceptionally"})
   public static void handled(Object dependent, Object result) {
     stageRead(result);
+  }
+
+  /** The JDK's own callback for orTimeout only cancels the timer. */
+  @Hook(at = BEFORE, of = STAGE + "uniWhenComplete")
+  public static void observed(Object dependent, Object result, Object callback) {
+    if (callback.getClass() != CANCELLER) {
+      stageRead(result);
+    }
   }
 
   /** The JDK calls the function of exceptionallyCompose in several places. */

@@ -78,6 +78,20 @@ class SwallowedAssertionsScenarioTest {
       new DefaultEventExecutor().scheduleAtFixedRate(Tasks::fail, 1, 1, TimeUnit.SECONDS);
     }
 
+    static void withATimeout() throws Exception {
+      Tasks.stage().orTimeout(5, TimeUnit.SECONDS);
+      Thread.sleep(10);
+    }
+
+    static void callbackThatFailsOnIt() throws Exception {
+      Tasks.stage()
+          .whenComplete(
+              (value, thrown) -> {
+                throw new AssertionError(thrown);
+              });
+      Thread.sleep(10);
+    }
+
     static void periodic() {
       Executors.newScheduledThreadPool(1).scheduleAtFixedRate(Tasks::fail, 1, 1, TimeUnit.SECONDS);
     }
