@@ -8,8 +8,10 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
@@ -56,6 +58,7 @@ final class DriverCode {
 
   private final ClassPath path;
   private final Map<String, ClassNode> classes = new TreeMap<>();
+  private final Set<AbstractInsnNode> arrayLoads = new LinkedHashSet<>();
 
   DriverCode(ClassPath path) {
     this.path = path;
@@ -63,16 +66,28 @@ final class DriverCode {
 
   /** Whether some frame goes on to report an outcome, or to pass its invocation on. */
   boolean hasOutcomeAhead(List<StackTraceElement> stack) {
-    String callee = "";
-    for (StackTraceElement frame : stack) {
-      for (AbstractInsnNode call : callsAt(frame, callee)) {
-        if (!yieldsInvocation(call) && follow(call.getNext(), 0) == Reach.USE) {
-          return true;
-        }
-      }
-      callee = frame.getMethodName();
-    }
-    return false;
+    return callsIn(stack)
+        .anyMatch(call -> !yieldsInvocation(call) && follow(call.getNext(), 0) == Reach.USE);
+  }
+
+  /** Whether some frame waits for what it has made with an invocation, as for a callback. */
+  boolean awaitsItsCallback(List<StackTraceElement> stack) {
+    return callsIn(stack).flatMap(Statements::leadingTo).anyMatch(one -> leadsToUse(one, 0));
+  }
+
+  private boolean leadsToUse(AbstractInsnNode one, int depth) {
+    return usesInvocation(one)
+        || (one instanceof MethodInsnNode call
+            && depth < DEPTH_MAX
+            && bodyOf(call).stream()
+                .flatMap(method -> Stream.of(method.instructions.toArray()))
+                .anyMatch(inner -> leadsToUse(inner, depth + 1)));
+  }
+
+  private Stream<AbstractInsnNode> callsIn(List<StackTraceElement> stack) {
+    return IntStream.range(0, stack.size())
+        .mapToObj(i -> callsAt(stack.get(i), i == 0 ? "" : stack.get(i - 1).getMethodName()))
+        .flatMap(List::stream);
   }
 
   /** Whether the method of some frame begins operations. */
@@ -80,7 +95,7 @@ final class DriverCode {
     return stack.stream()
         .flatMap(this::methodsOf)
         .flatMap(method -> Stream.of(method.instructions.toArray()))
-        .anyMatch(DriverCode::yieldsInvocation);
+        .anyMatch(this::yieldsInvocation);
   }
 
   /**
@@ -130,9 +145,7 @@ final class DriverCode {
     } else if (yieldsInvocation(one) || one.getOpcode() == Opcodes.ATHROW) {
       return Reach.NOTHING;
     } else if (one instanceof MethodInsnNode call && depth < DEPTH_MAX) {
-      return methodsOf(call.owner, call.name)
-          .filter(method -> method.desc.equals(call.desc) && method.instructions.size() > 0)
-          .findFirst()
+      return bodyOf(call)
           .map(method -> follow(method.instructions.getFirst(), depth + 1))
           .orElse(Reach.RETURN);
     }
@@ -151,14 +164,37 @@ final class DriverCode {
   }
 
   /** Whether it begins an operation, or fetches one from a collection or from another object. */
-  private static boolean yieldsInvocation(AbstractInsnNode one) {
+  private boolean yieldsInvocation(AbstractInsnNode one) {
     if (one instanceof MethodInsnNode call) {
       return Type.getReturnType(call.desc).equals(INVOCATION);
     } else if (one instanceof FieldInsnNode field && field.getOpcode() == Opcodes.GETFIELD) {
       boolean isOfThis = field.getPrevious() instanceof VarInsnNode load && load.var == 0;
       return !isOfThis && field.desc.equals(INVOCATION.getDescriptor());
     }
-    return one instanceof TypeInsnNode cast && cast.desc.equals(INVOCATION.getInternalName());
+    if (one.getOpcode() == Opcodes.AALOAD) { // the instruction does not name the element's type
+      return arrayLoads.contains(one);
+    }
+    return one instanceof TypeInsnNode cast
+        && holdsInvocation(cast.desc)
+        && one.getOpcode() != Opcodes.NEW;
+  }
+
+  private boolean holdsInvocation(String type) {
+    return type.equals(INVOCATION.getInternalName())
+        || withSuperclasses(type)
+            .flatMap(one -> one.fields.stream())
+            .anyMatch(field -> field.desc.equals(INVOCATION.getDescriptor()));
+  }
+
+  private static boolean hasArrayOfInvocations(MethodNode method) {
+    String array = "[" + INVOCATION.getDescriptor();
+    return method.desc.contains(array)
+        || Stream.of(method.instructions.toArray())
+            .anyMatch(
+                one ->
+                    (one instanceof FieldInsnNode field && field.desc.equals(array))
+                        || (one.getOpcode() == Opcodes.ANEWARRAY
+                            && ((TypeInsnNode) one).desc.equals(INVOCATION.getInternalName())));
   }
 
   private static Stream<AbstractInsnNode> successorsOf(AbstractInsnNode one) {
@@ -175,12 +211,25 @@ final class DriverCode {
   }
 
   private Stream<MethodNode> methodsOf(StackTraceElement frame) {
-    return methodsOf(frame.getClassName().replace('.', '/'), frame.getMethodName());
+    return withSuperclasses(frame.getClassName().replace('.', '/'))
+        .limit(1)
+        .flatMap(type -> type.methods.stream())
+        .filter(method -> method.name.equals(frame.getMethodName()));
   }
 
-  private Stream<MethodNode> methodsOf(String owner, String name) {
-    return classes.computeIfAbsent(owner, this::read).methods.stream()
-        .filter(method -> method.name.equals(name));
+  private Optional<MethodNode> bodyOf(MethodInsnNode call) {
+    return withSuperclasses(call.owner)
+        .flatMap(type -> type.methods.stream())
+        .filter(method -> method.name.equals(call.name) && method.desc.equals(call.desc))
+        .findFirst()
+        .filter(method -> method.instructions.size() > 0);
+  }
+
+  private Stream<ClassNode> withSuperclasses(String name) {
+    return Stream.iterate(
+        classes.computeIfAbsent(name, this::read),
+        type -> type.superName != null,
+        type -> classes.computeIfAbsent(type.superName, this::read));
   }
 
   /** A class that is not on the class path, as those of the JDK, has no methods here. */
@@ -190,6 +239,11 @@ final class DriverCode {
     if (file != null) {
       new ClassReader(file).accept(type, ClassReader.SKIP_FRAMES);
     }
+    type.methods.stream()
+        .filter(DriverCode::hasArrayOfInvocations)
+        .flatMap(method -> Stream.of(method.instructions.toArray()))
+        .filter(one -> one.getOpcode() == Opcodes.AALOAD)
+        .forEach(arrayLoads::add);
     return type;
   }
 }

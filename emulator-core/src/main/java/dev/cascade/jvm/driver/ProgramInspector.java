@@ -75,10 +75,13 @@ public final class ProgramInspector implements RunningProgram {
       return new OpenCall(open, true);
     } else if (!begun.isLastOpen() || awaited == Awaited.Other.WAKE_UP) {
       return null;
-    } else if (code.beginsOperations(stack)) { // a callback may have the invocation
-      return new OpenCall(open, awaited == Awaited.Other.FUTURE && begun.hasWaitedOnce());
+    } else if (awaited == Awaited.Other.FUTURE) {
+      return new OpenCall(open, begun.hasWaitedOnce() && code.awaitsItsCallback(stack));
     }
-    boolean mayBeIdle = awaited == Awaited.Other.SIGNAL || awaited == Awaited.Other.SYSTEM;
+    boolean mayBeIdle =
+        (awaited == Awaited.Other.SIGNAL || awaited == Awaited.Other.SYSTEM)
+            && !code.beginsOperations(stack)
+            && stack.stream().noneMatch(frame -> originOf(frame) == Origin.OWN);
     return mayBeIdle ? null : new OpenCall(open, false);
   }
 

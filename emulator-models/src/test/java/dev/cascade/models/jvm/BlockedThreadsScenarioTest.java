@@ -71,6 +71,9 @@ class BlockedThreadsScenarioTest {
         "borrows",
         "polls",
         "joinsItsCallback",
+        "joinsItsHelper",
+        "joinsAVariable",
+        "inheritsItsWrapper",
         "nests",
         "wraps",
         "entersMonitor"
@@ -92,6 +95,9 @@ class BlockedThreadsScenarioTest {
     "sendsAndAwaitsShutdown, true",
     "sendsFromPoolThatLaterBlocks, true",
     "sendsAndCollectsReplies, true",
+    "sendsAndJoinsShutdown, true",
+    "collectsIntoAnArray, true",
+    "collectsIntoWrappers, true",
     "abandonsAndIdles, true"
   })
   void threadThatHasLeftItsOperationGetsAtMostAWarning(String method, boolean warns) {
@@ -101,6 +107,12 @@ class BlockedThreadsScenarioTest {
         .isEqualTo(Checks.Outcome.HOLDS);
     assertThat(checks.usage().stream().anyMatch(one -> one.topic() == Usage.Topic.DOUBT))
         .isEqualTo(warns);
+  }
+
+  @Test
+  void waitThatTheCodeDoesNotExplainGetsAWarning() {
+    assertThat(run(JvmConfig.Classes.SHARED, "endsThroughAnInterface").findings().checks().usage())
+        .anyMatch(one -> one.topic() == Usage.Topic.DOUBT);
   }
 
   @Test

@@ -135,7 +135,7 @@ final class WaitingDrivers {
     outer.ok();
   }
 
-  private static final class Wrapper {
+  private static class Wrapper {
     private final Invocation<Object> call = Driver.invoke("ask");
 
     void succeed() {
@@ -147,6 +147,55 @@ final class WaitingDrivers {
     Wrapper wrapper = new Wrapper();
     askInVain();
     wrapper.succeed();
+  }
+
+  static void inheritsItsWrapper() throws Exception {
+    var wrapper = new Wrapper() {};
+    new LinkedBlockingQueue<>().take();
+    wrapper.succeed();
+  }
+
+  static void endsThroughAnInterface() throws Exception {
+    Task end = new Wrapper()::succeed;
+    new LinkedBlockingQueue<>().take();
+    end.run();
+  }
+
+  private static CompletableFuture<Void> askAsynchronously() {
+    return new CompletableFuture<>().thenAccept(Driver.invoke("ask")::ok);
+  }
+
+  static void joinsItsHelper() {
+    askAsynchronously().join();
+  }
+
+  static void joinsAVariable() {
+    var call = Driver.invoke("ask");
+    var reply = new CompletableFuture<>();
+    var unused = reply.thenAccept(call::ok);
+    reply.join();
+  }
+
+  static void sendsAndJoinsShutdown() {
+    var shutdown = new CompletableFuture<>();
+    var unused = new CompletableFuture<>().thenAccept(Driver.invoke("ask")::ok);
+    shutdown.join();
+  }
+
+  static void collectsIntoAnArray() throws Exception {
+    Invocation<?>[] pending = {Driver.invoke("ask")};
+    BlockingQueue<Integer> replies = new LinkedBlockingQueue<>();
+    while (true) {
+      pending[replies.take()].ok();
+    }
+  }
+
+  static void collectsIntoWrappers() throws Exception {
+    Map<String, Wrapper> pending = Map.of("a", new Wrapper());
+    BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+    while (true) {
+      pending.get(replies.take()).succeed();
+    }
   }
 
   static void entersMonitor() throws Exception {
