@@ -144,6 +144,8 @@ final class Rules {
           Map.entry(
               "dev.cascade.jvm.process.PlatformCarrier",
               "keeps the stack of a program's thread; one runs at a time"),
+          Map.entry(
+              "dev.cascade.jvm.process.BusyLoops", "refuses a loop that takes too much real time"),
           Map.entry("dev.cascade.jvm.process.VirtualCarrier", "the same with a virtual thread"),
           Map.entry("dev.cascade.jvm.process.GuestThread", "adapts a task with Executors.callable"),
           Map.entry(

@@ -106,11 +106,26 @@ final class Loop {
       return call.name.equals("next") && call.owner.endsWith("Iterator") ? variable : NO_VARIABLE;
     }
     boolean follows = next.getOpcode() == Opcodes.GETFIELD && stores(at + 2, variable);
+    int sum = at + 2 < last && code.get(at + 2).getOpcode() == Opcodes.I2L ? at + 3 : at + 2;
     boolean counts =
-        isAmong(at + 1, Opcodes.ICONST_M1, Opcodes.LDC)
-            && isAmong(at + 2, Opcodes.IADD, Opcodes.DSUB)
-            && stores(at + 3, variable);
+        isFixedStep(at + 1)
+            && isAmong(sum, Opcodes.IADD, Opcodes.DSUB)
+            && stores(sum + 1, variable);
     return follows || counts ? variable : NO_VARIABLE;
+  }
+
+  /** Whether it loads a constant, or a variable that the loop does not assign. */
+  private boolean isFixedStep(int at) {
+    int variable = loadedAt(at);
+    if (variable == NO_VARIABLE) {
+      return isAmong(at, Opcodes.ICONST_M1, Opcodes.LDC);
+    }
+    for (int other = first; other < last; other++) {
+      if (stores(other, variable)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Whether the condition of a jump out of the loop reads a variable. */

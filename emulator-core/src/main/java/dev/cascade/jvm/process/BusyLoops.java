@@ -33,6 +33,9 @@ public final class BusyLoops {
   /** Printed lines at which a loop counts as endless; a guess at several real seconds. */
   private static final int LINES_MAX = 3_000_000;
 
+  /** The real time that a slow loop may take; as long as the watchdog allows a turn. */
+  private static final int REAL_SECONDS_MAX = 30;
+
   /** By the id of a living thread, and the loop's name. */
   private final Map<Long, Map<String, Streak>> streaks = new TreeMap<>();
 
@@ -46,6 +49,9 @@ public final class BusyLoops {
     private boolean hasJustPaused;
     private long lines;
     private long linesSeen;
+    private long beganNanos;
+    private long realNanos;
+    private long realSeenNanos;
   }
 
   BusyLoops() {}
@@ -69,8 +75,11 @@ public final class BusyLoops {
       streak.gapBatches = knownWaits.contains(loop) ? GAP_BATCHES_MIN : GAP_BATCHES_MAX;
       streak.batches = 0;
       streak.lines = 0;
+      streak.realNanos = 0;
+      streak.beganNanos = jvm.nowNanos();
     } else {
       countLines(jvm, streak);
+      countRealTime(jvm, streak);
     }
     streak.hasJustPaused = ++streak.batches >= streak.gapBatches;
     if (streak.hasJustPaused) {
@@ -80,6 +89,19 @@ public final class BusyLoops {
     }
     streak.turn = jvm.threads().turns();
     streak.linesSeen = jvm.terminal().lines();
+    streak.realSeenNanos = System.nanoTime();
+  }
+
+  /** A wait runs far quicker than real time. A loop that is slower computes, maybe for hours. */
+  private static void countRealTime(GuestJvm jvm, Streak streak) {
+    streak.realNanos += System.nanoTime() - streak.realSeenNanos;
+    if (streak.realNanos > REAL_SECONDS_MAX * 1_000_000_000L
+        && streak.realNanos > jvm.nowNanos() - streak.beganNanos
+        && !Outside.get(() -> Hangs.IS_DEBUGGED)) {
+      throw jvm.refuse(
+          "A loop has run for %d real seconds without a wait. Maybe it never ends?"
+              .formatted(REAL_SECONDS_MAX));
+    }
   }
 
   /** The watchdog sees no loop that gives way, and one that prints could take hours. */

@@ -156,6 +156,10 @@ class BusyWaitScenarioTest {
       for (long i = 0; i < 6_000_000; i++) {
         step();
       }
+      int stride = 3;
+      for (long i = 0; i < 18_000_000; i += stride) {
+        step();
+      }
       for (int one : Collections.nCopies(6_000_000, 1)) {
         remaining += one;
       }
@@ -183,6 +187,12 @@ class BusyWaitScenarioTest {
       System.out.println("counting");
       for (long odd = 1; odd != 0; odd += 2) {
         step();
+      }
+    }
+
+    public static void computesForever() {
+      while (true) {
+        remaining += "x".repeat(5000).hashCode();
       }
     }
 
@@ -235,6 +245,13 @@ class BusyWaitScenarioTest {
                     EmulationAssertions.assertThat(emulation).under(FaultKind.delays()).holdsIn(1)))
         .contains("stuck in one turn", "Loops.countsForever");
     assertThat(lines).filteredOn(line -> line.endsWith("counting")).hasSize(1);
+  }
+
+  @Tag("long")
+  @Test
+  void endlessLoopWithCostlyRoundsIsRefused() {
+    assertThat(Probes.failureOf(Loops.class, "computesForever"))
+        .contains("real seconds without a wait", "Loops.computesForever");
   }
 
   @Tag("long")
