@@ -154,9 +154,11 @@ class JvmProgramIT {
     // Three hosts start, and one starts again.
     assertThat(search.out())
         .as(search.err())
-        .contains("exception: 8, in 2 of 2 runs", "programs.log");
-    assertThat(run.out()).contains("exception: 4.", "programs.log");
+        .containsIgnoringWhitespaces("NumberFormatException: 8, in 2 of 2 runs", "programs.log");
+    assertThat(run.out()).containsIgnoringWhitespaces("NumberFormatException: 4.", "programs.log");
     assertThat(replay.code()).as(replay.err()).isZero();
+    assertThat(cli.keeping("explore", file, "--runs", "1", "-o", "json").out())
+        .contains("warningRunFolder");
     assertThat(run.code()).isZero();
   }
 

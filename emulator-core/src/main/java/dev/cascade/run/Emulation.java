@@ -841,7 +841,7 @@ public final class Emulation implements AutoCloseable {
       variants.closeAll();
       requireMatchedCosts();
       if (run != null && !stopped && isPlain()) {
-        run.requireNothingSwallowed();
+        run.reportMishaps();
       }
     } finally {
       unmatchedAtGiveUp = null;

@@ -5,8 +5,9 @@ import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.check.Mishap;
 import dev.cascade.engine.check.Usage;
 import dev.cascade.random.DurationText;
+import dev.cascade.text.Wrapping;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,16 @@ public final class ProgramMishaps {
         .orElse(null);
   }
 
+  /** Throws or prints them, for a test that leaves its run before there is a result. */
+  void reportAtOnce() {
+    RunFailure swallowed = failure();
+    if (swallowed != null) {
+      throw new AssertionError(swallowed.actor() + ": " + swallowed.message());
+    }
+    counts()
+        .forEach(one -> Wrapping.of("warning: " + warning(one), 2).forEach(System.err::println));
+  }
+
   private static RunFailure failureOf(Mishap one) {
     boolean isAssertion = one.kind() == Mishap.Kind.SWALLOWED_ASSERTION;
     return new RunFailure(
@@ -42,12 +53,12 @@ public final class ProgramMishaps {
             : new CannotEmulateException(new IllegalStateException(one.words())));
   }
 
-  /** Returns one count for each kind that has occurred, and that a pass may have. */
+  /** Returns one count for each label that has occurred, and that a pass may have. */
   List<Usage> counts() {
-    Map<Mishap.Kind, Mishap> sums = new EnumMap<>(Mishap.Kind.class);
+    Map<String, Mishap> sums = new LinkedHashMap<>();
     all.stream()
         .filter(one -> !one.kind().failsRun())
-        .forEach(one -> sums.merge(one.kind(), one, Mishap::plus));
+        .forEach(one -> sums.merge(one.label(), one, Mishap::plus));
     return sums.values().stream().map(ProgramMishaps::countOf).toList();
   }
 
@@ -58,7 +69,7 @@ public final class ProgramMishaps {
                 sum.process().host(),
                 DurationText.instant(Duration.ofNanos(sum.timeNanos())),
                 sum.words().lines().findFirst().orElse(""));
-    return new Usage(Usage.Topic.MISHAP, sum.kind().label, first, sum.count(), sum.count());
+    return new Usage(Usage.Topic.MISHAP, sum.label(), first, sum.count(), sum.count());
   }
 
   public static List<Usage> countsOf(RunResult run) {

@@ -359,14 +359,11 @@ public final class Run implements AutoCloseable {
     return new Checking(scenario, engine, method.quietFromNanos(), nowNanos()).unmatchedCost();
   }
 
-  /** Throws an error that is still in a program's future, if a test leaves before the run's end. */
-  synchronized void requireNothingSwallowed() {
+  /** Reports the failures that programs have survived, if a test leaves before the run's end. */
+  synchronized void reportMishaps() {
     boolean isLeft = failure == null && (ending == null || ending == Ending.STOPPED);
     if (isLeft && !isClosed && isLocal && Design.runsPrograms(scenario)) {
-      RunFailure swallowed = new ProgramMishaps(engine.mishaps()).failure();
-      if (swallowed != null) {
-        throw new AssertionError(swallowed.actor() + ": " + swallowed.message());
-      }
+      new ProgramMishaps(engine.mishaps()).reportAtOnce();
     }
   }
 

@@ -50,7 +50,7 @@ record Studies(Emulation emulation, List<Long> seeds, @Nullable Runner runner) {
 
   private <T> T onRunner(boolean callsTest, Function<Runner, T> study) {
     if (runner != null) {
-      return runner.followedBy(new Warnings(), study);
+      return runner.followedBy(Warnings.ofStudy(), study);
     }
     boolean isSerial =
         callsTest
@@ -60,7 +60,7 @@ record Studies(Emulation emulation, List<Long> seeds, @Nullable Runner runner) {
                 .map(TopologyEntry::model)
                 .allMatch(Repeating::isOwn);
     try (Runner own = isSerial ? Runner.inCallingThread() : Runner.onAllCores()) {
-      return own.listener(REFUSE_FAILED).followedBy(new Warnings(), study);
+      return own.listener(REFUSE_FAILED).followedBy(Warnings.ofStudy(), study);
     }
   }
 

@@ -22,9 +22,22 @@ final class Warnings implements Runner.Listener {
 
   private final @Nullable String test = RunningTest.name();
   private final Set<String> printed = new TreeSet<>();
+  private boolean namesMishaps;
+
+  /** For many runs that no summary follows, unlike those of a search. */
+  static Warnings ofStudy() {
+    Warnings warnings = new Warnings();
+    warnings.namesMishaps = true;
+    return warnings;
+  }
 
   @Override
   public void onFinished(Finished<?> run) {
+    for (Usage count : ProgramMishaps.countsOf(run.result())) {
+      if (namesMishaps && printed.add(count.owner())) {
+        printAll(List.of("With seed %d: %s".formatted(run.seed(), ProgramMishaps.warning(count))));
+      }
+    }
     run.result().findings().properties().forEach(this::printNotesOf);
   }
 

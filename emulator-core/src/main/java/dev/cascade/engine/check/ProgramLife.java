@@ -3,10 +3,10 @@ package dev.cascade.engine.check;
 import dev.cascade.engine.dump.RunningProgram;
 import dev.cascade.node.Address;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -23,7 +23,7 @@ public final class ProgramLife {
   private static final long MARGIN_NANOS = 1_000_000_000;
 
   private final CostUse costs = new CostUse();
-  private final Map<Mishap.Kind, Mishap> mishaps = new EnumMap<>(Mishap.Kind.class);
+  private final Map<String, Mishap> mishaps = new TreeMap<>();
 
   /** The errors in the futures of its latest JVM, which that may still collect. */
   private Collection<Mishap> uncollected = List.of();
@@ -72,7 +72,7 @@ public final class ProgramLife {
   }
 
   public void add(Mishap mishap) {
-    mishaps.merge(mishap.kind(), mishap, Mishap::plus);
+    mishaps.merge(mishap.label(), mishap, Mishap::plus);
   }
 
   /** Takes a live view of a new JVM's uncollected errors. Those of the former JVM become final. */

@@ -19,6 +19,7 @@ import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.os.RestartOrder;
 import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.os.Timers;
+import dev.cascade.jvm.process.Causes;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Launch;
@@ -471,7 +472,8 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     } else if (Threads.idOf(thread.thread()) == Threads.FIRST_ID) {
       down("Its main thread threw " + copy.withPlace());
     }
-    reports.mishap(Mishap.Kind.DEAD_THREAD, "\"%s\" threw %s".formatted(name, copy));
+    Throwable root = Objects.requireNonNull(Causes.innermost(thrown, Throwable.class));
+    reports.threadDied(root.getClass(), "\"%s\" threw %s".formatted(name, copy));
   }
 
   private void failLastCheck(String words) {

@@ -92,9 +92,15 @@ final class JvmReports {
 
   /** Counts a failure that a pass must mention. */
   void mishap(Mishap.Kind kind, String words) {
-    ((LowLevel) env)
-        .life()
-        .add(new Mishap(kind, env.self(), env.monotonicNanos(), shortened(words), 1));
+    ((LowLevel) env).life().add(mishapNow(kind, words));
+  }
+
+  void threadDied(Class<?> cause, String words) {
+    ((LowLevel) env).life().add(mishapNow(Mishap.Kind.DEAD_THREAD, words).causedBy(cause));
+  }
+
+  private Mishap mishapNow(Mishap.Kind kind, String words) {
+    return Mishap.of(kind, env.self(), env.monotonicNanos(), shortened(words));
   }
 
   private static String shortened(String line) {

@@ -53,12 +53,11 @@ final class UncollectedErrors {
                 .formatted(thread.thread().getName(), copy.withPlace())
             : jvm.part(MissingLibraries.class).describe(error);
     Mishap mishap =
-        new Mishap(
+        Mishap.of(
             isAssertion ? Mishap.Kind.SWALLOWED_ASSERTION : Mishap.Kind.SWALLOWED_REFUSAL,
             jvm.env().self(),
             jvm.nowNanos(),
-            words + "\nA Future kept that error, and the program never collected it.",
-            1);
+            words + "\nA Future kept that error, and the program never collected it.");
     Mishap recent = mishap.as(Mishap.Kind.CUT_OFF);
     byPlace.put(place, mishap);
     judged.put(place, recent);

@@ -3,13 +3,17 @@ package dev.cascade.models.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.fault.FaultKind;
+import dev.cascade.property.PropertySpec;
+import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
+import dev.cascade.scenario.Scenario;
 import dev.cascade.testkit.EmulationAssertions;
 import dev.cascade.testkit.FaultSearchAssert;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +36,11 @@ class MishapsScenarioTest {
     static void losesAThread() throws Exception {
       new Thread(List.of().iterator()::next, "sweeper").start();
       healthy();
+    }
+
+    static void losesTwoThreads() throws Exception {
+      new Thread(() -> System.out.println(Integer.parseInt("x"))).start();
+      losesAThread();
     }
 
     static void exitsOnce() throws Exception {
@@ -91,9 +100,41 @@ class MishapsScenarioTest {
     RunResult run = Programs.emulation(Programs.of(2, Apps.class, "losesAThread")).run();
 
     assertWarns(
-        outputOf(() -> EmulationAssertions.assertThat(run).passes()), "exception: 2.", "sweeper");
+        outputOf(() -> EmulationAssertions.assertThat(run).passes()),
+        "of NoSuchElementException: 2.",
+        "sweeper");
     assertWarns(
         outputOf(() -> search("exitsOnce").holdsWith(1)), "Unplanned exits: 2.", "status 3");
+  }
+
+  @Test
+  void unfinishedRunCountsEachExceptionApart() {
+    var emulation = Programs.emulation(Programs.of(2, Apps.class, "losesTwoThreads")).start();
+    emulation.advanceTo(Duration.ofSeconds(3));
+
+    assertThat(outputOf(emulation::close))
+        .contains("of NoSuchElementException: 2.", "of NumberFormatException: 2.");
+  }
+
+  @Tag("incident")
+  @Test
+  void studyNamesThemOnce() {
+    var emulation =
+        Emulation.of(
+            Scenario.named("study")
+                .duration(Duration.ofSeconds(3))
+                .entry(Programs.of(1, Apps.class, "losesAThread").entry())
+                .property(PropertySpec.always("runs", "total('jvm_starts_total') < 2")));
+
+    assertThat(
+            outputOf(
+                    () ->
+                        EmulationAssertions.assertThat(emulation)
+                            .property("runs")
+                            .holdsInAtLeast(0.5)
+                            .withConfidence(0.8))
+                .replaceAll("\\s+", " "))
+        .containsOnlyOnce("Threads that died");
   }
 
   @Test
