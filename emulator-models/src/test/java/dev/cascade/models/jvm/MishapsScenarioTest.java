@@ -39,7 +39,7 @@ class MishapsScenarioTest {
     }
 
     static void losesTwoThreads() throws Exception {
-      new Thread(() -> System.out.println(Integer.parseInt("x"))).start();
+      new Thread(List.of()::clear).start();
       losesAThread();
     }
 
@@ -113,7 +113,7 @@ class MishapsScenarioTest {
     emulation.advanceTo(Duration.ofSeconds(3));
 
     assertThat(outputOf(emulation::close))
-        .contains("of NoSuchElementException: 2.", "of NumberFormatException: 2.");
+        .contains("of NoSuchElementException: 2.", "of UnsupportedOperationException: 2.");
   }
 
   @Tag("incident")
