@@ -5,6 +5,7 @@ import dev.cascade.jvm.disk.ProcessFiles;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkStatics;
 import dev.cascade.jvm.jdk.CollectorHooks;
+import dev.cascade.jvm.jdk.FutureHooks;
 import dev.cascade.jvm.jdk.ManagementHooks;
 import dev.cascade.jvm.jdk.MissingLibraries;
 import dev.cascade.jvm.jdk.ProcessHooks;
@@ -62,6 +63,7 @@ public final class Launcher {
     jvm.add(new ProcessFiles(jvm, loaders.path().filesOf(launch.mainClass())));
     jvm.add(new ThreadHooks());
     jvm.add(new ProcessHooks());
+    jvm.add(new FutureHooks());
     jvm.add(new MissingLibraries());
     jvm.add(new ThreadBeanHooks());
     jvm.add(new StaticStateHooks());

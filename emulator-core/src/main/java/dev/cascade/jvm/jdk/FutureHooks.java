@@ -30,7 +30,13 @@ public final class FutureHooks {
   private static final long FAILURE = UNSAFE.objectFieldOffset(FAILED_RESULT, "ex");
   private static final long OUTCOME = UNSAFE.objectFieldOffset(FutureTask.class, "outcome");
 
-  private FutureHooks() {}
+  /** The last error that a process has given to a callback. */
+  private @Nullable Throwable handled;
+
+  /** The last error that it has taken out in any way, and in which turn. */
+  private @Nullable Throwable taken;
+
+  private long takenInTurn;
 
   /** An error that only wraps the interrupt of a cancellation is no failure. */
   @Hook(at = BEFORE, of = TASK + "setException")
@@ -73,11 +79,23 @@ public final class FutureHooks {
     }
   }
 
+  /** A wrapper that reads an error only to put it back, as AsyncHttpClient's, collects nothing. */
   @Hook(at = BEFORE, of = STAGE + "completeExceptionally")
   public static void completed(CompletableFuture<?> stage, @Nullable Throwable thrown) {
-    if (errorIn(thrown) != null && !stage.isDone()) {
+    Throwable error = errorIn(thrown);
+    if (error != null && (!stage.isDone() || ofProcess().hasJustRead(error))) {
       failed(thrown);
     }
+  }
+
+  private boolean hasJustRead(Throwable error) {
+    return error.equals(taken)
+        && !error.equals(handled)
+        && takenInTurn == GuestJvm.current().threads().turns();
+  }
+
+  private static FutureHooks ofProcess() {
+    return GuestJvm.current().part(FutureHooks.class);
   }
 
   /** A failure in the callback of whenComplete is only attached to an earlier one. */
@@ -121,14 +139,14 @@ public final class FutureHooks {
       at = BEFORE,
       of = {STAGE + "uniHandle", STAGE + "uniExceptionally"})
   public static void handled(Object dependent, Object result) {
-    stageRead(result);
+    passToCallback(failureIn(result));
   }
 
   /** The JDK's own callback for orTimeout only cancels the timer. */
   @Hook(at = BEFORE, of = STAGE + "uniWhenComplete")
   public static void observed(Object dependent, Object result, Object callback) {
     if (callback.getClass() != CANCELLER) {
-      stageRead(result);
+      passToCallback(failureIn(result));
     }
   }
 
@@ -139,7 +157,7 @@ public final class FutureHooks {
     return recovery == null
         ? null
         : thrown -> {
-          collect(thrown);
+          passToCallback(thrown);
           return recovery.apply(thrown);
         };
   }
@@ -165,9 +183,19 @@ public final class FutureHooks {
         : null;
   }
 
+  private static void passToCallback(@Nullable Object thrown) {
+    Throwable error = thrown == null ? null : errorIn(thrown);
+    if (error != null) {
+      ofProcess().handled = error;
+      collect(error);
+    }
+  }
+
   private static void collect(@Nullable Object thrown) {
     Throwable error = thrown instanceof Throwable ? errorIn(thrown) : null;
     if (error != null) {
+      ofProcess().taken = error;
+      ofProcess().takenInTurn = GuestJvm.current().threads().turns();
       GuestThread.current().reportCollected(error);
     }
   }

@@ -62,7 +62,7 @@ public final class Threads {
   }
 
   /** The number of turns that have begun. */
-  long turns() {
+  public long turns() {
     return turns;
   }
 

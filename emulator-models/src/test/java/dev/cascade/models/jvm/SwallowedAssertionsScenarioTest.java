@@ -52,6 +52,16 @@ class SwallowedAssertionsScenarioTest {
       return new DefaultEventExecutor().submit(() -> fail());
     }
 
+    static void failTwice(CompletableFuture<?> reply) {
+      try {
+        fail();
+      } catch (AssertionError error) {
+        reply.completeExceptionally(error);
+        tolerate(reply::join);
+        reply.completeExceptionally(error);
+      }
+    }
+
     static void tolerate(Callable<?> call) {
       try {
         call.call();
@@ -90,6 +100,10 @@ class SwallowedAssertionsScenarioTest {
                 throw new AssertionError(thrown);
               });
       Thread.sleep(10);
+    }
+
+    static void readAndPutBack() {
+      Tasks.failTwice(new CompletableFuture<>());
     }
 
     static void periodic() {
@@ -153,6 +167,12 @@ class SwallowedAssertionsScenarioTest {
 
     static void nettySync() {
       Tasks.tolerate(Tasks.ofNetty()::sync);
+    }
+
+    static void handledBeforeItIsPutBack() {
+      CompletableFuture<Object> reply = new CompletableFuture<>();
+      reply.exceptionally(thrown -> 1);
+      Tasks.failTwice(reply);
     }
 
     static void join() {
