@@ -10,16 +10,16 @@ import java.util.regex.Pattern;
 
 /**
  * The minor versions of the three jars of Jackson 2, which the user's project chooses. Unfit ones
- * throw a LinkageError in some features only, so they get a warning and no refusal.
+ * throw a LinkageError in some features only, so they get a warning and no refusal. No API.
  */
-record JacksonVersions(int annotations, int core, int databind) {
+public record JacksonVersions(int annotations, int core, int databind) {
   /** The line of {@code jackson-cbor.version} in pom.xml. */
   private static final int OLDEST = 16;
 
   private static final int UNKNOWN = Integer.MAX_VALUE;
   private static final Pattern MINOR = Pattern.compile("2\\.(\\d{1,3})");
 
-  static JacksonVersions onClassPath() {
+  public static JacksonVersions onClassPath() {
     return new JacksonVersions(
         minorOf(JsonProperty.class), minorOf(JsonToken.class), minorOf(JsonNode.class));
   }
@@ -33,7 +33,7 @@ record JacksonVersions(int annotations, int core, int databind) {
     problem().ifPresent(text -> Wrapping.of("warning: " + text, 2).forEach(System.err::println));
   }
 
-  Optional<String> problem() {
+  public Optional<String> problem() {
     int oldest = Math.min(databind, Math.min(annotations, core));
     if (oldest < OLDEST) {
       return Optional.of(

@@ -7,6 +7,7 @@ import dev.cascade.property.ClockTime;
 import dev.cascade.property.TimelineFinding;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Checks;
+import dev.cascade.run.JacksonVersions;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.TimelineVerdict;
@@ -148,6 +149,9 @@ record FailedRun(RunResult result, @Nullable String test) {
       }
     } catch (WriteException unsaved) {
       lines.addAll(Wrapping.ofLines("  not saved: " + unsaved.getMessage()));
+    } catch (LinkageError unfit) { // it must not take the place of the verdict
+      String problem = JacksonVersions.onClassPath().problem().orElseThrow(() -> unfit);
+      lines.addAll(Wrapping.ofLines("  not saved: " + problem));
     }
     return lines;
   }
