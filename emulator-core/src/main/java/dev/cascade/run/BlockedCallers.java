@@ -73,7 +73,7 @@ final class BlockedCallers {
   private Optional<String> excuseOf(Caller one) {
     if (!one.call.isBlocking()) {
       return Optional.of(
-          "If it waits for that operation, report the outcome after the wait. If it gives up, call unknown().");
+          "If it waits for that operation, call invoke on that thread, and report the outcome after the wait. If it gives up, call unknown().");
     } else if (OperationKind.of(one.operation().operation()).mayWait()) {
       return Optional.of("Its model allows that.");
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param sinceNanos when its present wait began
  * @param untilNanos when that times out; {@link Long#MAX_VALUE} if it never does
  * @param stack all frames, the innermost first
- * @param call null unless it is, or may be, inside an operation that it has begun
+ * @param call null unless it is, or may be, inside an operation
  */
 public record ThreadState(
     String host,

@@ -1,7 +1,9 @@
 package dev.cascade.jvm.driver;
 
+import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.copy.Copied;
 import dev.cascade.history.Invocation;
+import dev.cascade.history.RecordedOperation;
 import dev.cascade.history.SequentialOperation;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.Loaders;
@@ -10,6 +12,7 @@ import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Threads;
 import dev.cascade.node.Env;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
@@ -22,6 +25,10 @@ public final class DriverCalls {
   private static final List<String> DRIVING =
       List.of("invoke", "send", "effect", "publish", "isEnding");
 
+  /** Open operations that are kept, to name one for a worker that hangs; a guess. */
+  private static final int OPEN_MAX = 64;
+
+  private final List<Invocation<?>> oldestOpen = new ArrayList<>();
   private final Env<Object> env;
   private final ClassLoader test;
   private final Runnable withdrawal;
@@ -63,9 +70,22 @@ public final class DriverCalls {
         begin(() -> env.invoke("send " + key)), test, () -> reach(MessageStage.CONFIRMED, id, key));
   }
 
-  private static <R> Invocation<R> begin(Supplier<Invocation<R>> invoke) {
+  private <R> Invocation<R> begin(Supplier<Invocation<R>> invoke) {
     GuestThread thread = GuestThread.current();
-    return thread.systemCall(() -> thread.operations().add(invoke.get()));
+    return thread.systemCall(() -> thread.operations().add(keep(invoke.get())));
+  }
+
+  private <R> Invocation<R> keep(Invocation<R> begun) {
+    oldestOpen.removeIf(one -> OperationLog.recordOf(one).ended() != null);
+    if (oldestOpen.size() < OPEN_MAX) {
+      oldestOpen.add(begun);
+    }
+    return begun;
+  }
+
+  /** The oldest open operations of all threads, also of those that have ended. */
+  Stream<RecordedOperation> open() {
+    return oldestOpen.stream().map(OperationLog::recordOf).filter(one -> one.ended() == null);
   }
 
   public void reach(String stage, String id, String key) {

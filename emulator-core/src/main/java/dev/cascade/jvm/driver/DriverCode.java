@@ -79,6 +79,7 @@ final class DriverCode {
     return usesInvocation(one)
         || (one instanceof MethodInsnNode call
             && depth < DEPTH_MAX
+            && !yieldsInvocation(call)
             && bodyOf(call).stream()
                 .flatMap(method -> Stream.of(method.instructions.toArray()))
                 .anyMatch(inner -> leadsToUse(inner, depth + 1)));

@@ -18,7 +18,9 @@ import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Locks;
 import dev.cascade.jvm.process.Threads;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +48,10 @@ public final class ProgramInspector implements RunningProgram {
   public List<ThreadState> callersSilentSince(long timeNanos) {
     return jvm.threads().all().stream()
         .filter(one -> one.operations().lastNanos() < timeNanos)
-        .filter(one -> one.operations().latestOpen().isPresent())
+        .filter(
+            one ->
+                one.operations().latestOpen().isPresent()
+                    || (one.waitsSinceNanos() < timeNanos && openBefore(one).isPresent()))
         .map(this::stateOf)
         .filter(one -> one.call() != null)
         .toList();
@@ -63,26 +68,40 @@ public final class ProgramInspector implements RunningProgram {
         thread.waitsSinceNanos(),
         thread.deadlineNanos(),
         stack.stream().map(frame -> new Frame(frame, originOf(frame))).toList(),
-        callOf(thread.operations(), awaited, stack));
+        callOf(thread, awaited, stack));
   }
 
   private @Nullable OpenCall callOf(
-      BegunOperations begun, Awaited awaited, List<StackTraceElement> stack) {
+      GuestThread thread, Awaited awaited, List<StackTraceElement> stack) {
+    BegunOperations begun = thread.operations();
     RecordedOperation open = begun.latestOpen().orElse(null);
-    if (open == null) {
-      return null;
+    if (open == null) { // a worker, whose stack does not show which invocation it was given
+      return openBefore(thread)
+          .filter(any -> !begun.hasAny() && code.hasOutcomeAhead(stack))
+          .map(given -> new OpenCall(given, false))
+          .orElse(null);
     } else if (code.hasOutcomeAhead(stack)) {
       return new OpenCall(open, true);
     } else if (!begun.isLastOpen() || awaited == Awaited.Other.WAKE_UP) {
       return null;
-    } else if (awaited == Awaited.Other.FUTURE) {
-      return new OpenCall(open, begun.hasWaitedOnce() && code.awaitsItsCallback(stack));
+    } else if ((awaited == Awaited.Other.FUTURE || awaited == Awaited.Other.SIGNAL)
+        && begun.hasWaitedOnce()
+        && code.awaitsItsCallback(stack)) {
+      return new OpenCall(open, true);
     }
     boolean mayBeIdle =
         (awaited == Awaited.Other.SIGNAL || awaited == Awaited.Other.SYSTEM)
             && !code.beginsOperations(stack)
             && stack.stream().noneMatch(frame -> originOf(frame) == Origin.OWN);
     return mayBeIdle ? null : new OpenCall(open, false);
+  }
+
+  /** The last open operation that any thread began before this one's wait. */
+  private Optional<RecordedOperation> openBefore(GuestThread thread) {
+    return jvm.part(DriverCalls.class)
+        .open()
+        .filter(one -> one.invoked().timeNanos() <= thread.waitsSinceNanos())
+        .max(Comparator.comparingLong(one -> one.invoked().order()));
   }
 
   private static Awaited awaitedBy(GuestThread thread) {

@@ -21,7 +21,7 @@ final class Statements {
   static Stream<AbstractInsnNode> leadingTo(AbstractInsnNode call) {
     List<List<AbstractInsnNode>> all = before(call);
     List<AbstractInsnNode> own = all.get(0);
-    if (!own.isEmpty()
+    if (own.stream().filter(one -> one.getOpcode() == Opcodes.ALOAD).count() == 1
         && own.get(0) instanceof VarInsnNode passed
         && own.stream()
             .noneMatch(

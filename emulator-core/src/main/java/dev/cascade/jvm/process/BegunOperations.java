@@ -44,6 +44,10 @@ public final class BegunOperations {
     return waits == 1;
   }
 
+  public boolean hasAny() {
+    return !newest.isEmpty();
+  }
+
   public boolean isLastOpen() {
     return !newest.isEmpty()
         && OperationLog.recordOf(newest.get(newest.size() - 1)).ended() == null;

@@ -74,6 +74,7 @@ class BlockedThreadsScenarioTest {
         "joinsItsHelper",
         "joinsAVariable",
         "inheritsItsWrapper",
+        "awaitsItsLatch",
         "nests",
         "wraps",
         "entersMonitor"
@@ -109,9 +110,10 @@ class BlockedThreadsScenarioTest {
         .isEqualTo(warns);
   }
 
-  @Test
-  void waitThatTheCodeDoesNotExplainGetsAWarning() {
-    assertThat(run(JvmConfig.Classes.SHARED, "endsThroughAnInterface").findings().checks().usage())
+  @ParameterizedTest
+  @ValueSource(strings = {"endsThroughAnInterface", "handsItToAWorker"})
+  void waitThatTheCodeDoesNotExplainGetsAWarning(String method) {
+    assertThat(run(JvmConfig.Classes.SHARED, method).findings().checks().usage())
         .anyMatch(one -> one.topic() == Usage.Topic.DOUBT);
   }
 

@@ -169,6 +169,19 @@ final class WaitingDrivers {
     askAsynchronously().join();
   }
 
+  static void awaitsItsLatch() throws Exception {
+    var call = Driver.invoke("ask");
+    var done = new CountDownLatch(1);
+    var unused = new CompletableFuture<>().thenAccept(call::ok).thenRun(done::countDown);
+    done.await();
+  }
+
+  static void handsItToAWorker() throws Exception {
+    var call = Driver.invoke("ask");
+    start("worker", () -> call.ok(askInVain()));
+    healthy();
+  }
+
   static void joinsAVariable() {
     var call = Driver.invoke("ask");
     var reply = new CompletableFuture<>();
