@@ -197,10 +197,9 @@ public final class Installation implements ClassFileTransformer {
     if (LATE.size() == known) {
       return Optional.empty();
     }
-    String reason =
+    return Optional.of(
         "The JVM loaded classes of the JDK (%s) without Cascade's hooks, so calls in this run may have been real. Later runs in this JVM have the hooks. Maybe load them with Class.forName before the run? Please report their names."
-            .formatted(String.join(", ", LATE.subList(known, LATE.size())));
-    return Optional.of(String.join("\n", Wrapping.ofLines(reason)));
+            .formatted(String.join(", ", LATE.subList(known, LATE.size()))));
   }
 
   /** Returns the refusal of this JVM. */

@@ -50,6 +50,7 @@ public final class Wrapping {
     String rest = line;
     int from = line.length() - line.stripLeading().length();
     from += line.startsWith("- ", from) ? 1 : 0; // keep a dash with its first word
+    from += line.startsWith("at ", from) ? 2 : 0; // and a stack's frame in one piece
     while (rest.length() > columns) {
       int space = rest.lastIndexOf(' ', columns);
       while (space > from && rest.startsWith("%", space + 1)) {

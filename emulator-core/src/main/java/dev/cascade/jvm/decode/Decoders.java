@@ -1,6 +1,5 @@
 package dev.cascade.jvm.decode;
 
-import dev.cascade.text.Wrapping;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -70,6 +69,6 @@ public final class Decoders {
     String text =
         "The decoder (%s) failed %s\nIt threw %s%s"
             .formatted(type.getName(), occasion, thrown, place);
-    return new IllegalStateException(String.join("\n", Wrapping.ofLines(text)), thrown);
+    return new IllegalStateException(text, thrown);
   }
 }

@@ -52,10 +52,16 @@ public final class RefusalHooks {
     if (Arrays.asList(command).contains("net.bytebuddy.agent.Attacher")) {
       attach(); // that child would only attach to its parent, so the same advice applies
     }
+    String caller =
+        GuestThread.current().stack().stream()
+            .filter(frame -> frame.getModuleName() == null)
+            .map(frame -> " in " + frame.getClassName())
+            .findFirst()
+            .orElse("");
     throw GuestJvm.current()
         .refuse(
-            "The program starts a process (%s), which is not emulated. Maybe a setting turns that off?"
-                .formatted(command[0]));
+            "The program starts a process (%s)%s, which is not emulated. Maybe a setting turns that off? If a library does so to choose its native code, replace it by one in Java."
+                .formatted(command[0], caller));
   }
 
   static Error refuseUse(String feature) {

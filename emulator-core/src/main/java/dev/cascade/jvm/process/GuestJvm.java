@@ -7,7 +7,6 @@ import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.StaticLayout;
 import dev.cascade.node.Env;
 import dev.cascade.random.Hash64;
-import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -218,8 +217,7 @@ public final class GuestJvm {
 
   /** Returns a failure that a search does not count as a find. */
   public static CannotEmulateException refusal(String reason, List<GuestThread> shown) {
-    return new CannotEmulateException(
-        new IllegalStateException(String.join("\n", Wrapping.ofLines(reason)) + Stacks.of(shown)));
+    return new CannotEmulateException(new IllegalStateException(reason + Stacks.of(shown)));
   }
 
   /** Ends the process from one of its threads; never returns. */

@@ -157,7 +157,7 @@ class JdkRefusalScenarioTest {
 
   @ParameterizedTest
   @CsvSource({
-    "childProcess, starts a process (no-such-program)",
+    "childProcess, starts a process (no-such-program) in dev.cascade.models.jvm.JdkRefusalScenarioTest",
     "heapDump, a heap dump",
     "diagnosticCommand, a diagnostic command",
     "preferences, java.util.prefs",

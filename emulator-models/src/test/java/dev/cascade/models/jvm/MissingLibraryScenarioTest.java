@@ -1,11 +1,16 @@
 package dev.cascade.models.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.testkit.EmulationAssertions;
+import dev.cascade.text.Wrapping;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -107,6 +112,24 @@ class MissingLibraryScenarioTest {
       assertThat(failure.message().replaceAll("\\s+", " "))
           .contains("native library (squeeze)", "Maybe a setting");
     }
+  }
+
+  @Test
+  void refusalIsWrappedOnce() {
+    var search =
+        EmulationAssertions.assertThat(Programs.emulation(Programs.of(1, Apps.class, "wrapped")))
+            .under();
+
+    List<String> reason =
+        catchThrowable(() -> search.holdsWith(1))
+            .getMessage()
+            .lines()
+            .skip(1)
+            .takeWhile(line -> !line.strip().startsWith("at "))
+            .toList();
+    assertThat(reason)
+        .hasSizeGreaterThan(1)
+        .isEqualTo(Wrapping.of("  " + String.join(" ", reason).strip().replaceAll(" +", " "), 4));
   }
 
   @ParameterizedTest
