@@ -10,6 +10,7 @@ import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.Causes;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountedCompleter;
 import java.util.concurrent.ForkJoinTask;
@@ -193,11 +194,24 @@ public final class FutureHooks {
 
   private static void collect(@Nullable Object thrown) {
     Throwable error = thrown instanceof Throwable ? errorIn(thrown) : null;
-    if (error != null) {
+    if (error != null && !isDiscardingRead()) {
       ofProcess().taken = error;
       ofProcess().takenInTurn = GuestJvm.current().threads().turns();
       GuestThread.current().reportCollected(error);
     }
+  }
+
+  /** The JDK's invokeAll waits with get, and ignores its exception. */
+  private static boolean isDiscardingRead() {
+    List<StackTraceElement> stack = GuestThread.current().stack();
+    for (int i = 1; i < stack.size(); i++) {
+      if (stack.get(i).getModuleName() != null
+          && stack.get(i).getMethodName().equals("invokeAll")
+          && stack.get(i - 1).getMethodName().equals("get")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.cascade.run.Verdict;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -38,6 +39,14 @@ class SwallowedAssertionsScenarioTest {
 
     static Future<Object> submitted() {
       return Executors.newFixedThreadPool(1).submit(() -> fail());
+    }
+
+    static List<Callable<Object>> slowFailure() {
+      return List.of(
+          () -> {
+            Thread.sleep(10);
+            return fail();
+          });
     }
 
     static CompletableFuture<Object> stage() {
@@ -74,6 +83,19 @@ class SwallowedAssertionsScenarioTest {
   static final class Swallowing {
     static void submit() {
       Tasks.submitted();
+    }
+
+    static void invokeAll() throws Exception {
+      Executors.newFixedThreadPool(1).invokeAll(Tasks.slowFailure());
+    }
+
+    static void timedInvokeAll() throws Exception {
+      Executors.newFixedThreadPool(1).invokeAll(Tasks.slowFailure(), 1, TimeUnit.SECONDS);
+    }
+
+    static void invokeAllOfGuava() throws Exception {
+      MoreExecutors.listeningDecorator(Executors.newFixedThreadPool(1))
+          .invokeAll(Tasks.slowFailure());
     }
 
     static void guava() {
@@ -147,6 +169,15 @@ class SwallowedAssertionsScenarioTest {
   }
 
   static final class Collecting {
+    static void getAfterInvokeAll() throws Exception {
+      Tasks.tolerate(Executors.newFixedThreadPool(1).invokeAll(Tasks.slowFailure()).get(0)::get);
+    }
+
+    static void getInsideInvokeAll() throws Exception {
+      MoreExecutors.newDirectExecutorService()
+          .invokeAll(List.of(Executors.callable(() -> Tasks.tolerate(Tasks.submitted()::get))));
+    }
+
     static void lateGet() throws Exception {
       Future<?> task = Tasks.submitted();
       Thread.sleep(20_000);
