@@ -96,7 +96,8 @@ restartAfter: 5s
 #   infrastructure: false
 
 # Time from that sign, or else from a start, until the host counts as ready, also for atOnce and a
-# rolling restart. If absent, none after a sign, and 5 s after a start. (a duration such as 500ms)
+# rolling restart. If absent, none after a sign, and 5 s after a start; a program without a sign
+# that is named in a dependsOn must exit first. (a duration such as 500ms)
 # readyAfter:
 
 # Whether the program starts only near the end of the run, when all is quiet, to examine the system.

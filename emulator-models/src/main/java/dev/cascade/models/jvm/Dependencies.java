@@ -73,7 +73,12 @@ final class Dependencies {
     others.problem(entry, "dependsOn", "The dependsOn of %s (%s) %s".formatted(entry, name, words));
   }
 
-  List<Address> awaited() {
+  StartOrder.Place place() {
+    return new StartOrder.Place(
+        awaited(), programs.keySet().stream().anyMatch(name -> namedBy(name).contains(entry)));
+  }
+
+  private List<Address> awaited() {
     List<Address> all = new ArrayList<>();
     Rank own = rankOf(entry);
     for (String name : programs.keySet()) {

@@ -69,7 +69,7 @@ public record JvmConfig(
             "Sign that the program serves. Drawn faults, loads, and programs without such a sign wait for the first one. If absent, the httpPort is the sign.")
         @Nullable ReadyWhen readyWhen,
     @JsonPropertyDescription(
-            "Time from that sign, or else from a start, until the host counts as ready, also for atOnce and a rolling restart. If absent, none after a sign, and 5 s after a start.")
+            "Time from that sign, or else from a start, until the host counts as ready, also for atOnce and a rolling restart. If absent, none after a sign, and 5 s after a start; a program without a sign that is named in a dependsOn must exit first.")
         @Nullable Duration readyAfter,
     @JsonPropertyDescription(
             "Whether the program starts only near the end of the run, when all is quiet, to examine the system.")

@@ -112,12 +112,14 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
     if (others != null) {
       HttpBridge.place(placement, config.httpPort(), others);
     }
-    List<Address> awaited =
-        others == null ? List.of() : new Dependencies(placement.entry(), config, others).awaited();
+    StartOrder.Place place =
+        others == null
+            ? StartOrder.Place.ALONE
+            : new Dependencies(placement.entry(), config, others).place();
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.cores()).diskSpace(config.diskSpace()),
-        boot -> boot.start(placement.entry(), JvmProcess.spec(config, this, awaited, adapter)));
+        boot -> boot.start(placement.entry(), JvmProcess.spec(config, this, place, adapter)));
     if (config.httpPort() != null) {
       placement.serves(TEMPLATE, placement.entry());
     }

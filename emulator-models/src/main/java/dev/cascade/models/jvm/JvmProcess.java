@@ -25,7 +25,6 @@ import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Launch;
 import dev.cascade.jvm.process.Threads;
 import dev.cascade.models.discovery.ProgramStart;
-import dev.cascade.node.Address;
 import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
 import dev.cascade.node.ProcessSpec;
@@ -87,6 +86,10 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
   private final Timers timers;
   private final StartOrder startOrder;
   private final boolean isFirstBoot;
+
+  /** Without a sign, only its exit then shows that it is ready. */
+  private final boolean isAwaitedJob;
+
   private final ProgramAdapter adapter;
   private Phase phase = Phase.WAITING;
   private @Nullable Launcher launcher;
@@ -96,7 +99,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
       Env<Object> env,
       JvmConfig config,
       JvmModel model,
-      List<Address> awaited,
+      StartOrder.Place place,
       ProgramAdapter.Factory adapters) {
     this.env = env;
     this.config = config;
@@ -106,15 +109,16 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     this.adapter = adapters.create(this);
     this.costs = new JvmCosts(env, config, adapter.hasCosts());
     this.timers = new Timers(env);
-    this.startOrder = new StartOrder(env, timers, awaited);
+    this.startOrder = new StartOrder(env, timers, place.awaited());
+    this.isAwaitedJob = place.isNamed() && config.readyAfter() == null;
     this.isFirstBoot = env.monotonicNanos() == 0;
   }
 
   static ProcessSpec<Object> spec(
-      JvmConfig config, JvmModel model, List<Address> awaited, ProgramAdapter.Factory adapter) {
+      JvmConfig config, JvmModel model, StartOrder.Place place, ProgramAdapter.Factory adapter) {
     return ProcessSpec.of(
         env -> {
-          JvmProcess process = new JvmProcess(env, config, model, awaited, adapter);
+          JvmProcess process = new JvmProcess(env, config, model, place, adapter);
           process.boot();
           return Behaviors.receive(
               (context, message) -> {
@@ -178,6 +182,17 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
     }
   }
 
+  private void catchUpWithoutSign() {
+    if (isAwaitedJob && !life.wasReady()) {
+      phase = Phase.CATCHING_UP;
+      life.awaitsSign(
+          reports.withLastLines(
+              "Another program depends on it, and it has not exited. If it is no job, give it a sign of readiness or a readyAfter."));
+    } else {
+      catchUp(CATCH_UP);
+    }
+  }
+
   private void catchUp(Duration byDefault) {
     phase = Phase.CATCHING_UP;
     timers.after(
@@ -230,7 +245,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
       launch(config.main(), config.arguments(), has(IS_UPGRADED));
       awaitSign();
       if (config.sign() == null && adapter.classes() == null) {
-        catchUp(CATCH_UP);
+        catchUpWithoutSign();
       }
     } else {
       phase = Phase.SETTING_UP;

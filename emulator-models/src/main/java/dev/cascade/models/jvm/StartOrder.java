@@ -15,6 +15,15 @@ final class StartOrder {
   /** The time between two questions to a program that is not ready. */
   private static final long POLL_NANOS = 250_000_000;
 
+  /**
+   * The programs for which one waits.
+   *
+   * @param isNamed whether another names it in its dependsOn
+   */
+  record Place(List<Address> awaited, boolean isNamed) {
+    static final Place ALONE = new Place(List.of(), false);
+  }
+
   /** Asks whether a program is ready, or says that it is. */
   record Probe(Address from, boolean isAnswer) implements WireMessage {
     @Override

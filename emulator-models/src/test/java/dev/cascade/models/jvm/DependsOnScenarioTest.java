@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class DependsOnScenarioTest {
   static final class App {
     public static void main(String[] arguments) throws Exception {
-      Thread.sleep(3000);
+      Thread.sleep(arguments.length == 0 ? 3000 : Long.parseLong(arguments[0]));
       System.out.println("up");
     }
   }
@@ -74,6 +74,29 @@ class DependsOnScenarioTest {
 
     assertOrder(run, "seed", "api");
     assertOrder(run, "assets", "web");
+  }
+
+  private static JvmProgram job(String name, Duration time) {
+    return JvmProgram.of(name, 2).main(App.class, String.valueOf(time.toMillis()));
+  }
+
+  @Test
+  void longJobIsAwaitedUntilItExits() {
+    assertOrder(
+        emulation(server("api").dependsOn("seed"), job("seed", Duration.ofSeconds(12))).run(),
+        "seed",
+        "api");
+  }
+
+  @Test
+  void programThatNeverExitsNeedsASignOrAReadyAfter() {
+    JvmProgram endless = job("agent", Duration.ofHours(1));
+    JvmProgram api = server("api").dependsOn("agent");
+
+    assertThat(emulation(api, endless).run().end().failure().message())
+        .contains("it has not exited", "a sign of readiness or a readyAfter");
+    assertThat(emulation(api, endless.readyAfter(Duration.ofSeconds(1))).run().recording().log())
+        .anyMatch(line -> line.endsWith("api-1 up"));
   }
 
   @Test
