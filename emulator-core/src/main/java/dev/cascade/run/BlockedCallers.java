@@ -51,14 +51,24 @@ final class BlockedCallers {
                 excuseOf(one)
                     .map(
                         excuse ->
-                            "%s by %s never ends, and its thread \"%s\" still waits. %s"
+                            "%s by %s never ends, and its thread \"%s\" still waits%s. %s"
                                 .formatted(
                                     one.operation().operation(),
                                     one.operation().client(),
                                     one.thread.name(),
+                                    placeOf(one.thread),
                                     excuse))
                     .stream())
         .findFirst();
+  }
+
+  private static String placeOf(ThreadState thread) {
+    return thread.stack().stream()
+        .filter(frame -> frame.origin() == ThreadState.Origin.OWN)
+        .map(ThreadState.Frame::place)
+        .map(place -> " at %s:%d".formatted(place.getFileName(), place.getLineNumber()))
+        .findFirst()
+        .orElse("");
   }
 
   private Stalls.Stall stallOf(Caller one) {
@@ -73,7 +83,7 @@ final class BlockedCallers {
   private Optional<String> excuseOf(Caller one) {
     if (!one.call.isBlocking()) {
       return Optional.of(
-          "If it waits for that operation, call invoke on that thread, and report the outcome after the wait. If it gives up, call unknown().");
+          "If it waits for that operation, begin and end the Invocation in that method. If it has given up, call unknown().");
     } else if (OperationKind.of(one.operation().operation()).mayWait()) {
       return Optional.of("Its model allows that.");
     }

@@ -8,6 +8,14 @@ public sealed interface Awaited {
   /** A monitor, or a lock of java.util.concurrent, that a thread holds or held when it ended. */
   record Lock(String className, long ownerId, String ownerName) implements Awaited {}
 
+  /** A lock that does not record who holds it, such as one that readers share. */
+  record SharedLock(String className) implements Awaited {}
+
+  /** Whether it is a monitor or another lock. */
+  default boolean isLock() {
+    return this instanceof Lock || this instanceof SharedLock;
+  }
+
   /** The kinds of wait that have no known counterpart. */
   enum Other implements Awaited {
     /** The result of a Future. */

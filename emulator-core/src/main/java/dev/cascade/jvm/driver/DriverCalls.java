@@ -10,6 +10,7 @@ import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.Threads;
 import dev.cascade.node.Env;
 import java.util.ArrayList;
@@ -27,6 +28,8 @@ public final class DriverCalls {
 
   /** Open operations that are kept, to name one for a worker that hangs; a guess. */
   private static final int OPEN_MAX = 64;
+
+  final ReportedOutcomes outcomes = new ReportedOutcomes();
 
   private final List<Invocation<?>> oldestOpen = new ArrayList<>();
   private final Env<Object> env;
@@ -72,7 +75,26 @@ public final class DriverCalls {
 
   private <R> Invocation<R> begin(Supplier<Invocation<R>> invoke) {
     GuestThread thread = GuestThread.current();
-    return thread.systemCall(() -> thread.operations().add(keep(invoke.get())));
+    Throwable place = Outside.get(Throwable::new);
+    return thread.systemCall(() -> thread.operations().add(keep(invoke.get()), place));
+  }
+
+  /** Reports an outcome to the engine, and notes its place. */
+  private static void end(Invocation<?> invocation, boolean isSuccess, Runnable report) {
+    GuestThread thread = GuestThread.current();
+    thread.leaveIfDead();
+    Outside.run(
+        () -> {
+          ReportedOutcomes outcomes = thread.jvm().part(DriverCalls.class).outcomes;
+          Throwable begin = thread.operations().placeOfLastOpen();
+          if (begin != null && thread.operations().isLast(invocation)) {
+            outcomes.addOwn(begin, new Throwable());
+          }
+          if (!isSuccess && OperationLog.recordOf(invocation).ended() == null) {
+            outcomes.addFailure(new Throwable());
+          }
+        });
+    thread.systemRun(report);
   }
 
   private <R> Invocation<R> keep(Invocation<R> begun) {
@@ -147,7 +169,7 @@ public final class DriverCalls {
     @SuppressWarnings("unchecked") // the engine unwraps it
     public void ok(@Nullable R result) {
       R copy = result == null ? null : (R) new Copied(ValueCopy.of(result, test));
-      GuestThread.current().systemRun(() -> recorded.ok(copy));
+      end(recorded, true, () -> recorded.ok(copy));
       if (whenOk != null) {
         whenOk.run();
         whenOk = null;
@@ -156,13 +178,13 @@ public final class DriverCalls {
 
     @Override
     public void failed() {
-      GuestThread.current().systemRun(recorded::failed);
+      end(recorded, false, recorded::failed);
       whenOk = null;
     }
 
     @Override
     public void unknown() {
-      GuestThread.current().systemRun(recorded::unknown);
+      end(recorded, false, recorded::unknown);
       whenOk = null;
     }
   }

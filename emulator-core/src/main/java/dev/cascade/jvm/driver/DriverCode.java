@@ -64,10 +64,18 @@ final class DriverCode {
     this.path = path;
   }
 
-  /** Whether some frame goes on to report an outcome, or to pass its invocation on. */
-  boolean hasOutcomeAhead(List<StackTraceElement> stack) {
-    return callsIn(stack)
-        .anyMatch(call -> !yieldsInvocation(call) && follow(call.getNext(), 0) == Reach.USE);
+  /**
+   * Returns the innermost frame that goes on to report an outcome, or to pass its invocation on.
+   */
+  Optional<StackTraceElement> frameWithOutcomeAhead(List<StackTraceElement> stack) {
+    return IntStream.range(0, stack.size())
+        .filter(i -> callsAt(stack, i).stream().anyMatch(this::hasOutcomeAhead))
+        .mapToObj(stack::get)
+        .findFirst();
+  }
+
+  private boolean hasOutcomeAhead(AbstractInsnNode call) {
+    return !yieldsInvocation(call) && follow(call.getNext(), 0) == Reach.USE;
   }
 
   /** Whether some frame waits for what it has made with an invocation, as for a callback. */
@@ -86,9 +94,7 @@ final class DriverCode {
   }
 
   private Stream<AbstractInsnNode> callsIn(List<StackTraceElement> stack) {
-    return IntStream.range(0, stack.size())
-        .mapToObj(i -> callsAt(stack.get(i), i == 0 ? "" : stack.get(i - 1).getMethodName()))
-        .flatMap(List::stream);
+    return IntStream.range(0, stack.size()).mapToObj(i -> callsAt(stack, i)).flatMap(List::stream);
   }
 
   /** Whether the method of some frame begins operations. */
@@ -102,7 +108,9 @@ final class DriverCode {
   /**
    * A frame has only a line. Its callee's name tells the calls there apart, except for a lambda.
    */
-  private List<AbstractInsnNode> callsAt(StackTraceElement frame, String callee) {
+  private List<AbstractInsnNode> callsAt(List<StackTraceElement> stack, int index) {
+    StackTraceElement frame = stack.get(index);
+    String callee = index == 0 ? "" : stack.get(index - 1).getMethodName();
     List<AbstractInsnNode> calls = new ArrayList<>();
     for (MethodNode method : methodsOf(frame).toList()) {
       boolean isInLine = false;

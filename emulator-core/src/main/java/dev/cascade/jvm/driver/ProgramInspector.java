@@ -22,6 +22,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.StampedLock;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the threads and connections of an emulated JVM. It runs no code of the program. */
@@ -63,7 +65,7 @@ public final class ProgramInspector implements RunningProgram {
     return new ThreadState(
         jvm.env().host().name(),
         Threads.idOf(thread.thread()),
-        thread.thread().getName(),
+        nameOf(thread.thread()),
         awaited,
         thread.waitsSinceNanos(),
         thread.deadlineNanos(),
@@ -75,12 +77,9 @@ public final class ProgramInspector implements RunningProgram {
       GuestThread thread, Awaited awaited, List<StackTraceElement> stack) {
     BegunOperations begun = thread.operations();
     RecordedOperation open = begun.latestOpen().orElse(null);
-    if (open == null) { // a worker, whose stack does not show which invocation it was given
-      return openBefore(thread)
-          .filter(any -> !begun.hasAny() && code.hasOutcomeAhead(stack))
-          .map(given -> new OpenCall(given, false))
-          .orElse(null);
-    } else if (code.hasOutcomeAhead(stack)) {
+    if (open == null) {
+      return begun.hasAny() ? null : callOfWorker(thread, awaited, stack).orElse(null);
+    } else if (isWhereOthersEnded(begun, stack) || code.frameWithOutcomeAhead(stack).isPresent()) {
       return new OpenCall(open, true);
     } else if (!begun.isLastOpen() || awaited == Awaited.Other.WAKE_UP) {
       return null;
@@ -94,6 +93,36 @@ public final class ProgramInspector implements RunningProgram {
             && !code.beginsOperations(stack)
             && stack.stream().noneMatch(frame -> originOf(frame) == Origin.OWN);
     return mayBeIdle ? null : new OpenCall(open, false);
+  }
+
+  /** A library's frame does not count, as an event loop runs unrelated code between its lines. */
+  private boolean isWhereOthersEnded(BegunOperations begun, List<StackTraceElement> stack) {
+    return Optional.ofNullable(begun.placeOfLastOpen())
+        .flatMap(begin -> outcomes().frameInside(begin, stack))
+        .filter(frame -> originOf(frame) == Origin.OWN)
+        .isPresent();
+  }
+
+  /**
+   * A worker's stack does not show its invocation. That is open, unless other code has given it up.
+   * A thread that only sleeps may be the operation's timer.
+   */
+  private Optional<OpenCall> callOfWorker(
+      GuestThread thread, Awaited awaited, List<StackTraceElement> stack) {
+    return openBefore(thread)
+        .flatMap(
+            given ->
+                code.frameWithOutcomeAhead(stack)
+                    .map(
+                        frame ->
+                            new OpenCall(
+                                given,
+                                awaited != Awaited.Other.WAKE_UP
+                                    && !outcomes().hasFailureOutside(frame))));
+  }
+
+  private ReportedOutcomes outcomes() {
+    return jvm.part(DriverCalls.class).outcomes;
   }
 
   /** The last open operation that any thread began before this one's wait. */
@@ -122,9 +151,17 @@ public final class ProgramInspector implements RunningProgram {
             ? holder.thread()
             : Deadlocks.ownerOf(blocker);
     if (owner != null) {
-      return new Awaited.Lock(blocker.getClass().getName(), Threads.idOf(owner), owner.getName());
+      return new Awaited.Lock(blocker.getClass().getName(), Threads.idOf(owner), nameOf(owner));
+    } else if (blocker instanceof StampedLock
+        || blocker.getClass().getName().startsWith(ReentrantReadWriteLock.class.getName())) {
+      return new Awaited.SharedLock(blocker.getClass().getName());
     }
     return blocker instanceof Future ? Awaited.Other.FUTURE : Awaited.Other.SIGNAL;
+  }
+
+  /** A virtual thread has no name by default. */
+  private static String nameOf(Thread thread) {
+    return thread.getName().isEmpty() ? "#" + Threads.idOf(thread) : thread.getName();
   }
 
   private Origin originOf(StackTraceElement frame) {

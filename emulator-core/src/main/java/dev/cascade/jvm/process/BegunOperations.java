@@ -6,6 +6,7 @@ import dev.cascade.history.RecordedOperation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The operations that one thread has begun. */
 public final class BegunOperations {
@@ -13,19 +14,21 @@ public final class BegunOperations {
   private static final int KEPT_MAX = 8;
 
   private final List<Invocation<?>> newest = new ArrayList<>();
+  private @Nullable Throwable lastPlace;
   private long lastNanos;
   private long waits;
 
   BegunOperations() {}
 
-  /** Notes and returns an invocation of the engine. */
-  public <R> Invocation<R> add(Invocation<R> invocation) {
+  /** Notes and returns an invocation of the engine, whose stack an exception holds. */
+  public <R> Invocation<R> add(Invocation<R> invocation, Throwable place) {
     newest.removeIf(one -> OperationLog.recordOf(one).ended() != null);
     if (newest.size() == KEPT_MAX) {
       newest.remove(0);
     }
     newest.add(invocation);
     lastNanos = OperationLog.recordOf(invocation).invoked().timeNanos();
+    lastPlace = place;
     waits = 0;
     return invocation;
   }
@@ -42,6 +45,16 @@ public final class BegunOperations {
   /** Whether the thread has parked, slept or waited for a signal exactly once since then. */
   public boolean hasWaitedOnce() {
     return waits == 1;
+  }
+
+  /** Returns the stack that began the last one; null unless that is open. */
+  public @Nullable Throwable placeOfLastOpen() {
+    return isLastOpen() ? lastPlace : null;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // each operation has one invocation
+  public boolean isLast(Invocation<?> invocation) {
+    return !newest.isEmpty() && newest.get(newest.size() - 1) == invocation;
   }
 
   public boolean hasAny() {

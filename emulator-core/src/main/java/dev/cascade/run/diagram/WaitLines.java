@@ -138,6 +138,9 @@ public final class WaitLines {
               StackLines.withoutPackage(lock.className()),
               quoted(lock.ownerName()),
               waits.awaitedBy(thread).isEmpty() ? ", which has ended" : "");
+    } else if (thread.awaited() instanceof Awaited.SharedLock lock) {
+      return "a lock (%s, which does not record its holders)"
+          .formatted(StackLines.withoutPackage(lock.className()));
     }
     return switch ((Awaited.Other) thread.awaited()) {
       case FUTURE -> "a future";

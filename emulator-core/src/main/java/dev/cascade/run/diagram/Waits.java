@@ -54,7 +54,7 @@ public final class Waits {
             one.connection()
                 .filter(awaited -> !awaited.isLocal() && isStalled(awaited))
                 .isPresent());
-    addAll(one -> one.awaited() instanceof Awaited.Lock && isLong(one.sinceNanos()));
+    addAll(one -> one.awaited().isLock() && isLong(one.sinceNanos()));
     List<ConnectionState> awaited = awaitedConnections().toList();
     // Without a reader, a stream that is never answered looks like an unanswered request.
     this.stalled =

@@ -77,6 +77,8 @@ class BlockedThreadsScenarioTest {
         "awaitsItsLatch",
         "nests",
         "wraps",
+        "closesItsSpan",
+        "endsWhereAnotherThreadDid",
         "entersMonitor"
       })
   void blockedThreadViolatesProgressWhileAnotherGoesOn(String method) {
@@ -99,7 +101,11 @@ class BlockedThreadsScenarioTest {
     "sendsAndJoinsShutdown, true",
     "collectsIntoAnArray, true",
     "collectsIntoWrappers, true",
-    "abandonsAndIdles, true"
+    "abandonsAndIdles, true",
+    "abandonsItsLastAndIdles, true",
+    "abandonsItsLastAndAwaitsShutdown, true",
+    "givesUpOnItsWorkerAndLosesAnother, true",
+    "sendsWithASleepingTimer, true"
   })
   void threadThatHasLeftItsOperationGetsAtMostAWarning(String method, boolean warns) {
     Checks checks = run(JvmConfig.Classes.SHARED, method).findings().checks();
@@ -111,10 +117,18 @@ class BlockedThreadsScenarioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"endsThroughAnInterface", "handsItToAWorker"})
-  void waitThatTheCodeDoesNotExplainGetsAWarning(String method) {
-    assertThat(run(JvmConfig.Classes.SHARED, method).findings().checks().usage())
-        .anyMatch(one -> one.topic() == Usage.Topic.DOUBT);
+  @ValueSource(strings = {"handsItToAWorker", "handsItToWorkersThatAlsoFail"})
+  void workerThatHangsWithAnotherThreadsInvocationViolatesProgress(String method) {
+    assertThat(failure("healthy " + method))
+        .contains("\"worker\" is blocked", "\"worker\" waits for server-1:9");
+  }
+
+  @Test
+  void waitThatNothingExplainsGetsAWarningWithItsLine() {
+    assertThat(run(JvmConfig.Classes.SHARED, "endsThroughAnInterface").findings().checks().usage())
+        .filteredOn(one -> one.topic() == Usage.Topic.DOUBT)
+        .singleElement()
+        .satisfies(doubt -> assertThat(doubt.subject()).contains("waits at WaitingDrivers.java:"));
   }
 
   @Test
@@ -162,6 +176,12 @@ class BlockedThreadsScenarioTest {
         .containsSubsequence(
             "a lock (Object, held by \"owner\")", "\"owner\" waits for server-1:9");
     assertThat(failure("takesLeakedLock")).contains("held by \"owner\", which has ended");
+  }
+
+  @Test
+  void threadWithoutANameAndLockWithoutAnOwnerAreShown() {
+    assertThat(failure("healthy writesBesideAReader"))
+        .containsPattern("thread \"#\\d+\" waits for a lock \\(ReentrantReadWriteLock");
   }
 
   @Test

@@ -22,6 +22,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** Drivers that wait in different ways. Each argument names a method, which gets its own thread. */
 final class WaitingDrivers {
@@ -161,6 +162,63 @@ final class WaitingDrivers {
     end.run();
   }
 
+  /** The server answers two questions, and then no more. */
+  private static void askInRound(int round) throws Exception {
+    ask(new Socket("server-1", round < 2 ? ECHO : SILENT));
+  }
+
+  private static final class Span implements AutoCloseable {
+    private final Runnable end = Driver.invoke("ask")::ok;
+
+    @Override
+    public void close() {
+      end.run();
+    }
+  }
+
+  @SuppressWarnings("try") // the span is only closed
+  static void closesItsSpan() throws Exception {
+    for (int round = 0; ; round++) {
+      try (Span span = new Span()) {
+        askInRound(round);
+      }
+    }
+  }
+
+  private record Pending(Invocation<Object> call) {}
+
+  private static void askWithRecord(int round) throws Exception {
+    Pending pending = new Pending(Driver.invoke("ask"));
+    askInRound(round);
+    pending.call().ok();
+  }
+
+  static void endsWhereAnotherThreadDid() throws Exception {
+    start("earlier", () -> askWithRecord(0));
+    askWithRecord(2);
+  }
+
+  static void abandonsItsLastAndAwaitsShutdown() throws Exception {
+    for (int round = 0; round < 3; round++) {
+      Span span = new Span();
+      if (round < 2) {
+        span.close();
+      }
+    }
+    new CountDownLatch(1).await();
+  }
+
+  static void abandonsItsLastAndIdles() throws Exception {
+    BlockingQueue<Boolean> jobs = new LinkedBlockingQueue<>(List.of(true, true, false));
+    while (true) {
+      boolean succeeds = jobs.take();
+      Span span = new Span();
+      if (succeeds) {
+        span.close();
+      }
+    }
+  }
+
   private static CompletableFuture<Void> askAsynchronously() {
     return new CompletableFuture<>().thenAccept(Driver.invoke("ask")::ok);
   }
@@ -180,6 +238,38 @@ final class WaitingDrivers {
     var call = Driver.invoke("ask");
     start("worker", () -> call.ok(askInVain()));
     healthy();
+  }
+
+  static void handsItToWorkersThatAlsoFail() throws Exception {
+    for (int round = 0; round < 3; round++) {
+      var call = Driver.invoke("ask");
+      int own = round;
+      start(
+          "worker",
+          () -> {
+            askInRound(own);
+            call.unknown();
+          });
+      Thread.sleep(100);
+    }
+  }
+
+  static void givesUpOnItsWorkerAndLosesAnother() throws Exception {
+    sendAsynchronously();
+    var call = Driver.invoke("ask");
+    start("worker", () -> call.ok(askInVain()));
+    Thread.sleep(1000);
+    call.unknown();
+  }
+
+  static void sendsWithASleepingTimer() {
+    var call = Driver.invoke("ask");
+    start(
+        "timer",
+        () -> {
+          Thread.sleep(60_000);
+          call.unknown();
+        });
   }
 
   static void joinsAVariable() {
@@ -234,6 +324,19 @@ final class WaitingDrivers {
     var call = Driver.invoke("ask");
     lock.lock();
     call.ok();
+  }
+
+  static void writesBesideAReader() throws Exception {
+    ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+    start("reader", lock.readLock()::lock);
+    Thread.sleep(10);
+    start(
+        "",
+        () -> {
+          var call = Driver.invoke("ask");
+          lock.writeLock().lock();
+          call.ok();
+        });
   }
 
   /** Begins as a client of PostgreSQL does, with an SSLRequest, which diagrams only count. */

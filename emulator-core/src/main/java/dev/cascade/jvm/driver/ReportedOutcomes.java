@@ -1,0 +1,108 @@
+package dev.cascade.jvm.driver;
+
+import dev.cascade.jvm.process.Stacks;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The places in a program's code at which it has reported outcomes. Unlike {@link DriverCode}, they
+ * do not depend on how the program wraps or passes its invocations.
+ *
+ * <p>Stacks come as exceptions, which are cheap until their frames are read. Call all methods
+ * outside the emulation.
+ */
+final class ReportedOutcomes {
+  /** Operations that are all read; a guess at enough for each place of a driver. */
+  private static final int ALWAYS_READ = 100;
+
+  /** One in so many later ones is read; a prime, so that a driver's cycle hides no place. */
+  private static final int STRIDE = 17;
+
+  /** Different stacks of failed operations that are kept; a guess. */
+  private static final int FAILURES_MAX = 64;
+
+  /** The last line that has reported an outcome, by the line of its method that began it. */
+  private final Map<String, Integer> lastLines = new TreeMap<>();
+
+  /** The methods on each stack that has ended an operation without success. */
+  private final List<Set<String>> failures = new ArrayList<>();
+
+  private long count;
+
+  /** One call of a method, which was in one line when an operation began and is now in another. */
+  private record Move(StackTraceElement from, StackTraceElement to) {
+    String start() {
+      return methodOf(from) + ":" + from.getLineNumber();
+    }
+  }
+
+  /** Notes that a thread ends the operation that it has begun last. */
+  void addOwn(Throwable begin, Throwable end) {
+    if (++count <= ALWAYS_READ || count % STRIDE == 0) {
+      forwardMove(begin, framesOf(end))
+          .ifPresent(move -> lastLines.merge(move.start(), move.to.getLineNumber(), Math::max));
+    }
+  }
+
+  void addFailure(Throwable end) {
+    if (failures.size() < FAILURES_MAX) {
+      Set<String> methods = new TreeSet<>();
+      framesOf(end).forEach(frame -> methods.add(methodOf(frame)));
+      if (!failures.contains(methods)) {
+        failures.add(methods);
+      }
+    }
+  }
+
+  /**
+   * Returns the frame that stands between the line which began an operation and a line in which
+   * other operations from there have ended.
+   */
+  Optional<StackTraceElement> frameInside(Throwable begin, List<StackTraceElement> stack) {
+    return forwardMove(begin, stack)
+        .filter(move -> move.to.getLineNumber() <= lastLines.getOrDefault(move.start(), 0))
+        .map(Move::to);
+  }
+
+  /** Whether other code has given up an operation, which a worker in this frame may still hold. */
+  boolean hasFailureOutside(StackTraceElement frame) {
+    return failures.size() == FAILURES_MAX
+        || failures.stream().anyMatch(methods -> !methods.contains(methodOf(frame)));
+  }
+
+  private static Optional<Move> forwardMove(Throwable begin, List<StackTraceElement> stack) {
+    List<StackTraceElement> before = outermostFirst(framesOf(begin));
+    List<StackTraceElement> after = outermostFirst(stack);
+    for (int i = 0; i < Math.min(before.size(), after.size()); i++) {
+      Move move = new Move(before.get(i), after.get(i));
+      int lines = move.to.getLineNumber() - move.from.getLineNumber();
+      boolean isSameMethod = methodOf(move.from).equals(methodOf(move.to));
+      if (!isSameMethod || lines != 0) {
+        return isSameMethod && lines > 0 ? Optional.of(move) : Optional.empty();
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<StackTraceElement> framesOf(Throwable place) {
+    return Stacks.withoutEmulation(List.of(place.getStackTrace()));
+  }
+
+  /** Leaves out the JDK, and generated classes. */
+  private static List<StackTraceElement> outermostFirst(List<StackTraceElement> stack) {
+    List<StackTraceElement> frames = new ArrayList<>(stack);
+    frames.removeIf(frame -> frame.getModuleName() != null || frame.getFileName() == null);
+    Collections.reverse(frames);
+    return frames;
+  }
+
+  private static String methodOf(StackTraceElement frame) {
+    return frame.getClassName() + "." + frame.getMethodName();
+  }
+}
