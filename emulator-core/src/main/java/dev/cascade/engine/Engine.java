@@ -282,6 +282,14 @@ public final class Engine implements AutoCloseable {
         .toList();
   }
 
+  /** The time until which the first start of some program has waited for others; 0 if none has. */
+  public long heldBackNanos() {
+    return team.all(new Order.FindHeldBack()).stream()
+        .mapToLong(Order.HeldBack::timeNanos)
+        .max()
+        .orElse(0);
+  }
+
   /** The failures in whole programs that have not ended the run, in the order of time. */
   public List<Mishap> mishaps() {
     return team.all(new Order.FindMishaps()).stream()

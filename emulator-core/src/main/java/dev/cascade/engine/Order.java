@@ -185,6 +185,27 @@ public sealed interface Order<A extends Record> {
     }
   }
 
+  /** The time until which programs have waited for others. */
+  record HeldBack(long timeNanos) {}
+
+  /** Asks when the last program was allowed to start. */
+  record FindHeldBack() implements Order<HeldBack> {
+    @Override
+    public HeldBack perform(ShardGroup group) {
+      return new HeldBack(
+          group.shards().stream()
+              .flatMap(shard -> shard.inspection().programs().values().stream())
+              .mapToLong(ProgramLife::heldBackNanos)
+              .max()
+              .orElse(0));
+    }
+
+    @Override
+    public Class<HeldBack> answer() {
+      return HeldBack.class;
+    }
+  }
+
   /** Whole programs that are down. */
   record Outages(List<ProgramLife.Outage> programs) {}
 

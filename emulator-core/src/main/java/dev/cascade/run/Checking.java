@@ -72,11 +72,12 @@ final class Checking {
     this.unwatchedCalls = inspection.unwatchedCalls();
     this.liveness =
         new Liveness(
-            Math.max(quietFromNanos, timing.warmup().toNanos()),
-            Objects.requireNonNullElse(scenario.faults(), FaultSpace.of())
-                .progressBound(timing.measured())
-                .toNanos(),
-            endNanos);
+                Math.max(quietFromNanos, timing.warmup().toNanos()),
+                Objects.requireNonNullElse(scenario.faults(), FaultSpace.of())
+                    .progressBound(timing.measured())
+                    .toNanos(),
+                endNanos)
+            .afterStartAt(Design.runsPrograms(scenario) ? engine.heldBackNanos() : 0);
     this.costUses = Design.runsPrograms(scenario) ? engine.costUses() : List.of();
     this.costs = CostUse.usagesOf(costUses);
     this.mishaps = new ProgramMishaps(Design.runsPrograms(scenario) ? engine.mishaps() : List.of());

@@ -26,6 +26,14 @@ record Liveness(long quietFromNanos, long boundNanos, long endNanos) {
     return quietFromNanos >= endNanos - boundNanos;
   }
 
+  /** Leaves out the time in which programs were held back, but always keeps one bound to judge. */
+  Liveness afterStartAt(long timeNanos) {
+    return new Liveness(
+        Math.max(quietFromNanos, Math.min(timeNanos, endNanos - boundNanos - 1)),
+        boundNanos,
+        endNanos);
+  }
+
   /** Judges an invariant that must eventually be true. */
   Check of(InvariantWatch watch) {
     String name = watch.invariant().name();

@@ -760,6 +760,11 @@ public final class CorrectionTable {
           new Row(
               SIXTH,
               "a program's time",
+              "The time for progress and eventually begins only when the last JVM program may start.",
+              run -> programs(run).noSetting()),
+          new Row(
+              SIXTH,
+              "a program's time",
               "A loop that may wait for another thread lets time pass.",
               run -> programs(run).noSetting()),
           new Row(

@@ -33,6 +33,7 @@ public final class ProgramLife {
   private @Nullable Failure last;
   private @Nullable RunningProgram running;
   private long startNanos = -1;
+  private long heldBackNanos;
   private boolean isDown;
   private boolean hasRun;
 
@@ -92,6 +93,16 @@ public final class ProgramLife {
 
   public void keepsReferents(int count) {
     keptReferents = count;
+  }
+
+  /** Notes that its first start no longer waits for other programs. */
+  public void mayStart(long nowNanos) {
+    heldBackNanos = nowNanos;
+  }
+
+  /** The time of that; 0 if it has not come. */
+  public long heldBackNanos() {
+    return heldBackNanos;
   }
 
   public void started(long nowNanos) {

@@ -148,6 +148,7 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
       startOrder.await(
           life,
           () -> {
+            life.mayStart(env.monotonicNanos());
             down("A JVM starts within a second. Maybe the run is too short?");
             startAfter(Duration.ZERO);
           });

@@ -8,6 +8,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Settings;
+import dev.cascade.testkit.EmulationAssertions;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,23 @@ class DependsOnScenarioTest {
         emulation(server("api").dependsOn("seed"), job("seed", Duration.ofSeconds(12))).run(),
         "seed",
         "api");
+  }
+
+  /** The job takes longer than the 9 s that progress allows in a run of 30 s. */
+  @Test
+  void progressIsJudgedFromTheStartOfTheLastProgram() {
+    JvmProgram seed = job("seed", Duration.ofSeconds(12));
+    JvmProgram driver = JvmProgram.of("user", 1).main(WaitingDrivers.class, "healthy");
+
+    EmulationAssertions.assertThat(emulation(seed, driver.dependsOn(seed))).under().holdsWith(1);
+    assertThatThrownBy(
+            () ->
+                EmulationAssertions.assertThat(
+                        emulation(
+                            seed, driver.main(WaitingDrivers.class, "borrows").dependsOn(seed)))
+                    .under()
+                    .holdsWith(1))
+        .hasMessageContaining("No operation succeeds for 9s from 1");
   }
 
   @Test
