@@ -10,6 +10,7 @@ import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.process.Locks;
 import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.Threads;
 import dev.cascade.node.Env;
@@ -80,21 +81,30 @@ public final class DriverCalls {
   }
 
   /** Reports an outcome to the engine, and notes its place. */
-  private static void end(Invocation<?> invocation, boolean isSuccess, Runnable report) {
+  private static void end(Open<?> open, boolean isSuccess, Runnable report) {
     GuestThread thread = GuestThread.current();
-    thread.leaveIfDead();
+    thread.systemRun(report);
     Outside.run(
         () -> {
-          ReportedOutcomes outcomes = thread.jvm().part(DriverCalls.class).outcomes;
-          Throwable begin = thread.operations().placeOfLastOpen();
-          if (begin != null && thread.operations().isLast(invocation)) {
-            outcomes.addOwn(begin, new Throwable());
-          }
-          if (!isSuccess && OperationLog.recordOf(invocation).ended() == null) {
-            outcomes.addFailure(new Throwable());
+          if (open.beginner.operations().end(open.recorded)) {
+            ReportedOutcomes outcomes = thread.jvm().part(DriverCalls.class).outcomes;
+            Throwable begin = thread.operations().placeIfLast(open.recorded);
+            if (begin != null) {
+              outcomes.addOwn(begin);
+            } else if (isWaitingWithoutOperations(open.beginner)) {
+              outcomes.addForeign(open.beginner);
+            }
+            if (!isSuccess) {
+              outcomes.addFailure();
+            }
           }
         });
-    thread.systemRun(report);
+  }
+
+  private static boolean isWaitingWithoutOperations(GuestThread thread) {
+    return (thread.state() == Thread.State.WAITING || thread.state() == Thread.State.TIMED_WAITING)
+        && !thread.operations().hasOpen()
+        && Locks.of(thread).awaited() != null;
   }
 
   private <R> Invocation<R> keep(Invocation<R> begun) {
@@ -153,6 +163,7 @@ public final class DriverCalls {
 
   /** No record, as a program may hash it. */
   private static final class Open<R> implements Invocation<R> {
+    private final GuestThread beginner = GuestThread.current();
     private final Invocation<R> recorded;
     private final ClassLoader test;
 
@@ -169,7 +180,7 @@ public final class DriverCalls {
     @SuppressWarnings("unchecked") // the engine unwraps it
     public void ok(@Nullable R result) {
       R copy = result == null ? null : (R) new Copied(ValueCopy.of(result, test));
-      end(recorded, true, () -> recorded.ok(copy));
+      end(this, true, () -> recorded.ok(copy));
       if (whenOk != null) {
         whenOk.run();
         whenOk = null;
@@ -178,13 +189,13 @@ public final class DriverCalls {
 
     @Override
     public void failed() {
-      end(recorded, false, recorded::failed);
+      end(this, false, recorded::failed);
       whenOk = null;
     }
 
     @Override
     public void unknown() {
-      end(recorded, false, recorded::unknown);
+      end(this, false, recorded::unknown);
       whenOk = null;
     }
   }

@@ -1,8 +1,12 @@
 package dev.cascade.jvm.driver;
 
+import dev.cascade.engine.dump.ThreadState.Origin;
 import dev.cascade.jvm.hook.JdkClasses;
+import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.Stacks;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -62,13 +66,22 @@ public final class ProgramException extends RuntimeException {
     return new ProgramException(text, kind, this, new StackTraceElement[0]);
   }
 
-  /** Its text, and its first frames outside the JDK. */
+  /**
+   * Its text, its first frames outside the JDK, and the first of the user's own code. Call it on
+   * the emulated thread.
+   */
   public String withPlace() {
-    return Stream.of(getStackTrace())
-        .filter(frame -> frame.getModuleName() == null)
-        .limit(3)
-        .map(Stacks::line)
-        .collect(Collectors.joining("", toString(), ""));
+    GuestThread thread = GuestThread.carried();
+    List<StackTraceElement> frames =
+        Stream.of(getStackTrace()).filter(frame -> frame.getModuleName() == null).toList();
+    List<StackTraceElement> shown = new ArrayList<>(frames.stream().limit(3).toList());
+    frames.stream()
+        .filter(
+            frame -> thread != null && ProgramInspector.originOf(thread.jvm(), frame) == Origin.OWN)
+        .findFirst()
+        .filter(own -> !shown.contains(own))
+        .ifPresent(shown::add);
+    return shown.stream().map(Stacks::line).collect(Collectors.joining("", toString(), ""));
   }
 
   @Override

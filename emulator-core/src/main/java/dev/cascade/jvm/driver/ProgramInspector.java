@@ -29,13 +29,11 @@ import org.jspecify.annotations.Nullable;
 /** Reads the threads and connections of an emulated JVM. It runs no code of the program. */
 public final class ProgramInspector implements RunningProgram {
   private final GuestJvm jvm;
-  private final ClassPath path;
   private final DriverCode code;
 
   public ProgramInspector(GuestJvm jvm) {
     this.jvm = jvm;
-    this.path = jvm.part(Loaders.class).path();
-    this.code = new DriverCode(path);
+    this.code = new DriverCode(jvm.part(Loaders.class).path());
   }
 
   @Override
@@ -69,7 +67,7 @@ public final class ProgramInspector implements RunningProgram {
         awaited,
         thread.waitsSinceNanos(),
         thread.deadlineNanos(),
-        stack.stream().map(frame -> new Frame(frame, originOf(frame))).toList(),
+        stack.stream().map(frame -> new Frame(frame, originOf(jvm, frame))).toList(),
         callOf(thread, awaited, stack));
   }
 
@@ -81,9 +79,16 @@ public final class ProgramInspector implements RunningProgram {
       return begun.hasAny() ? null : callOfWorker(thread, awaited, stack).orElse(null);
     } else if (isWhereOthersEnded(begun, stack) || code.frameWithOutcomeAhead(stack).isPresent()) {
       return new OpenCall(open, true);
-    } else if (!begun.isLastOpen() || awaited == Awaited.Other.WAKE_UP) {
+    }
+    boolean awaitsThread = awaited == Awaited.Other.FUTURE || awaited == Awaited.Other.SIGNAL;
+    boolean isInOwnCode = stack.stream().anyMatch(frame -> originOf(jvm, frame) == Origin.OWN);
+    if (awaitsThread && isInOwnCode && outcomes().isWaitForOperations(stack)) {
+      return new OpenCall(open, true);
+    } else if (!begun.isLastOpenAfter(thread.waitsSinceNanos())
+        || awaited == Awaited.Other.WAKE_UP) {
       return null;
-    } else if ((awaited == Awaited.Other.FUTURE || awaited == Awaited.Other.SIGNAL)
+    } else if (awaitsThread
+        && begun.placeOfLastOpen() != null
         && begun.hasWaitedOnce()
         && code.awaitsItsCallback(stack)) {
       return new OpenCall(open, true);
@@ -91,7 +96,7 @@ public final class ProgramInspector implements RunningProgram {
     boolean mayBeIdle =
         (awaited == Awaited.Other.SIGNAL || awaited == Awaited.Other.SYSTEM)
             && !code.beginsOperations(stack)
-            && stack.stream().noneMatch(frame -> originOf(frame) == Origin.OWN);
+            && !isInOwnCode;
     return mayBeIdle ? null : new OpenCall(open, false);
   }
 
@@ -99,7 +104,7 @@ public final class ProgramInspector implements RunningProgram {
   private boolean isWhereOthersEnded(BegunOperations begun, List<StackTraceElement> stack) {
     return Optional.ofNullable(begun.placeOfLastOpen())
         .flatMap(begin -> outcomes().frameInside(begin, stack))
-        .filter(frame -> originOf(frame) == Origin.OWN)
+        .filter(frame -> originOf(jvm, frame) == Origin.OWN)
         .isPresent();
   }
 
@@ -164,10 +169,11 @@ public final class ProgramInspector implements RunningProgram {
     return thread.getName().isEmpty() ? "#" + Threads.idOf(thread) : thread.getName();
   }
 
-  private Origin originOf(StackTraceElement frame) {
+  static Origin originOf(GuestJvm jvm, StackTraceElement frame) {
     if (frame.getModuleName() != null) {
       return Origin.JDK;
     }
+    ClassPath path = jvm.part(Loaders.class).path();
     return path.isOwn(frame.getClassName(), jvm.launch().mainClass()) ? Origin.OWN : Origin.LIBRARY;
   }
 }

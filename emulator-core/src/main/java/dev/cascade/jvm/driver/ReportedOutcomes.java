@@ -1,8 +1,11 @@
 package dev.cascade.jvm.driver;
 
+import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Stacks;
+import dev.cascade.jvm.process.WaitTally;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,11 +30,17 @@ final class ReportedOutcomes {
   /** Different stacks of failed operations that are kept; a guess. */
   private static final int FAILURES_MAX = 64;
 
+  /** Different stacks of waits that are kept; a guess. */
+  private static final int WAITS_MAX = 64;
+
   /** The last line that has reported an outcome, by the line of its method that began it. */
   private final Map<String, Integer> lastLines = new TreeMap<>();
 
   /** The methods on each stack that has ended an operation without success. */
   private final List<Set<String>> failures = new ArrayList<>();
+
+  /** By their stacks, the waits during which another thread has ended the last open operation. */
+  private final Map<List<StackTraceElement>, WaitTally> waits = new LinkedHashMap<>();
 
   private long count;
 
@@ -42,18 +51,43 @@ final class ReportedOutcomes {
     }
   }
 
-  /** Notes that a thread ends the operation that it has begun last. */
-  void addOwn(Throwable begin, Throwable end) {
-    if (++count <= ALWAYS_READ || count % STRIDE == 0) {
-      forwardMove(begin, framesOf(end))
+  /** Notes that the calling thread ends the operation that it has begun last. */
+  void addOwn(Throwable begin) {
+    if (isSampled()) {
+      forwardMove(begin, framesOf(new Throwable()))
           .ifPresent(move -> lastLines.merge(move.start(), move.to.getLineNumber(), Math::max));
     }
   }
 
-  void addFailure(Throwable end) {
+  /** Notes that a thread ends the last open operation of another, which waits. */
+  void addForeign(GuestThread waiting) {
+    if (isSampled()) {
+      List<StackTraceElement> stack = outermostFirst(waiting.stack());
+      if (waits.size() < WAITS_MAX) {
+        waits.putIfAbsent(stack, new WaitTally());
+      }
+      WaitTally tally = waits.get(stack);
+      if (tally != null) {
+        waiting.operations().settleDuringWait(tally, waiting.jvm().nowNanos());
+      }
+    }
+  }
+
+  private boolean isSampled() {
+    return ++count <= ALWAYS_READ || count % STRIDE == 0;
+  }
+
+  /** Whether earlier waits with this stack have ended as soon as their operations did. */
+  boolean isWaitForOperations(List<StackTraceElement> stack) {
+    WaitTally tally = waits.get(outermostFirst(stack));
+    return tally != null && tally.isForOperations();
+  }
+
+  /** Notes that the calling thread ends an operation without success. */
+  void addFailure() {
     if (failures.size() < FAILURES_MAX) {
       Set<String> methods = new TreeSet<>();
-      framesOf(end).forEach(frame -> methods.add(methodOf(frame)));
+      framesOf(new Throwable()).forEach(frame -> methods.add(methodOf(frame)));
       if (!failures.contains(methods)) {
         failures.add(methods);
       }

@@ -3,18 +3,22 @@ package dev.cascade.jvm.process;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.history.Invocation;
 import dev.cascade.history.RecordedOperation;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The operations that one thread has begun. */
+/** The operations that one thread has begun. Change them outside the emulation. */
 public final class BegunOperations {
-  /** The newest open ones that are kept; a guess at the depth to which a driver nests them. */
-  private static final int KEPT_MAX = 8;
+  /** Further open ones are not judged; a guess far above any driver's window. */
+  private static final int OPEN_MAX = 100_000;
 
-  private final List<Invocation<?>> newest = new ArrayList<>();
+  private final Set<Invocation<?>> open = new LinkedHashSet<>();
+
+  private @Nullable Invocation<?> last;
   private @Nullable Throwable lastPlace;
+  private @Nullable WaitTally tally;
+  private long settledNanos;
   private long lastNanos;
   private long waits;
 
@@ -22,19 +26,36 @@ public final class BegunOperations {
 
   /** Notes and returns an invocation of the engine, whose stack an exception holds. */
   public <R> Invocation<R> add(Invocation<R> invocation, Throwable place) {
-    newest.removeIf(one -> OperationLog.recordOf(one).ended() != null);
-    if (newest.size() == KEPT_MAX) {
-      newest.remove(0);
+    if (open.size() < OPEN_MAX) {
+      open.add(invocation);
     }
-    newest.add(invocation);
+    last = invocation;
     lastNanos = OperationLog.recordOf(invocation).invoked().timeNanos();
     lastPlace = place;
     waits = 0;
     return invocation;
   }
 
+  /** Notes its outcome, and returns whether that is the first. */
+  public boolean end(Invocation<?> invocation) {
+    return open.remove(invocation);
+  }
+
   void countWait() {
     waits++;
+  }
+
+  /** Notes that none is open from now on, to count when the thread's present wait ends. */
+  public void settleDuringWait(WaitTally ofPlace, long nowNanos) {
+    tally = ofPlace;
+    settledNanos = nowNanos;
+  }
+
+  void endWait(long nowNanos) {
+    if (tally != null) {
+      tally.add(nowNanos - settledNanos);
+      tally = null;
+    }
   }
 
   /** When the last one began. */
@@ -47,29 +68,35 @@ public final class BegunOperations {
     return waits == 1;
   }
 
-  /** Returns the stack that began the last one; null unless that is open. */
-  public @Nullable Throwable placeOfLastOpen() {
-    return isLastOpen() ? lastPlace : null;
+  /** Returns the stack that began an operation; null unless it is the last. */
+  @SuppressWarnings("ReferenceEquality") // each operation has one invocation
+  public @Nullable Throwable placeIfLast(Invocation<?> invocation) {
+    return invocation == last ? lastPlace : null;
   }
 
-  @SuppressWarnings("ReferenceEquality") // each operation has one invocation
-  public boolean isLast(Invocation<?> invocation) {
-    return !newest.isEmpty() && newest.get(newest.size() - 1) == invocation;
+  /** Returns the stack that began the last one; null unless that is open. */
+  public @Nullable Throwable placeOfLastOpen() {
+    return open.contains(last) ? lastPlace : null;
   }
 
   public boolean hasAny() {
-    return !newest.isEmpty();
+    return last != null;
   }
 
-  public boolean isLastOpen() {
-    return !newest.isEmpty()
-        && OperationLog.recordOf(newest.get(newest.size() - 1)).ended() == null;
+  public boolean hasOpen() {
+    return !open.isEmpty();
+  }
+
+  /** Whether the last one is open, or has ended only after a time. */
+  public boolean isLastOpenAfter(long timeNanos) {
+    if (last == null) {
+      return false;
+    }
+    var end = OperationLog.recordOf(last).ended();
+    return end == null || end.timeNanos() > timeNanos;
   }
 
   public Optional<RecordedOperation> latestOpen() {
-    return newest.stream()
-        .map(OperationLog::recordOf)
-        .filter(one -> one.ended() == null)
-        .reduce((earlier, later) -> later);
+    return open.stream().reduce((earlier, later) -> later).map(OperationLog::recordOf);
   }
 }

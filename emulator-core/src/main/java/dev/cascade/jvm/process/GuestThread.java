@@ -219,6 +219,7 @@ public final class GuestThread {
     }
     state = Thread.State.RUNNABLE;
     leaveIfDead();
+    operations.endWait(jvm.nowNanos());
     return true;
   }
 

@@ -78,6 +78,7 @@ class BlockedThreadsScenarioTest {
         "nests",
         "wraps",
         "closesItsSpan",
+        "fansOut",
         "endsWhereAnotherThreadDid",
         "entersMonitor"
       })
@@ -105,6 +106,7 @@ class BlockedThreadsScenarioTest {
     "abandonsItsLastAndIdles, true",
     "abandonsItsLastAndAwaitsShutdown, true",
     "givesUpOnItsWorkerAndLosesAnother, true",
+    "sendsAtTicksThatEnd, true",
     "sendsWithASleepingTimer, true"
   })
   void threadThatHasLeftItsOperationGetsAtMostAWarning(String method, boolean warns) {
@@ -123,9 +125,10 @@ class BlockedThreadsScenarioTest {
         .contains("\"worker\" is blocked", "\"worker\" waits for server-1:9");
   }
 
-  @Test
-  void waitThatNothingExplainsGetsAWarningWithItsLine() {
-    assertThat(run(JvmConfig.Classes.SHARED, "endsThroughAnInterface").findings().checks().usage())
+  @ParameterizedTest
+  @ValueSource(strings = {"endsThroughAnInterface", "fansOutOnce"})
+  void waitThatNothingExplainsGetsAWarningWithItsLine(String method) {
+    assertThat(run(JvmConfig.Classes.SHARED, method).findings().checks().usage())
         .filteredOn(one -> one.topic() == Usage.Topic.DOUBT)
         .singleElement()
         .satisfies(doubt -> assertThat(doubt.subject()).contains("waits at WaitingDrivers.java:"));

@@ -331,6 +331,24 @@ class SwallowedAssertionsScenarioTest {
     }
   }
 
+  static final class WithJunit {
+    static void check() {
+      var unused = Executors.newFixedThreadPool(1).submit(() -> compare());
+    }
+
+    static void compare() {
+      org.junit.jupiter.api.Assertions.assertAll(() -> assertThat(1).isEqualTo(2));
+    }
+  }
+
+  @Test
+  void failureHasTheUsersFrameBelowThoseOfALibrary() {
+    RunResult run = Programs.emulation(Programs.of(1, WithJunit.class, "check")).run();
+
+    assertThat(run.findings().checks().named(Checks.ASSERTIONS).orElseThrow().reason())
+        .contains("WithJunit.compare(");
+  }
+
   @Test
   void laterCrashDoesNotHideIt() {
     assertThat(

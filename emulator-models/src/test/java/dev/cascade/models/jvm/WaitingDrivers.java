@@ -198,6 +198,51 @@ final class WaitingDrivers {
     askWithRecord(2);
   }
 
+  private static CompletableFuture<Void> askOnThread(int round) {
+    Span span = new Span();
+    var reply = new CompletableFuture<Void>();
+    start(
+        "helper",
+        () -> {
+          askInRound(round);
+          span.close();
+          reply.complete(null);
+        });
+    return reply;
+  }
+
+  /** The operation that hangs is the first of many. */
+  static void fansOut() {
+    for (int round = 0; ; round++) {
+      CompletableFuture<?>[] parts = new CompletableFuture<?>[20];
+      for (int i = 0; i < parts.length; i++) {
+        parts[i] = askOnThread(i == 0 ? round : 0);
+      }
+      CompletableFuture.allOf(parts).join();
+    }
+  }
+
+  static void fansOutOnce() {
+    CompletableFuture<?>[] parts = {askOnThread(2), askOnThread(0)};
+    CompletableFuture.allOf(parts).join();
+  }
+
+  static void sendsAtTicksThatEnd() throws Exception {
+    Semaphore ticks = new Semaphore(0);
+    start(
+        "ticker",
+        () -> {
+          for (int i = 0; i < 5; i++) {
+            Thread.sleep(100);
+            ticks.release();
+          }
+        });
+    for (int round = -2; ; round++) {
+      ticks.acquire();
+      var unused = askOnThread(round);
+    }
+  }
+
   static void abandonsItsLastAndAwaitsShutdown() throws Exception {
     for (int round = 0; round < 3; round++) {
       Span span = new Span();
