@@ -17,6 +17,7 @@ public record Mishap(
     EXIT("Unplanned exits"),
     HUNG_SHUTDOWN("Shutdowns that needed SIGKILL"),
     CUT_OFF("Errors in futures that the program had no time to collect"),
+    CAUGHT_ASSERTION("Failed assertions that a library has caught"),
     SWALLOWED_ASSERTION("Swallowed assertions"),
     SWALLOWED_REFUSAL("Swallowed refusals of native code");
 

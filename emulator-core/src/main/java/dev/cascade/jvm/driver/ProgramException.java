@@ -1,6 +1,5 @@
 package dev.cascade.jvm.driver;
 
-import dev.cascade.engine.dump.ThreadState.Origin;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Outside;
@@ -71,17 +70,22 @@ public final class ProgramException extends RuntimeException {
    * the emulated thread.
    */
   public String withPlace() {
-    GuestThread thread = GuestThread.carried();
-    List<StackTraceElement> frames =
-        Stream.of(getStackTrace()).filter(frame -> frame.getModuleName() == null).toList();
-    List<StackTraceElement> shown = new ArrayList<>(frames.stream().limit(3).toList());
-    frames.stream()
-        .filter(
-            frame -> thread != null && ProgramInspector.originOf(thread.jvm(), frame) == Origin.OWN)
-        .findFirst()
-        .filter(own -> !shown.contains(own))
-        .ifPresent(shown::add);
+    List<StackTraceElement> shown =
+        new ArrayList<>(
+            Stream.of(getStackTrace())
+                .filter(one -> one.getModuleName() == null)
+                .limit(3)
+                .toList());
+    ownFrame().filter(own -> !shown.contains(own)).ifPresent(shown::add);
     return shown.stream().map(Stacks::line).collect(Collectors.joining("", toString(), ""));
+  }
+
+  /** Returns its first frame of the user's own code. Call it on the emulated thread. */
+  public Optional<StackTraceElement> ownFrame() {
+    GuestThread thread = GuestThread.carried();
+    return Stream.of(getStackTrace())
+        .filter(one -> thread != null && ProgramInspector.isOwn(thread.jvm(), one))
+        .findFirst();
   }
 
   @Override

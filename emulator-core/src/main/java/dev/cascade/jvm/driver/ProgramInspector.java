@@ -81,7 +81,7 @@ public final class ProgramInspector implements RunningProgram {
       return new OpenCall(open, true);
     }
     boolean awaitsThread = awaited == Awaited.Other.FUTURE || awaited == Awaited.Other.SIGNAL;
-    boolean isInOwnCode = stack.stream().anyMatch(frame -> originOf(jvm, frame) == Origin.OWN);
+    boolean isInOwnCode = stack.stream().anyMatch(frame -> isOwn(jvm, frame));
     if (awaitsThread && isInOwnCode && outcomes().isWaitForOperations(stack)) {
       return new OpenCall(open, true);
     } else if (!begun.isLastOpenAfter(thread.waitsSinceNanos())
@@ -104,7 +104,7 @@ public final class ProgramInspector implements RunningProgram {
   private boolean isWhereOthersEnded(BegunOperations begun, List<StackTraceElement> stack) {
     return Optional.ofNullable(begun.placeOfLastOpen())
         .flatMap(begin -> outcomes().frameInside(begin, stack))
-        .filter(frame -> originOf(jvm, frame) == Origin.OWN)
+        .filter(frame -> isOwn(jvm, frame))
         .isPresent();
   }
 
@@ -169,7 +169,12 @@ public final class ProgramInspector implements RunningProgram {
     return thread.getName().isEmpty() ? "#" + Threads.idOf(thread) : thread.getName();
   }
 
-  static Origin originOf(GuestJvm jvm, StackTraceElement frame) {
+  /** Whether a frame is of the user's own code. */
+  public static boolean isOwn(GuestJvm jvm, StackTraceElement frame) {
+    return originOf(jvm, frame) == Origin.OWN;
+  }
+
+  private static Origin originOf(GuestJvm jvm, StackTraceElement frame) {
     if (frame.getModuleName() != null) {
       return Origin.JDK;
     }

@@ -16,7 +16,7 @@ enum Entry {
   ENTER_JDK_BLOCK("enterJdkBlock", "(Ljava/lang/Object;)V"),
   ENTER_JDK_METHOD("enterJdkMethod", "(Ljava/lang/Object;)V"),
   EXIT("exitMonitor", "()V"),
-  CAUGHT("caught", "(Ljava/lang/Object;Z)V"),
+  CAUGHT("caught", "(Ljava/lang/Object;ZZ)V"),
   LOOP("loop", "()V"),
   SPIN("spin", "()V"),
   LIBRARY_FUTURE_FAILED("libraryFutureFailed", "(Ljava/lang/Object;Ljava/lang/Object;)V"),

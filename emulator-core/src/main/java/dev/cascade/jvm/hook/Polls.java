@@ -56,10 +56,13 @@ final class Polls {
     }
     Set<AbstractInsnNode> handlers = new LinkedHashSet<>();
     Set<AbstractInsnNode> ofLinkage = new LinkedHashSet<>();
+    Set<AbstractInsnNode> ofAnyError = new LinkedHashSet<>();
     for (TryCatchBlockNode block : new ArrayList<>(body.method.tryCatchBlocks)) {
       handlers.add(Body.instructionAt(block.handler)); // the JDK may wrap that error
       if (block.type != null && LINKAGE.contains(block.type)) {
         ofLinkage.add(Body.instructionAt(block.handler));
+      } else if (block.type != null && CATCH_ALL.contains(block.type)) {
+        ofAnyError.add(Body.instructionAt(block.handler));
       }
       if (block.type == null || CATCH_ALL.contains(block.type)) {
 
@@ -73,7 +76,9 @@ final class Polls {
     }
     for (AbstractInsnNode first : handlers) {
       InsnNode isOfLinkage = new InsnNode(ofLinkage.contains(first) ? ICONST_1 : ICONST_0);
-      body.before(first, Code.of(new InsnNode(DUP), isOfLinkage, Entry.CAUGHT.call()));
+      InsnNode isOfAnyError = new InsnNode(ofAnyError.contains(first) ? ICONST_1 : ICONST_0);
+      body.before(
+          first, Code.of(new InsnNode(DUP), isOfLinkage, isOfAnyError, Entry.CAUGHT.call()));
     }
     for (Map.Entry<AbstractInsnNode, Entry> poll : polls.entrySet()) {
       body.before(poll.getKey(), Code.of(poll.getValue().call()));

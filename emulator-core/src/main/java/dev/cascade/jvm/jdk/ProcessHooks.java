@@ -7,6 +7,7 @@ import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
+import dev.cascade.jvm.process.Causes;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Statics;
@@ -77,11 +78,16 @@ public final class ProcessHooks {
 
   /** Begins each exception handler of a program. None runs after its death, or without memory. */
   @Hook(at = ENTRY)
-  public static void caught(@Nullable Object thrown, boolean namesLinkageError) {
+  public static void caught(
+      @Nullable Object thrown, boolean namesLinkageError, boolean takesAnyError) {
     GuestThread thread = GuestThread.current();
     thread.jvm().endIfOutOfMemory(thrown);
     thread.leaveIfDead();
     thread.jvm().part(MissingLibraries.class).caught(thread, thrown, namesLinkageError);
+    AssertionError assertion = Causes.innermost(thrown, AssertionError.class);
+    if (assertion != null) {
+      thread.reportCaught(assertion, takesAnyError);
+    }
   }
 
   /** A ForkJoinPool calls the handler of uncaught exceptions itself. */

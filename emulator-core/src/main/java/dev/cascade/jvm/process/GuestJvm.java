@@ -53,6 +53,13 @@ public final class GuestJvm {
     /** The program takes such an error out of a future. */
     void collected(Throwable error);
 
+    /**
+     * A handler of the program catches a failed assertion, or an exception that it has caused.
+     *
+     * @param takesAnyError whether the handler is for Throwable or Error
+     */
+    void caught(AssertionError error, boolean takesAnyError);
+
     /** The JVM has ended by itself. */
     void exited(int status);
   }

@@ -180,6 +180,11 @@ public final class GuestThread {
     Outside.run(() -> jvm.observer().collected(error));
   }
 
+  /** Shows a failed assertion to the process, at the begin of an exception handler. */
+  public void reportCaught(AssertionError error, boolean takesAnyError) {
+    Outside.run(() -> jvm.observer().caught(error, takesAnyError));
+  }
+
   public void leaveIfDead() {
     if (jvm.isDead()) {
       throw new Death();

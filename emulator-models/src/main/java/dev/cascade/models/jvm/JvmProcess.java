@@ -445,6 +445,11 @@ final class JvmProcess implements GuestJvm.Observer, ProgramAdapter.Host {
   }
 
   @Override
+  public void caught(AssertionError error, boolean takesAnyError) {
+    GuestJvm.current().part(UncollectedErrors.class).noteHandler(error, takesAnyError);
+  }
+
+  @Override
   public void collected(Throwable error) {
     GuestJvm.current().part(UncollectedErrors.class).remove(error);
   }

@@ -3,6 +3,7 @@ package dev.cascade.models.jvm;
 import dev.cascade.engine.check.Mishap;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.jvm.driver.ProgramException;
+import dev.cascade.jvm.driver.ProgramInspector;
 import dev.cascade.jvm.jdk.MissingLibraries;
 import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.process.GuestJvm;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
  * The errors in one JVM's futures that the program has not collected. Those from one place in the
  * code count as one, since allOf or a loop over futures delivers only the first. That also bounds
  * their number.
+ *
+ * <p>A library that catches any error may log it or pass it on as a value, which cannot be
+ * followed. Such an assertion is only counted, unless another handler or a future gets it later.
  */
 final class UncollectedErrors {
   /**
@@ -65,8 +69,37 @@ final class UncollectedErrors {
     thread.systemRun(() -> timers.after(GRACE_NANOS, () -> judged.replace(place, recent, mishap)));
   }
 
+  /** Call it at the begin of the handler. */
+  void noteHandler(AssertionError error, boolean takesAnyError) {
+    if (!takesAnyError && judged.isEmpty()) {
+      return;
+    }
+    ProgramException copy = ProgramException.copyOf(error);
+    List<String> place = placeOf(copy);
+    if (byPlace.containsKey(place)) {
+      return;
+    }
+    StackTraceElement own = copy.ownFrame().orElse(null);
+    StackTraceElement handler = GuestThread.current().stack().stream().findFirst().orElse(null);
+    if (!takesAnyError || own == null || handler == null || collects(handler)) {
+      judged.remove(place);
+    } else {
+      String words =
+          "It failed at %s:%d, and %s caught it."
+              .formatted(own.getFileName(), own.getLineNumber(), handler.getClassName());
+      judged.putIfAbsent(
+          place, Mishap.of(Mishap.Kind.CAUGHT_ASSERTION, jvm.env().self(), jvm.nowNanos(), words));
+    }
+  }
+
+  /** Awaitility ignores only the errors that it was told to, and throws the others again. */
+  private boolean collects(StackTraceElement handler) {
+    return ProgramInspector.isOwn(jvm, handler)
+        || handler.getClassName().startsWith("org.awaitility.");
+  }
+
   void remove(Throwable error) {
-    if (!byPlace.isEmpty()) {
+    if (!judged.isEmpty()) {
       List<String> place = placeOf(ProgramException.copyOf(error));
       byPlace.remove(place);
       judged.remove(place);

@@ -10,6 +10,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import io.netty.util.concurrent.DefaultEventExecutor;
+import io.netty.util.concurrent.GlobalEventExecutor;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -337,8 +339,42 @@ class SwallowedAssertionsScenarioTest {
     }
 
     static void compare() {
-      org.junit.jupiter.api.Assertions.assertAll(() -> assertThat(1).isEqualTo(2));
+      Assertions.assertAll(() -> assertThat(1).isEqualTo(2));
     }
+  }
+
+  static final class WithLibrary {
+    /** Netty's executor logs whatever a task throws. */
+    static void logs() {
+      GlobalEventExecutor.INSTANCE.execute(Tasks::fail);
+    }
+
+    static void ownHandlerComesLast() {
+      try {
+        Assertions.assertDoesNotThrow(() -> Tasks.fail());
+      } catch (Throwable expected) {
+        System.out.println("expected");
+      }
+    }
+  }
+
+  @Test
+  void assertionThatEndsInALibrarysHandlerGivesAWarningWithItsLine() {
+    RunResult run = Programs.emulation(Programs.of(1, WithLibrary.class, "logs")).run();
+
+    assertThat(run.end().failure()).isNull();
+    assertThat(run.findings().checks().unused())
+        .singleElement()
+        .asString()
+        .contains("a library has caught: 1", "SwallowedAssertionsScenarioTest.java:", "io.netty");
+  }
+
+  @Test
+  void assertionThatTheProgramCatchesAfterALibraryGivesNoWarning() {
+    RunResult run =
+        Programs.emulation(Programs.of(1, WithLibrary.class, "ownHandlerComesLast")).run();
+
+    assertThat(run.findings().checks().unused()).isEmpty();
   }
 
   @Test
