@@ -96,8 +96,9 @@ class SwallowedAssertionsScenarioTest {
     }
 
     static void invokeAllOfGuava() throws Exception {
-      MoreExecutors.listeningDecorator(Executors.newFixedThreadPool(1))
-          .invokeAll(Tasks.slowFailure());
+      var unused =
+          MoreExecutors.listeningDecorator(Executors.newFixedThreadPool(1))
+              .invokeAll(Tasks.slowFailure());
     }
 
     static void guava() {
@@ -176,8 +177,9 @@ class SwallowedAssertionsScenarioTest {
     }
 
     static void getInsideInvokeAll() throws Exception {
-      MoreExecutors.newDirectExecutorService()
-          .invokeAll(List.of(Executors.callable(() -> Tasks.tolerate(Tasks.submitted()::get))));
+      var unused =
+          MoreExecutors.newDirectExecutorService()
+              .invokeAll(List.of(Executors.callable(() -> Tasks.tolerate(Tasks.submitted()::get))));
     }
 
     static void lateGet() throws Exception {
