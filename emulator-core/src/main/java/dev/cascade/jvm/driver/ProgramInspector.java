@@ -40,7 +40,7 @@ public final class ProgramInspector implements RunningProgram {
   public ProgramDump dump() {
     return new ProgramDump(
         jvm.env().host().name(),
-        jvm.threads().all().stream().map(this::stateOf).toList(),
+        jvm.threads().all().stream().map(one -> stateOf(one, Long.MAX_VALUE)).toList(),
         jvm.part(ProcessSockets.class).connections());
   }
 
@@ -51,13 +51,15 @@ public final class ProgramInspector implements RunningProgram {
         .filter(
             one ->
                 one.operations().latestOpen().isPresent()
-                    || (one.waitsSinceNanos() < timeNanos && openBefore(one).isPresent()))
-        .map(this::stateOf)
+                    || openBefore(one)
+                        .filter(open -> open.invoked().timeNanos() < timeNanos)
+                        .isPresent())
+        .map(one -> stateOf(one, timeNanos))
         .filter(one -> one.call() != null)
         .toList();
   }
 
-  private ThreadState stateOf(GuestThread thread) {
+  private ThreadState stateOf(GuestThread thread, long silentSinceNanos) {
     List<StackTraceElement> stack = thread.stack();
     Awaited awaited = awaitedBy(thread);
     return new ThreadState(
@@ -68,15 +70,20 @@ public final class ProgramInspector implements RunningProgram {
         thread.waitsSinceNanos(),
         thread.deadlineNanos(),
         stack.stream().map(frame -> new Frame(frame, originOf(jvm, frame))).toList(),
-        callOf(thread, awaited, stack));
+        callOf(thread, awaited, stack, silentSinceNanos));
   }
 
   private @Nullable OpenCall callOf(
-      GuestThread thread, Awaited awaited, List<StackTraceElement> stack) {
+      GuestThread thread, Awaited awaited, List<StackTraceElement> stack, long silentSinceNanos) {
     BegunOperations begun = thread.operations();
     RecordedOperation open = begun.latestOpen().orElse(null);
     if (open == null) {
-      return begun.hasAny() ? null : callOfWorker(thread, awaited, stack).orElse(null);
+      // A sleeper may be a timer, and a thread that goes on may hold an operation that has ended.
+      boolean isStill =
+          awaited != Awaited.Other.WAKE_UP
+              && thread.waitsSinceNanos() < silentSinceNanos
+              && !begun.hasAny();
+      return callOfWorker(thread, stack, isStill).orElse(null);
     } else if (isWhereOthersEnded(begun, stack) || code.frameWithOutcomeAhead(stack).isPresent()) {
       return new OpenCall(open, true);
     }
@@ -110,20 +117,16 @@ public final class ProgramInspector implements RunningProgram {
 
   /**
    * A worker's stack does not show its invocation. That is open, unless other code has given it up.
-   * A thread that only sleeps may be the operation's timer.
    */
   private Optional<OpenCall> callOfWorker(
-      GuestThread thread, Awaited awaited, List<StackTraceElement> stack) {
+      GuestThread thread, List<StackTraceElement> stack, boolean isStill) {
     return openBefore(thread)
         .flatMap(
             given ->
                 code.frameWithOutcomeAhead(stack)
                     .map(
                         frame ->
-                            new OpenCall(
-                                given,
-                                awaited != Awaited.Other.WAKE_UP
-                                    && !outcomes().hasFailureOutside(frame))));
+                            new OpenCall(given, isStill && !outcomes().hasFailureOutside(frame))));
   }
 
   private ReportedOutcomes outcomes() {

@@ -39,7 +39,7 @@ final class ReportedOutcomes {
   /** The methods on each stack that has ended an operation without success. */
   private final List<Set<String>> failures = new ArrayList<>();
 
-  /** By their stacks, the waits during which another thread has ended the last open operation. */
+  /** The waits during which another thread has ended the last open operation, keyed by stack. */
   private final Map<List<StackTraceElement>, WaitTally> waits = new LinkedHashMap<>();
 
   private long count;

@@ -126,7 +126,13 @@ class BlockedThreadsScenarioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"endsThroughAnInterface", "fansOutOnce"})
+  @ValueSource(
+      strings = {
+        "endsThroughAnInterface",
+        "fansOutOnce",
+        "handsItToAWorkerThatPolls",
+        "handsItToAWorkerThatHadItsOwn"
+      })
   void waitThatNothingExplainsGetsAWarningWithItsLine(String method) {
     assertThat(run(JvmConfig.Classes.SHARED, method).findings().checks().usage())
         .filteredOn(one -> one.topic() == Usage.Topic.DOUBT)

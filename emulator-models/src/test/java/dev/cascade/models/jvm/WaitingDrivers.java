@@ -299,6 +299,29 @@ final class WaitingDrivers {
     }
   }
 
+  static void handsItToAWorkerThatPolls() {
+    var call = Driver.invoke("ask");
+    start(
+        "worker",
+        () -> {
+          Semaphore reply = new Semaphore(0);
+          while (!reply.tryAcquire(100, TimeUnit.MILLISECONDS)) {
+            Thread.onSpinWait();
+          }
+          call.ok();
+        });
+  }
+
+  static void handsItToAWorkerThatHadItsOwn() {
+    var call = Driver.invoke("ask");
+    start(
+        "worker",
+        () -> {
+          Driver.invoke("ask").ok();
+          call.ok(askInVain());
+        });
+  }
+
   static void givesUpOnItsWorkerAndLosesAnother() throws Exception {
     sendAsynchronously();
     var call = Driver.invoke("ask");
