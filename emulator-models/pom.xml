@@ -82,6 +82,19 @@
       <version>33.6.0-jre</version>
       <scope>test</scope>
     </dependency>
+    <!-- Only its futures are used. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
+      <version>5.0.5</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- One real ensemble for the tests of JVM programs; SLF4J comes with the core. -->
     <dependency>
       <groupId>io.netty</groupId>

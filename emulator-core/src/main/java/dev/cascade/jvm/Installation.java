@@ -43,6 +43,7 @@ import dev.cascade.jvm.jdk.RefusalHooks;
 import dev.cascade.jvm.jdk.StaticStateHooks;
 import dev.cascade.jvm.jdk.ThreadBeanHooks;
 import dev.cascade.jvm.jdk.ThreadHooks;
+import dev.cascade.jvm.jdk.VertxHooks;
 import dev.cascade.jvm.net.DatagramHooks;
 import dev.cascade.jvm.net.EpollHooks;
 import dev.cascade.jvm.net.InterfaceHooks;
@@ -54,6 +55,7 @@ import dev.cascade.jvm.process.ConstantKeys;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.IdentityHashes;
+import dev.cascade.jvm.process.LiveFrames;
 import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.Statics;
 import dev.cascade.text.Wrapping;
@@ -125,6 +127,8 @@ public final class Installation implements ClassFileTransformer {
           IndirectCallHooks.class,
           PropertyHooks.class,
           FutureHooks.class,
+          VertxHooks.class,
+          LiveFrames.class,
           RefusalHooks.class);
 
   /** The classes of the JDK that are rewritten, or need not be. */

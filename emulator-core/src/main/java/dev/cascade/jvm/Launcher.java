@@ -13,6 +13,7 @@ import dev.cascade.jvm.jdk.PropertyHooks;
 import dev.cascade.jvm.jdk.StaticStateHooks;
 import dev.cascade.jvm.jdk.ThreadBeanHooks;
 import dev.cascade.jvm.jdk.ThreadHooks;
+import dev.cascade.jvm.jdk.VertxHooks;
 import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.Launch;
@@ -64,6 +65,7 @@ public final class Launcher {
     jvm.add(new ThreadHooks());
     jvm.add(new ProcessHooks());
     jvm.add(new FutureHooks());
+    jvm.add(new VertxHooks());
     jvm.add(new MissingLibraries());
     jvm.add(new ThreadBeanHooks());
     jvm.add(new StaticStateHooks());

@@ -6,6 +6,9 @@ import java.util.List;
 public interface RunningProgram {
   ProgramDump dump();
 
-  /** Returns the threads with an {@link OpenCall} that have begun no operation since a time. */
+  /**
+   * Returns the threads with an {@link OpenCall} that have neither begun nor ended an operation
+   * since a time.
+   */
   List<ThreadState> callersSilentSince(long timeNanos);
 }

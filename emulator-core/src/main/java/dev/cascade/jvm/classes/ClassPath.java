@@ -1,5 +1,6 @@
 package dev.cascade.jvm.classes;
 
+import dev.cascade.history.Invocation;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.hook.ProgramRewriter;
 import java.io.File;
@@ -8,6 +9,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +87,13 @@ public final class ClassPath {
       this.bytes = bytes;
     }
 
+    /** A jar's class counts only if it names the type, so that libraries keep their speed. */
+    boolean mayHoldInvocation() {
+      return source.jar() == null
+          || new String(bytes, StandardCharsets.ISO_8859_1)
+              .contains(Type.getInternalName(Invocation.class));
+    }
+
     byte[] withHooksOf(Adapter adapter) {
       return adapted.computeIfAbsent(adapter, any -> adapter.hooks.rewrite(bytes));
     }
@@ -92,7 +101,7 @@ public final class ClassPath {
     /** Rewrites it for a fresh loader; another agent may have changed it first. */
     synchronized byte[] rewrite(byte[] file) {
       if (!Arrays.equals(file, given)) {
-        rewritten = ProgramRewriter.rewrite(file, null, false, List.of());
+        rewritten = ProgramRewriter.rewrite(file, null, false, List.of(), mayHoldInvocation());
         given = Arrays.equals(file, bytes) ? bytes : file;
       }
       return rewritten;
@@ -236,6 +245,12 @@ public final class ClassPath {
     return file != null
         && (file.source.jar() == null
             || (main != null && main.source.path().equals(file.source.path())));
+  }
+
+  /** Whether the variables and fields of a class are searched for a driver's operations. */
+  public boolean mayHoldInvocation(String name) {
+    ClassFile file = find(name.replace('.', '/'));
+    return file != null && file.mayHoldInvocation();
   }
 
   /** Returns why a method cannot have a cost here, with a suggestion; empty if it can. */

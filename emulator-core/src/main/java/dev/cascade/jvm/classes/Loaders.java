@@ -117,6 +117,12 @@ public final class Loaders {
     return false;
   }
 
+  /** The name of a class, or for a lambda that of the class whose code has made it. */
+  public static String sourceNameOf(Class<?> type) {
+    int generated = type.getName().indexOf("$$Lambda");
+    return generated < 0 ? type.getName() : type.getName().substring(0, generated);
+  }
+
   /** Rewrites a class that is being defined; returns null if it is no program's. */
   public static byte @Nullable [] rewrite(ClassLoader loader, byte[] file) {
     GuestThread thread = GuestThread.carried();
@@ -134,19 +140,21 @@ public final class Loaders {
     }
     if (!(loader instanceof ProgramLoader program)) {
       return rewriteOwn(file);
-    } else if (program.shared != null) {
-      program.shared.add(name, file);
-      return ProgramRewriter.rewrite(file, program.shared, true, program.costed);
-    } else if (CostedMethods.areIn(name, program.costed)) { // the cache serves all programs
-      return ProgramRewriter.rewrite(file, null, false, program.costed);
     }
     ClassPath.ClassFile stored = program.find(name);
+    boolean isInspected = stored != null && stored.mayHoldInvocation();
+    if (program.shared != null) {
+      program.shared.add(name, file);
+      return ProgramRewriter.rewrite(file, program.shared, true, program.costed, isInspected);
+    } else if (CostedMethods.areIn(name, program.costed)) { // the cache serves all programs
+      return ProgramRewriter.rewrite(file, null, false, program.costed, isInspected);
+    }
     return stored == null ? rewriteOwn(file) : stored.rewrite(file);
   }
 
   /** Rewrites a class that only the calling process has. */
   static byte[] rewriteOwn(byte[] file) {
     ProgramLoader system = GuestJvm.current().part(Loaders.class).system;
-    return ProgramRewriter.rewrite(file, system.shared, false, system.costed);
+    return ProgramRewriter.rewrite(file, system.shared, false, system.costed, false);
   }
 }

@@ -1,22 +1,24 @@
 package dev.cascade.jvm.driver;
 
-import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.copy.Copied;
 import dev.cascade.history.Invocation;
-import dev.cascade.history.RecordedOperation;
 import dev.cascade.history.SequentialOperation;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.hook.JdkClasses;
+import dev.cascade.jvm.net.ProcessSockets;
+import dev.cascade.jvm.process.BegunOperations;
+import dev.cascade.jvm.process.BegunOperations.Begun;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Locks;
 import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.Threads;
 import dev.cascade.node.Env;
-import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +29,9 @@ public final class DriverCalls {
   private static final List<String> DRIVING =
       List.of("invoke", "send", "effect", "publish", "isEnding");
 
-  /** Open operations that are kept, to name one for a worker that hangs; a guess. */
-  private static final int OPEN_MAX = 64;
-
   final ReportedOutcomes outcomes = new ReportedOutcomes();
 
-  private final List<Invocation<?>> oldestOpen = new ArrayList<>();
+  private final Set<Begun> open = new LinkedHashSet<>();
   private final Env<Object> env;
   private final ClassLoader test;
   private final Runnable withdrawal;
@@ -61,41 +60,48 @@ public final class DriverCalls {
 
   public <R> Invocation<R> invoke(SequentialOperation<?, R> operation) {
     SequentialOperation<?, R> copy = ValueCopy.of(operation, test);
-    return new Open<>(begin(() -> env.invoke(copy)), test, null);
+    return begin(() -> env.invoke(copy), null);
   }
 
   public Invocation<Object> invoke(String operation) {
-    return new Open<>(begin(() -> env.invoke(operation)), test, null);
+    return begin(() -> env.invoke(operation), null);
   }
 
   public Invocation<Object> send(String key, String id) {
     reach(MessageStage.SENT, id, key);
-    return new Open<>(
-        begin(() -> env.invoke("send " + key)), test, () -> reach(MessageStage.CONFIRMED, id, key));
+    return begin(() -> env.invoke("send " + key), () -> reach(MessageStage.CONFIRMED, id, key));
   }
 
-  private <R> Invocation<R> begin(Supplier<Invocation<R>> invoke) {
+  private <R> Invocation<R> begin(Supplier<Invocation<R>> invoke, @Nullable Runnable whenOk) {
     GuestThread thread = GuestThread.current();
     Throwable place = Outside.get(Throwable::new);
-    return thread.systemCall(() -> thread.operations().add(keep(invoke.get()), place));
+    return thread.systemCall(
+        () -> {
+          Invocation<R> recorded = invoke.get();
+          Begun begun = thread.operations().add(recorded, place);
+          if (open.size() < BegunOperations.OPEN_MAX) {
+            open.add(begun);
+          }
+          thread.jvm().part(ProcessSockets.class).noteWritesAfter(begun);
+          return new Open<>(begun, recorded, test, whenOk);
+        });
   }
 
   /** Reports an outcome to the engine, and notes its place. */
-  private static void end(Open<?> open, boolean isSuccess, Runnable report) {
+  private static void end(Open<?> open, Runnable report) {
     GuestThread thread = GuestThread.current();
     thread.systemRun(report);
     Outside.run(
         () -> {
-          if (open.beginner.operations().end(open.recorded)) {
+          thread.jvm().part(DriverCalls.class).open.remove(open.begun);
+          if (open.begun.thread.operations().end(open.begun)) {
+            thread.operations().noteOutcome(thread.jvm().nowNanos());
             ReportedOutcomes outcomes = thread.jvm().part(DriverCalls.class).outcomes;
-            Throwable begin = thread.operations().placeIfLast(open.recorded);
+            Throwable begin = thread.operations().placeIfLast(open.begun);
             if (begin != null) {
               outcomes.addOwn(begin);
-            } else if (isWaitingWithoutOperations(open.beginner)) {
-              outcomes.addForeign(open.beginner);
-            }
-            if (!isSuccess) {
-              outcomes.addFailure();
+            } else if (isWaitingWithoutOperations(open.begun.thread)) {
+              outcomes.addForeign(open.begun.thread);
             }
           }
         });
@@ -107,17 +113,9 @@ public final class DriverCalls {
         && Locks.of(thread).awaited() != null;
   }
 
-  private <R> Invocation<R> keep(Invocation<R> begun) {
-    oldestOpen.removeIf(one -> OperationLog.recordOf(one).ended() != null);
-    if (oldestOpen.size() < OPEN_MAX) {
-      oldestOpen.add(begun);
-    }
-    return begun;
-  }
-
-  /** The oldest open operations of all threads, also of those that have ended. */
-  Stream<RecordedOperation> open() {
-    return oldestOpen.stream().map(OperationLog::recordOf).filter(one -> one.ended() == null);
+  /** The open operations of all threads, also of those that have ended; the oldest first. */
+  Stream<Begun> open() {
+    return open.stream();
   }
 
   public void reach(String stage, String id, String key) {
@@ -162,15 +160,16 @@ public final class DriverCalls {
   }
 
   /** No record, as a program may hash it. */
-  private static final class Open<R> implements Invocation<R> {
-    private final GuestThread beginner = GuestThread.current();
+  static final class Open<R> implements Invocation<R> {
+    final Begun begun;
     private final Invocation<R> recorded;
     private final ClassLoader test;
 
     /** Null once it has an outcome, as only the first counts. */
     private @Nullable Runnable whenOk;
 
-    Open(Invocation<R> recorded, ClassLoader test, @Nullable Runnable whenOk) {
+    Open(Begun begun, Invocation<R> recorded, ClassLoader test, @Nullable Runnable whenOk) {
+      this.begun = begun;
       this.whenOk = whenOk;
       this.recorded = recorded;
       this.test = test;
@@ -180,7 +179,7 @@ public final class DriverCalls {
     @SuppressWarnings("unchecked") // the engine unwraps it
     public void ok(@Nullable R result) {
       R copy = result == null ? null : (R) new Copied(ValueCopy.of(result, test));
-      end(this, true, () -> recorded.ok(copy));
+      end(this, () -> recorded.ok(copy));
       if (whenOk != null) {
         whenOk.run();
         whenOk = null;
@@ -189,13 +188,13 @@ public final class DriverCalls {
 
     @Override
     public void failed() {
-      end(this, false, recorded::failed);
+      end(this, recorded::failed);
       whenOk = null;
     }
 
     @Override
     public void unknown() {
-      end(this, false, recorded::unknown);
+      end(this, recorded::unknown);
       whenOk = null;
     }
   }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
@@ -64,18 +65,60 @@ final class DriverCode {
     this.path = path;
   }
 
-  /**
-   * Returns the innermost frame that goes on to report an outcome, or to pass its invocation on.
-   */
-  Optional<StackTraceElement> frameWithOutcomeAhead(List<StackTraceElement> stack) {
-    return IntStream.range(0, stack.size())
-        .filter(i -> callsAt(stack, i).stream().anyMatch(this::hasOutcomeAhead))
-        .mapToObj(stack::get)
-        .findFirst();
+  /** Whether some frame goes on to report an outcome, or to pass its invocation on. */
+  boolean hasOutcomeAhead(List<StackTraceElement> stack) {
+    return callsIn(stack)
+        .anyMatch(call -> !yieldsInvocation(call) && follow(call.getNext(), 0) == Reach.USE);
   }
 
-  private boolean hasOutcomeAhead(AbstractInsnNode call) {
-    return !yieldsInvocation(call) && follow(call.getNext(), 0) == Reach.USE;
+  /** Whether some frame goes on to read a field with an invocation, before it begins another. */
+  boolean readsFieldAhead(List<StackTraceElement> stack) {
+    return callsIn(stack)
+        .anyMatch(
+            call ->
+                reaches(
+                    call,
+                    one ->
+                        one.getOpcode() == Opcodes.GETFIELD
+                            && ((FieldInsnNode) one).desc.equals(INVOCATION.getDescriptor()),
+                    this::yieldsInvocation));
+  }
+
+  /** Whether a frame will read a variable's present value, wherever in its line it stands. */
+  boolean readsAgain(StackTraceElement frame, String callee, int slot) {
+    List<AbstractInsnNode> line = codeOfLine(frame);
+    List<AbstractInsnNode> calls = callsOf(line, callee);
+    return !line.isEmpty()
+        && (calls.isEmpty() ? line : calls)
+            .stream()
+                .allMatch(
+                    place ->
+                        reaches(
+                            place,
+                            one -> isAccess(one, Opcodes.ALOAD, slot),
+                            one -> isAccess(one, Opcodes.ASTORE, slot)));
+  }
+
+  private static boolean isAccess(AbstractInsnNode one, int opcode, int slot) {
+    return one.getOpcode() == opcode && ((VarInsnNode) one).var == slot;
+  }
+
+  /** Whether a path after an instruction comes to a goal, without an obstacle before it. */
+  private static boolean reaches(
+      AbstractInsnNode from,
+      Predicate<AbstractInsnNode> goal,
+      Predicate<AbstractInsnNode> obstacle) {
+    Set<AbstractInsnNode> seen = new LinkedHashSet<>();
+    Deque<AbstractInsnNode> open = new ArrayDeque<>(successorsOf(from).toList());
+    while (!open.isEmpty()) {
+      AbstractInsnNode next = open.remove();
+      if (goal.test(next)) {
+        return true;
+      } else if (seen.add(next) && !obstacle.test(next)) {
+        successorsOf(next).forEach(open::add);
+      }
+    }
+    return false;
   }
 
   /** Whether some frame waits for what it has made with an invocation, as for a callback. */
@@ -109,25 +152,35 @@ final class DriverCode {
    * A frame has only a line. Its callee's name tells the calls there apart, except for a lambda.
    */
   private List<AbstractInsnNode> callsAt(List<StackTraceElement> stack, int index) {
-    StackTraceElement frame = stack.get(index);
-    String callee = index == 0 ? "" : stack.get(index - 1).getMethodName();
-    List<AbstractInsnNode> calls = new ArrayList<>();
+    List<AbstractInsnNode> line = codeOfLine(stack.get(index));
+    List<AbstractInsnNode> named =
+        callsOf(line, index == 0 ? "" : stack.get(index - 1).getMethodName());
+    return named.isEmpty()
+        ? line.stream()
+            .filter(one -> one instanceof MethodInsnNode || one.getOpcode() == Opcodes.MONITORENTER)
+            .toList()
+        : named;
+  }
+
+  private static List<AbstractInsnNode> callsOf(List<AbstractInsnNode> line, String callee) {
+    return line.stream()
+        .filter(one -> one instanceof MethodInsnNode call && call.name.equals(callee))
+        .toList();
+  }
+
+  private List<AbstractInsnNode> codeOfLine(StackTraceElement frame) {
+    List<AbstractInsnNode> line = new ArrayList<>();
     for (MethodNode method : methodsOf(frame).toList()) {
       boolean isInLine = false;
       for (AbstractInsnNode one : method.instructions) {
         if (one instanceof LineNumberNode number) {
           isInLine = number.line == frame.getLineNumber();
-        } else if (isInLine
-            && (one instanceof MethodInsnNode || one.getOpcode() == Opcodes.MONITORENTER)) {
-          calls.add(one);
+        } else if (isInLine && one.getOpcode() >= 0) {
+          line.add(one);
         }
       }
     }
-    List<AbstractInsnNode> named =
-        calls.stream()
-            .filter(one -> one instanceof MethodInsnNode call && call.name.equals(callee))
-            .toList();
-    return named.isEmpty() ? calls : named;
+    return line;
   }
 
   private Reach follow(AbstractInsnNode first, int depth) {
@@ -139,7 +192,7 @@ final class DriverCode {
       Reach step = seen.add(next) ? reachOf(next, depth) : Reach.NOTHING;
       if (step == Reach.USE) {
         return step;
-      } else if (next.getOpcode() >= Opcodes.IRETURN && next.getOpcode() <= Opcodes.RETURN) {
+      } else if (isReturn(next)) {
         best = Reach.RETURN;
       } else if (step == Reach.RETURN) {
         successorsOf(next).forEach(open::add);
@@ -206,8 +259,14 @@ final class DriverCode {
                             && ((TypeInsnNode) one).desc.equals(INVOCATION.getInternalName())));
   }
 
+  private static boolean isReturn(AbstractInsnNode one) {
+    return one.getOpcode() >= Opcodes.IRETURN && one.getOpcode() <= Opcodes.RETURN;
+  }
+
   private static Stream<AbstractInsnNode> successorsOf(AbstractInsnNode one) {
-    if (one instanceof JumpInsnNode jump) {
+    if (isReturn(one) || one.getOpcode() == Opcodes.ATHROW) {
+      return Stream.empty();
+    } else if (one instanceof JumpInsnNode jump) {
       return jump.getOpcode() == Opcodes.GOTO
           ? Stream.of(jump.label)
           : Stream.of(jump.label, jump.getNext());

@@ -8,11 +8,12 @@ import dev.cascade.engine.dump.RunningProgram;
 import dev.cascade.engine.dump.ThreadState;
 import dev.cascade.engine.dump.ThreadState.Frame;
 import dev.cascade.engine.dump.ThreadState.Origin;
-import dev.cascade.history.RecordedOperation;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.driver.HeldInvocations.Held;
 import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.process.BegunOperations;
+import dev.cascade.jvm.process.BegunOperations.Begun;
 import dev.cascade.jvm.process.Deadlocks;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
@@ -46,20 +47,18 @@ public final class ProgramInspector implements RunningProgram {
 
   @Override
   public List<ThreadState> callersSilentSince(long timeNanos) {
+    if (jvm.part(DriverCalls.class).open().noneMatch(one -> one.timeNanos() < timeNanos)) {
+      return List.of();
+    }
     return jvm.threads().all().stream()
         .filter(one -> one.operations().lastNanos() < timeNanos)
+        .map(one -> stateOf(one, jvm.nowNanos() - timeNanos))
         .filter(
-            one ->
-                one.operations().latestOpen().isPresent()
-                    || openBefore(one)
-                        .filter(open -> open.invoked().timeNanos() < timeNanos)
-                        .isPresent())
-        .map(one -> stateOf(one, timeNanos))
-        .filter(one -> one.call() != null)
+            one -> one.call() != null && one.call().operation().invoked().timeNanos() < timeNanos)
         .toList();
   }
 
-  private ThreadState stateOf(GuestThread thread, long silentSinceNanos) {
+  private ThreadState stateOf(GuestThread thread, long boundNanos) {
     List<StackTraceElement> stack = thread.stack();
     Awaited awaited = awaitedBy(thread);
     return new ThreadState(
@@ -70,27 +69,57 @@ public final class ProgramInspector implements RunningProgram {
         thread.waitsSinceNanos(),
         thread.deadlineNanos(),
         stack.stream().map(frame -> new Frame(frame, originOf(jvm, frame))).toList(),
-        callOf(thread, awaited, stack, silentSinceNanos));
+        callOf(thread, awaited, stack, boundNanos));
   }
 
+  /** What a thread holds decides. Failing that, its code and the places of earlier outcomes do. */
   private @Nullable OpenCall callOf(
-      GuestThread thread, Awaited awaited, List<StackTraceElement> stack, long silentSinceNanos) {
+      GuestThread thread, Awaited awaited, List<StackTraceElement> stack, long boundNanos) {
+    if (jvm.part(DriverCalls.class).open().findAny().isEmpty()) {
+      return null;
+    }
+    List<Held> held = HeldInvocations.of(thread, stack, code);
+    Begun used =
+        held.stream()
+            .filter(one -> one.begun().isOpen())
+            .filter(
+                one -> one.isFixed() || code.hasOutcomeAhead(stack) || code.readsFieldAhead(stack))
+            .map(Held::begun)
+            .min(Comparator.comparingLong(one -> one.operation().invoked().order()))
+            .orElse(null);
+    if (used != null) {
+      return callOf(used, used.thread.equals(thread) || !isTimer(thread, awaited, boundNanos));
+    }
+    Begun own = thread.operations().latestOpen().orElse(null);
+    if (own != null) {
+      return ownCallOf(thread, own, awaited, stack);
+    }
+    return held.isEmpty() && code.hasOutcomeAhead(stack) // it is in a static field, for example
+        ? openBefore(thread).map(one -> callOf(one, false)).orElse(null)
+        : null;
+  }
+
+  private static OpenCall callOf(Begun begun, boolean isBlocking) {
+    return new OpenCall(begun.operation(), isBlocking, List.copyOf(begun.peers));
+  }
+
+  /** Whether it sleeps through the whole bound, as one that will give an operation up. */
+  private static boolean isTimer(GuestThread thread, Awaited awaited, long boundNanos) {
+    return awaited == Awaited.Other.WAKE_UP
+        && thread.deadlineNanos() != GuestThread.NEVER
+        && thread.deadlineNanos() - thread.waitsSinceNanos() > boundNanos;
+  }
+
+  private @Nullable OpenCall ownCallOf(
+      GuestThread thread, Begun open, Awaited awaited, List<StackTraceElement> stack) {
     BegunOperations begun = thread.operations();
-    RecordedOperation open = begun.latestOpen().orElse(null);
-    if (open == null) {
-      // A sleeper may be a timer, and a thread that goes on may hold an operation that has ended.
-      boolean isStill =
-          awaited != Awaited.Other.WAKE_UP
-              && thread.waitsSinceNanos() < silentSinceNanos
-              && !begun.hasAny();
-      return callOfWorker(thread, stack, isStill).orElse(null);
-    } else if (isWhereOthersEnded(begun, stack) || code.frameWithOutcomeAhead(stack).isPresent()) {
-      return new OpenCall(open, true);
+    if (isWhereOthersEnded(begun, stack) || code.hasOutcomeAhead(stack)) {
+      return callOf(open, true);
     }
     boolean awaitsThread = awaited == Awaited.Other.FUTURE || awaited == Awaited.Other.SIGNAL;
     boolean isInOwnCode = stack.stream().anyMatch(frame -> isOwn(jvm, frame));
     if (awaitsThread && isInOwnCode && outcomes().isWaitForOperations(stack)) {
-      return new OpenCall(open, true);
+      return callOf(open, true);
     } else if (!begun.isLastOpenAfter(thread.waitsSinceNanos())
         || awaited == Awaited.Other.WAKE_UP) {
       return null;
@@ -98,13 +127,13 @@ public final class ProgramInspector implements RunningProgram {
         && begun.placeOfLastOpen() != null
         && begun.hasWaitedOnce()
         && code.awaitsItsCallback(stack)) {
-      return new OpenCall(open, true);
+      return callOf(open, true);
     }
     boolean mayBeIdle =
         (awaited == Awaited.Other.SIGNAL || awaited == Awaited.Other.SYSTEM)
             && !code.beginsOperations(stack)
             && !isInOwnCode;
-    return mayBeIdle ? null : new OpenCall(open, false);
+    return mayBeIdle ? null : callOf(open, false);
   }
 
   /** A library's frame does not count, as an event loop runs unrelated code between its lines. */
@@ -115,30 +144,16 @@ public final class ProgramInspector implements RunningProgram {
         .isPresent();
   }
 
-  /**
-   * A worker's stack does not show its invocation. That is open, unless other code has given it up.
-   */
-  private Optional<OpenCall> callOfWorker(
-      GuestThread thread, List<StackTraceElement> stack, boolean isStill) {
-    return openBefore(thread)
-        .flatMap(
-            given ->
-                code.frameWithOutcomeAhead(stack)
-                    .map(
-                        frame ->
-                            new OpenCall(given, isStill && !outcomes().hasFailureOutside(frame))));
-  }
-
   private ReportedOutcomes outcomes() {
     return jvm.part(DriverCalls.class).outcomes;
   }
 
   /** The last open operation that any thread began before this one's wait. */
-  private Optional<RecordedOperation> openBefore(GuestThread thread) {
+  private Optional<Begun> openBefore(GuestThread thread) {
     return jvm.part(DriverCalls.class)
         .open()
-        .filter(one -> one.invoked().timeNanos() <= thread.waitsSinceNanos())
-        .max(Comparator.comparingLong(one -> one.invoked().order()));
+        .filter(one -> one.timeNanos() <= thread.waitsSinceNanos())
+        .max(Comparator.comparingLong(one -> one.operation().invoked().order()));
   }
 
   private static Awaited awaitedBy(GuestThread thread) {

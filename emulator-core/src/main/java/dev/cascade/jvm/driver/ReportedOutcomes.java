@@ -9,9 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * The places in a program's code at which it has reported outcomes. Unlike {@link DriverCode}, they
@@ -27,17 +25,11 @@ final class ReportedOutcomes {
   /** One in so many later ones is read; a prime, so that a driver's cycle hides no place. */
   private static final int STRIDE = 17;
 
-  /** Different stacks of failed operations that are kept; a guess. */
-  private static final int FAILURES_MAX = 64;
-
   /** Different stacks of waits that are kept; a guess. */
   private static final int WAITS_MAX = 64;
 
   /** The last line that has reported an outcome, by the line of its method that began it. */
   private final Map<String, Integer> lastLines = new TreeMap<>();
-
-  /** The methods on each stack that has ended an operation without success. */
-  private final List<Set<String>> failures = new ArrayList<>();
 
   /** The waits during which another thread has ended the last open operation, keyed by stack. */
   private final Map<List<StackTraceElement>, WaitTally> waits = new LinkedHashMap<>();
@@ -83,17 +75,6 @@ final class ReportedOutcomes {
     return tally != null && tally.isForOperations();
   }
 
-  /** Notes that the calling thread ends an operation without success. */
-  void addFailure() {
-    if (failures.size() < FAILURES_MAX) {
-      Set<String> methods = new TreeSet<>();
-      framesOf(new Throwable()).forEach(frame -> methods.add(methodOf(frame)));
-      if (!failures.contains(methods)) {
-        failures.add(methods);
-      }
-    }
-  }
-
   /**
    * Returns the frame that stands between the line which began an operation and a line in which
    * other operations from there have ended.
@@ -102,12 +83,6 @@ final class ReportedOutcomes {
     return forwardMove(begin, stack)
         .filter(move -> move.to.getLineNumber() <= lastLines.getOrDefault(move.start(), 0))
         .map(Move::to);
-  }
-
-  /** Whether other code has given up an operation, which a worker in this frame may still hold. */
-  boolean hasFailureOutside(StackTraceElement frame) {
-    return failures.size() == FAILURES_MAX
-        || failures.stream().anyMatch(methods -> !methods.contains(methodOf(frame)));
   }
 
   private static Optional<Move> forwardMove(Throwable begin, List<StackTraceElement> stack) {

@@ -24,6 +24,9 @@ final class LibraryFutures {
   private LibraryFutures() {}
 
   static void addCalls(ClassNode type) {
+    if (VertxFutures.contains(type.name)) {
+      return;
+    }
     for (MethodNode method : type.methods) {
       boolean isGetter =
           GETTERS.contains(method.name) && method.desc.equals("()Ljava/lang/Throwable;");

@@ -73,14 +73,23 @@ public final class ProgramRewriter {
    * @param sharing null if the process has loaded all its classes anew
    * @param isShared false for a class of one of the program's own loaders
    * @param costed the names of the methods that have a cost
+   * @param isInspected whether its objects must be visible in the frames of a waiting thread
    */
   public static byte[] rewrite(
-      byte[] file, @Nullable Sharing sharing, boolean isShared, List<String> costed) {
+      byte[] file,
+      @Nullable Sharing sharing,
+      boolean isShared,
+      List<String> costed,
+      boolean isInspected) {
     ClassReader reader = new ClassReader(file);
     Set<String> tooLarge = new LinkedHashSet<>();
     while (true) {
       ClassNode type = Body.read(reader);
       LibraryFutures.addCalls(type);
+      VertxFutures.addCalls(type);
+      if (isInspected) {
+        PublishedObjects.addCalls(type, tooLarge);
+      }
       CostedMethods.addCalls(type, costed);
       if (isShared) {
         StaticLayout.assignFirstValues(type);

@@ -280,6 +280,9 @@ final class TcpSocket extends IpSocket {
 
   private void send(Socket socket, String bytes) {
     noteUse(Phase.SENT);
+    if (!isServer) {
+      process.noteRequest(socket.peer().host(), remote.port());
+    }
     int length = bytes.length();
     Label name = conversation.next(bytes.getBytes(StandardCharsets.ISO_8859_1), !isServer);
     Label whole = label(name, length, true);

@@ -11,34 +11,68 @@ import org.jspecify.annotations.Nullable;
 /** The operations that one thread has begun. Change them outside the emulation. */
 public final class BegunOperations {
   /** Further open ones are not judged; a guess far above any driver's window. */
-  private static final int OPEN_MAX = 100_000;
+  public static final int OPEN_MAX = 100_000;
 
-  private final Set<Invocation<?>> open = new LinkedHashSet<>();
+  private final Set<Begun> open = new LinkedHashSet<>();
 
-  private @Nullable Invocation<?> last;
+  private @Nullable Begun last;
   private @Nullable Throwable lastPlace;
   private @Nullable WaitTally tally;
   private long settledNanos;
   private long lastNanos;
   private long waits;
 
-  BegunOperations() {}
+  /** One operation, as its process knows it. */
+  public static final class Begun {
+    public final GuestThread thread = GuestThread.current();
 
-  /** Notes and returns an invocation of the engine, whose stack an exception holds. */
-  public <R> Invocation<R> add(Invocation<R> invocation, Throwable place) {
-    if (open.size() < OPEN_MAX) {
-      open.add(invocation);
+    /** The servers to which the process wrote right after its begin, each with its port. */
+    public final Set<String> peers = new LinkedHashSet<>();
+
+    private final Invocation<?> invocation;
+
+    private Begun(Invocation<?> invocation) {
+      this.invocation = invocation;
     }
-    last = invocation;
-    lastNanos = OperationLog.recordOf(invocation).invoked().timeNanos();
+
+    public RecordedOperation operation() {
+      return OperationLog.recordOf(invocation);
+    }
+
+    public long timeNanos() {
+      return operation().invoked().timeNanos();
+    }
+
+    public boolean isOpen() {
+      return operation().ended() == null;
+    }
+  }
+
+  BegunOperations(long startNanos) {
+    lastNanos = startNanos;
+  }
+
+  /** Notes an invocation of the engine, whose stack an exception holds. */
+  public Begun add(Invocation<?> invocation, Throwable place) {
+    Begun begun = new Begun(invocation);
+    if (open.size() < OPEN_MAX) {
+      open.add(begun);
+    }
+    last = begun;
+    lastNanos = begun.timeNanos();
     lastPlace = place;
     waits = 0;
-    return invocation;
+    return begun;
   }
 
   /** Notes its outcome, and returns whether that is the first. */
-  public boolean end(Invocation<?> invocation) {
-    return open.remove(invocation);
+  public boolean end(Begun begun) {
+    return open.remove(begun);
+  }
+
+  /** Notes that the thread has reported an outcome, also of another thread's operation. */
+  public void noteOutcome(long nowNanos) {
+    lastNanos = nowNanos;
   }
 
   void countWait() {
@@ -58,7 +92,7 @@ public final class BegunOperations {
     }
   }
 
-  /** When the last one began. */
+  /** When the thread last began or ended an operation, or else when it started. */
   public long lastNanos() {
     return lastNanos;
   }
@@ -69,18 +103,14 @@ public final class BegunOperations {
   }
 
   /** Returns the stack that began an operation; null unless it is the last. */
-  @SuppressWarnings("ReferenceEquality") // each operation has one invocation
-  public @Nullable Throwable placeIfLast(Invocation<?> invocation) {
-    return invocation == last ? lastPlace : null;
+  @SuppressWarnings("ReferenceEquality") // each operation has one object
+  public @Nullable Throwable placeIfLast(Begun begun) {
+    return begun == last ? lastPlace : null;
   }
 
   /** Returns the stack that began the last one; null unless that is open. */
   public @Nullable Throwable placeOfLastOpen() {
     return open.contains(last) ? lastPlace : null;
-  }
-
-  public boolean hasAny() {
-    return last != null;
   }
 
   public boolean hasOpen() {
@@ -92,11 +122,11 @@ public final class BegunOperations {
     if (last == null) {
       return false;
     }
-    var end = OperationLog.recordOf(last).ended();
+    var end = last.operation().ended();
     return end == null || end.timeNanos() > timeNanos;
   }
 
-  public Optional<RecordedOperation> latestOpen() {
-    return open.stream().reduce((earlier, later) -> later).map(OperationLog::recordOf);
+  public Optional<Begun> latestOpen() {
+    return open.stream().reduce((earlier, later) -> later);
   }
 }

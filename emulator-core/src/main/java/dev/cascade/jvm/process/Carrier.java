@@ -35,6 +35,9 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
   /** The static fields of that thread, which shared classes use all the time. */
   @Nullable Statics statics;
 
+  /** Is only written, to make an object escape. */
+  @Nullable Object published;
+
   volatile boolean hasBaton;
 
   /** The thread that has last given it a turn; null if that has given it up. */
@@ -42,6 +45,7 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
 
   private int outsideDepth = 1;
   private boolean waitsAtMonitor;
+  private @Nullable Runnable inspection;
 
   /**
    * A virtual thread cannot wait inside a real static initializer, so it serves only shared
@@ -100,6 +104,17 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
     return hang;
   }
 
+  /** Runs code on the stack of its waiting guest, which does not notice; returns as a turn does. */
+  final @Nullable String inspect(Runnable code) {
+    inspection = code;
+    return takeTurn();
+  }
+
+  /** Whether it has given up a real monitor, which it needs back to run. */
+  final boolean waitsAtMonitor() {
+    return waitsAtMonitor;
+  }
+
   /**
    * Waits for its next turn; returns false if it cannot.
    *
@@ -109,6 +124,11 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
     beginOutside(true);
     waitsAtMonitor = monitor != null;
     boolean hasWaited = pause(monitor);
+    while (inspection != null) {
+      inspection.run();
+      inspection = null;
+      hasWaited = pause(monitor);
+    }
     waitsAtMonitor = false;
     endOutside();
     return hasWaited;
@@ -135,6 +155,7 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
       outsideDepth = 1;
       guest = null;
       statics = null;
+      published = null;
     }
   }
 

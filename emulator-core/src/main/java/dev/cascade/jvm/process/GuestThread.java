@@ -58,7 +58,7 @@ public final class GuestThread {
 
   private final GuestJvm jvm;
   private final Thread thread;
-  private final BegunOperations operations = new BegunOperations();
+  private final BegunOperations operations;
   private @Nullable Descriptor polled;
   private long waitsSinceNanos;
   private Thread.State state = Thread.State.RUNNABLE;
@@ -71,6 +71,7 @@ public final class GuestThread {
   GuestThread(GuestJvm jvm, Thread thread) {
     this.jvm = jvm;
     this.thread = thread;
+    this.operations = new BegunOperations(jvm.nowNanos());
     this.waitsSinceNanos = jvm.nowNanos();
   }
 

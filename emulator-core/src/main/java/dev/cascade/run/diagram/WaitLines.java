@@ -122,11 +122,22 @@ public final class WaitLines {
                 : "timed wait, until " + instant(thread.untilNanos()),
             call == null
                 ? ""
-                : " Its operation (%s) began at %s."
+                : " Its operation (%s) began at %s%s."
                     .formatted(
                         Tape.text(call.operation().operation()),
-                        instant(call.operation().invoked().timeNanos())),
+                        instant(call.operation().invoked().timeNanos()),
+                        nextWrites(thread, call)),
             thread.connection().map(this::details).orElse(""));
+  }
+
+  /** A client with threads of its own hides the connection from its caller. */
+  private static String nextWrites(ThreadState thread, OpenCall call) {
+    return call.peers().isEmpty() || thread.connection().isPresent() || thread.awaited().isLock()
+        ? ""
+        : ", and %s then wrote to %s"
+            .formatted(
+                thread.host(),
+                call.peers().stream().limit(SHOWN_MAX).collect(Collectors.joining(" and ")));
   }
 
   private String awaited(ThreadState thread) {

@@ -78,6 +78,8 @@ class BlockedThreadsScenarioTest {
         "nests",
         "wraps",
         "closesItsSpan",
+        "endsThroughAnInterface",
+        "hangsInCompiledCode",
         "fansOut",
         "endsWhereAnotherThreadDid",
         "entersMonitor"
@@ -105,7 +107,9 @@ class BlockedThreadsScenarioTest {
     "abandonsAndIdles, true",
     "abandonsItsLastAndIdles, true",
     "abandonsItsLastAndAwaitsShutdown, true",
-    "givesUpOnItsWorkerAndLosesAnother, true",
+    "givesUpOnItsWorkerAndLosesAnother, false",
+    "keepsItsLastInAFieldAndAwaitsShutdown, true",
+    "checksALostOneBetweenOthers, false",
     "sendsAtTicksThatEnd, true",
     "sendsWithASleepingTimer, true"
   })
@@ -119,20 +123,31 @@ class BlockedThreadsScenarioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"handsItToAWorker", "handsItToWorkersThatAlsoFail"})
-  void workerThatHangsWithAnotherThreadsInvocationViolatesProgress(String method) {
+  @CsvSource({
+    "handsItToAWorker, worker, server-1:9",
+    "handsItToWorkersThatAlsoFail, worker, server-1:9",
+    "handsItToAWorkerThatHadItsOwn, worker, server-1:9",
+    "handsItToAWorkerAndGivesUpAnother, worker, server-1:9",
+    "handsItToAWorkerWithItsOwnQueue, worker, server-1:9",
+    "handsItToAWorkerThatPolls, worker, another thread",
+    "handsItToAWorkerThatSleepsBetweenPolls, worker, its wake-up",
+    "startsHelpersAtTicksThatEnd, helper, server-1:9",
+    "fansOutOnce, helper, server-1:9"
+  })
+  void workerThatHangsWithAnotherThreadsInvocationViolatesProgress(
+      String method, String thread, String awaited) {
     assertThat(failure("healthy " + method))
-        .contains("\"worker\" is blocked", "\"worker\" waits for server-1:9");
+        .contains('"' + thread + "\" is blocked", '"' + thread + "\" waits for " + awaited);
+  }
+
+  @Test
+  void waitForAFutureNamesThePeerOfTheRequest() {
+    assertThat(failure("healthy sharesItsConnection"))
+        .containsSubsequence("waits for a future", "and app-1 then wrote to server-1:7.");
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "endsThroughAnInterface",
-        "fansOutOnce",
-        "handsItToAWorkerThatPolls",
-        "handsItToAWorkerThatHadItsOwn"
-      })
+  @ValueSource(strings = {"keepsItInAReference", "sendsAndAwaitsShutdown"})
   void waitThatNothingExplainsGetsAWarningWithItsLine(String method) {
     assertThat(run(JvmConfig.Classes.SHARED, method).findings().checks().usage())
         .filteredOn(one -> one.topic() == Usage.Topic.DOUBT)

@@ -11,6 +11,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import io.netty.util.concurrent.GlobalEventExecutor;
+import io.vertx.core.Promise;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -61,6 +63,17 @@ class SwallowedAssertionsScenarioTest {
 
     static io.netty.util.concurrent.Future<Object> ofNetty() {
       return new DefaultEventExecutor().submit(() -> fail());
+    }
+
+    /** Fails once a function has added its callbacks. */
+    static void ofVertx(Consumer<io.vertx.core.Future<Object>> callbacks) {
+      Promise<Object> reply = Promise.promise();
+      callbacks.accept(reply.future().map(Tasks::failOn));
+      reply.complete("reply");
+    }
+
+    static Object failOn(Object reply) {
+      return fail();
     }
 
     static void failTwice(CompletableFuture<?> reply) {
@@ -107,6 +120,23 @@ class SwallowedAssertionsScenarioTest {
 
     static void netty() {
       Tasks.ofNetty();
+    }
+
+    static void vertx() {
+      Tasks.ofVertx(checked -> {});
+    }
+
+    static void vertxWithCallbacksForSuccess() {
+      Tasks.ofVertx(
+          checked ->
+              checked
+                  .compose(io.vertx.core.Future::succeededFuture)
+                  .eventually(io.vertx.core.Future::succeededFuture)
+                  .onSuccess(System.out::println));
+    }
+
+    static void vertxAsStage() {
+      Tasks.ofVertx(checked -> checked.toCompletionStage());
     }
 
     static void nettyPeriodic() {
@@ -270,6 +300,23 @@ class SwallowedAssertionsScenarioTest {
                   });
       Thread.sleep(10);
       task.cancel(true);
+    }
+
+    static void vertxOnFailure() {
+      Tasks.ofVertx(checked -> checked.onFailure(System.out::println).map(String::valueOf));
+    }
+
+    static void vertxOnComplete() {
+      Tasks.ofVertx(checked -> checked.onComplete(result -> System.out.println(result.failed())));
+      Tasks.ofVertx(checked -> checked.onComplete((value, error) -> System.out.println(value)));
+    }
+
+    static void vertxRecover() {
+      Tasks.ofVertx(checked -> checked.recover(error -> io.vertx.core.Future.succeededFuture()));
+    }
+
+    static void vertxCause() {
+      System.out.println(io.vertx.core.Future.succeededFuture().map(Tasks::failOn).cause());
     }
 
     static void awaitility() {

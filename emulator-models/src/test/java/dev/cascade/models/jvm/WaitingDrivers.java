@@ -21,6 +21,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
@@ -227,7 +228,7 @@ final class WaitingDrivers {
     CompletableFuture.allOf(parts).join();
   }
 
-  static void sendsAtTicksThatEnd() throws Exception {
+  private static Semaphore fiveTicks() {
     Semaphore ticks = new Semaphore(0);
     start(
         "ticker",
@@ -237,9 +238,23 @@ final class WaitingDrivers {
             ticks.release();
           }
         });
+    return ticks;
+  }
+
+  static void startsHelpersAtTicksThatEnd() throws Exception {
+    Semaphore ticks = fiveTicks();
     for (int round = -2; ; round++) {
       ticks.acquire();
       var unused = askOnThread(round);
+    }
+  }
+
+  /** The last reply never comes, and no thread waits for it. */
+  static void sendsAtTicksThatEnd() throws Exception {
+    Semaphore ticks = fiveTicks();
+    for (int round = -2; ; round++) {
+      ticks.acquire();
+      var unused = round < 2 ? askOnThread(round) : askAsynchronously();
     }
   }
 
@@ -320,6 +335,109 @@ final class WaitingDrivers {
           Driver.invoke("ask").ok();
           call.ok(askInVain());
         });
+  }
+
+  static void handsItToAWorkerThatSleepsBetweenPolls() {
+    Span span = new Span();
+    start(
+        "worker",
+        () -> {
+          while (!new Semaphore(0).tryAcquire()) {
+            Thread.sleep(100);
+          }
+          span.close();
+        });
+  }
+
+  static void handsItToAWorkerAndGivesUpAnother() {
+    Driver.invoke("ask").unknown();
+    var call = Driver.invoke("ask");
+    start("worker", () -> call.ok(askInVain()));
+  }
+
+  private static final class Job {
+    Invocation<Object> call = Driver.invoke("ask");
+    int round;
+  }
+
+  /** The job that hangs comes after many. */
+  static void handsItToAWorkerWithItsOwnQueue() {
+    BlockingQueue<Job> jobs = new LinkedBlockingQueue<>();
+    for (int i = 0; i < 100; i++) {
+      Job job = new Job();
+      job.round = i < 99 ? 0 : 2;
+      jobs.add(job);
+    }
+    start(
+        "worker",
+        () -> {
+          while (true) {
+            Job job = jobs.take();
+            askInRound(job.round);
+            job.call.ok();
+          }
+        });
+  }
+
+  static void keepsItsLastInAFieldAndAwaitsShutdown() throws Exception {
+    Job job = new Job();
+    new CountDownLatch(1).await();
+    System.out.println(job.round);
+  }
+
+  static void checksALostOneBetweenOthers() throws Exception {
+    Wrapper lost = new Wrapper();
+    BlockingQueue<Wrapper> replies = new LinkedBlockingQueue<>();
+    start(
+        "checker",
+        () -> {
+          while (!Thread.interrupted()) {
+            replies.take().succeed();
+          }
+          lost.succeed();
+        });
+    while (!Driver.isEnding()) {
+      replies.add(new Wrapper());
+      Thread.sleep(300);
+    }
+  }
+
+  static void keepsItInAReference() throws Exception {
+    var call = new AtomicReference<>(Driver.invoke("ask"));
+    new LinkedBlockingQueue<>().take();
+    call.get().ok();
+  }
+
+  private static void endThroughAWrapper(Wrapper wrapper, Semaphore reply) throws Exception {
+    Task end = wrapper::succeed;
+    reply.acquire();
+    end.run();
+  }
+
+  /** HotSpot compiles the method, and would then not allocate its lambda. */
+  static void hangsInCompiledCode() throws Exception {
+    Wrapper ended = new Wrapper();
+    for (int round = 0; round < 100_000; round++) {
+      endThroughAWrapper(ended, new Semaphore(1));
+    }
+    endThroughAWrapper(new Wrapper(), new Semaphore(0));
+  }
+
+  /** Another thread writes the request, and the connection stays busy. */
+  static void sharesItsConnection() throws Exception {
+    Socket server = new Socket("server-1", ECHO);
+    ExecutorService writer = Executors.newSingleThreadExecutor();
+    start(
+        "other",
+        () -> {
+          while (true) {
+            Thread.sleep(300);
+            writer.submit(() -> ask(server)).get();
+          }
+        });
+    var call = Driver.invoke("ask");
+    var unused = writer.submit(() -> ask(server));
+    call.ok(new CompletableFuture<>().get());
   }
 
   static void givesUpOnItsWorkerAndLosesAnother() throws Exception {
