@@ -48,7 +48,7 @@ class FileWritingTest {
               "keytool writes the key; a failure removes both files"),
           Map.entry("dev.cascade.engine.agent.Agent", "a temporary jar for this JVM"),
           Map.entry("dev.cascade.jvm.disk.MountedFiles", "opens jars only to read them"),
-          Map.entry("dev.cascade.jvm.disk.fs.Region", "only reads the page map of this process"),
+          Map.entry("dev.cascade.jvm.disk.NativeRegion", "only reads the page map of this process"),
           Map.entry("dev.cascade.models.jvm.SelfTestProgram", "writes to an emulated disk"),
           Map.entry("dev.cascade.models.jvm.sql.Store", "writes to an emulated disk"),
           Map.entry("dev.cascade.importer.Inputs", "a temporary copy of the standard input"),

@@ -377,6 +377,9 @@ final class Rules {
             .matching("dev.cascade.(*)..")
             .should()
             .beFreeOfCycles()
+            // Decoder is API, and keeps its name.
+            .ignoreDependency(
+                resideInAPackage("dev.cascade.os.."), resideInAPackage("dev.cascade.jvm.decode"))
             .because(
                 "a package can then be read after those below it; maybe the lower one should own an"
                     + " interface, or a class sits in the wrong one of the two"));

@@ -37,8 +37,8 @@ final class MessageType {
 
   /** Types that have moved keep their hashes, so that stored runs repeat. */
   private static String releasedName(String name) {
-    return name.replace("dev.cascade.jvm.tcp.", "dev.cascade.models.pekko.tcp.")
-        .replace("dev.cascade.jvm.os.", "dev.cascade.models.pekko.jvm.");
+    return name.replace("dev.cascade.os.tcp.", "dev.cascade.models.pekko.tcp.")
+        .replace("dev.cascade.os.Step", "dev.cascade.models.pekko.jvm.Step");
   }
 
   /** The type of a payload as a mailbox got it. */

@@ -3,13 +3,13 @@ package dev.cascade.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.CauseLog.What;
-import dev.cascade.jvm.os.Step;
-import dev.cascade.jvm.os.Timers;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WireMessage;
+import dev.cascade.os.Step;
+import dev.cascade.os.Timers;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.run.Checks;
 import dev.cascade.run.Emulation;

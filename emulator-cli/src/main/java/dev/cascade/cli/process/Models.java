@@ -1,6 +1,6 @@
 package dev.cascade.cli.process;
 
-import dev.cascade.jvm.os.JarContents;
+import dev.cascade.jvm.classes.JarContents;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.scenario.ModelCatalog;
 import java.io.IOException;

@@ -2,7 +2,6 @@ package dev.cascade.jvm.classes;
 
 import dev.cascade.jvm.hook.CostedMethods;
 import dev.cascade.jvm.hook.JdkClasses;
-import dev.cascade.jvm.os.JarContents;
 import dev.cascade.node.Suggestion;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

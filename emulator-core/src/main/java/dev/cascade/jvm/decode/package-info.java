@@ -1,7 +1,4 @@
-/**
- * Names the messages in programs' TCP streams, for diagrams and the fault search. Only {@link
- * dev.cascade.jvm.decode.Decoder} is API.
- */
+/** The API for naming the messages of a further protocol, for programs of any kind. */
 @NullMarked
 package dev.cascade.jvm.decode;
 

@@ -1,15 +1,15 @@
 package dev.cascade.jvm.disk;
 
-import static dev.cascade.jvm.disk.fs.Volume.BLOCK_BYTES;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
+import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
 
-import dev.cascade.jvm.disk.fs.Inode;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.Descriptor;
 import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.os.fs.Inode;
 import java.io.FileDescriptor;
 import java.io.IOException;
 

@@ -3,12 +3,12 @@ package dev.cascade.jvm.disk;
 import static dev.cascade.jvm.disk.ProcessFiles.done;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
-import dev.cascade.jvm.disk.fs.OpenFile;
-import dev.cascade.jvm.disk.fs.OpenFile.Flag;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.Descriptor;
 import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.os.fs.OpenFile;
+import dev.cascade.os.fs.OpenFile.Flag;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.util.EnumSet;

@@ -1,18 +1,18 @@
 package dev.cascade.jvm.disk;
 
 import static dev.cascade.jvm.disk.ProcessFiles.done;
-import static dev.cascade.jvm.disk.fs.Errno.EEXIST;
-import static dev.cascade.jvm.disk.fs.Errno.ENOENT;
-import static dev.cascade.jvm.disk.fs.Errno.ENOTDIR;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
+import static dev.cascade.os.Errno.EEXIST;
+import static dev.cascade.os.Errno.ENOENT;
+import static dev.cascade.os.Errno.ENOTDIR;
 
-import dev.cascade.jvm.disk.fs.Errno;
-import dev.cascade.jvm.disk.fs.FileTree;
-import dev.cascade.jvm.disk.fs.Inode;
-import dev.cascade.jvm.disk.fs.OpenFile.Flag;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.os.Errno;
+import dev.cascade.os.fs.FileTree;
+import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.OpenFile.Flag;
 import java.io.File;
 import java.io.IOException;
 import java.util.EnumSet;

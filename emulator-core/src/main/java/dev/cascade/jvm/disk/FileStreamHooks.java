@@ -1,17 +1,17 @@
 package dev.cascade.jvm.disk;
 
-import static dev.cascade.jvm.disk.fs.Errno.EISDIR;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
+import static dev.cascade.os.Errno.EISDIR;
 
-import dev.cascade.jvm.disk.fs.Errno;
-import dev.cascade.jvm.disk.fs.Inode;
-import dev.cascade.jvm.disk.fs.OpenFile.Flag;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.Outside;
+import dev.cascade.os.Errno;
+import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.OpenFile.Flag;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;

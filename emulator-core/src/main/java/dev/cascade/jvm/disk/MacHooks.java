@@ -2,9 +2,9 @@ package dev.cascade.jvm.disk;
 
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
-import dev.cascade.jvm.disk.fs.Errno;
 import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
+import dev.cascade.os.Errno;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,11 +5,11 @@ import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
-import dev.cascade.jvm.disk.fs.Inode;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.Outside;
+import dev.cascade.os.fs.Inode;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.util.Objects;

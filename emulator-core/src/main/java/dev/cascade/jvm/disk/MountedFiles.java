@@ -1,12 +1,12 @@
 package dev.cascade.jvm.disk;
 
-import static dev.cascade.jvm.disk.fs.Errno.EISDIR;
-import static dev.cascade.jvm.disk.fs.Volume.BLOCK_BYTES;
+import static dev.cascade.os.Errno.EISDIR;
+import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
 
-import dev.cascade.jvm.disk.fs.FileTree;
-import dev.cascade.jvm.disk.fs.Inode;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.GuestJvm;
+import dev.cascade.os.fs.FileTree;
+import dev.cascade.os.fs.Inode;
 import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
 import java.io.File;

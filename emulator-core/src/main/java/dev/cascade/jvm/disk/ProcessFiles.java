@@ -1,21 +1,21 @@
 package dev.cascade.jvm.disk;
 
-import static dev.cascade.jvm.disk.fs.Errno.EIO;
-import static dev.cascade.jvm.disk.fs.Errno.EMFILE;
+import static dev.cascade.os.Errno.EIO;
+import static dev.cascade.os.Errno.EMFILE;
 
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.agent.Sentry;
-import dev.cascade.jvm.disk.fs.Errno;
-import dev.cascade.jvm.disk.fs.FileTree;
-import dev.cascade.jvm.disk.fs.Mappings;
-import dev.cascade.jvm.disk.fs.OpenFile;
-import dev.cascade.jvm.disk.fs.OpenFile.Flag;
-import dev.cascade.jvm.disk.fs.Volume;
-import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.node.Alarm;
 import dev.cascade.node.DiskAccount;
+import dev.cascade.os.Errno;
+import dev.cascade.os.Step;
+import dev.cascade.os.fs.FileTree;
+import dev.cascade.os.fs.Mappings;
+import dev.cascade.os.fs.OpenFile;
+import dev.cascade.os.fs.OpenFile.Flag;
+import dev.cascade.os.fs.Volume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -94,7 +94,7 @@ public final class ProcessFiles implements FileTree.Host {
     this.mounts = new MountedFiles(jvm, classPath);
     this.tree = new FileTree(volume, this, mounts);
     this.installer = new FileTree(volume, INSTALLER, mounts);
-    this.mappings = new Mappings(volume);
+    this.mappings = new Mappings(volume, NativeRegion::new);
     this.round = jvm.env().alarm(new Step(this::endRound));
     advance();
     if (isFirstBoot) {

@@ -3,10 +3,10 @@ package dev.cascade.jvm.disk;
 import static dev.cascade.jvm.disk.ProcessFiles.done;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
-import dev.cascade.jvm.disk.fs.Errno;
-import dev.cascade.jvm.disk.fs.FileTree;
-import dev.cascade.jvm.disk.fs.Inode;
 import dev.cascade.jvm.hook.Internals;
+import dev.cascade.os.Errno;
+import dev.cascade.os.fs.FileTree;
+import dev.cascade.os.fs.Inode;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Field;

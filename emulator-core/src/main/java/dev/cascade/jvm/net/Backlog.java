@@ -1,12 +1,12 @@
 package dev.cascade.jvm.net;
 
-import dev.cascade.jvm.os.Timers;
-import dev.cascade.jvm.tcp.IpPort;
-import dev.cascade.jvm.tcp.Kernel;
-import dev.cascade.jvm.tcp.Label;
-import dev.cascade.jvm.tcp.Packet;
-import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.node.Address;
+import dev.cascade.os.Timers;
+import dev.cascade.os.tcp.IpPort;
+import dev.cascade.os.tcp.Kernel;
+import dev.cascade.os.tcp.Label;
+import dev.cascade.os.tcp.Packet;
+import dev.cascade.os.tcp.Socket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;

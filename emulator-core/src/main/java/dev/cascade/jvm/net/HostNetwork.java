@@ -1,19 +1,19 @@
 package dev.cascade.jvm.net;
 
 import dev.cascade.engine.HostKernel;
-import dev.cascade.jvm.os.Step;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
-import dev.cascade.jvm.tcp.IpPort;
-import dev.cascade.jvm.tcp.Kernel;
-import dev.cascade.jvm.tcp.Packet;
-import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Placement;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.os.Step;
+import dev.cascade.os.tcp.IpPort;
+import dev.cascade.os.tcp.Kernel;
+import dev.cascade.os.tcp.Packet;
+import dev.cascade.os.tcp.Socket;
 import java.net.SocketException;
 import java.util.List;
 import java.util.Map;

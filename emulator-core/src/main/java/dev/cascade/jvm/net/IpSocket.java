@@ -2,9 +2,9 @@ package dev.cascade.jvm.net;
 
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
-import dev.cascade.jvm.tcp.IpPort;
-import dev.cascade.jvm.tcp.Label;
 import dev.cascade.node.Caption;
+import dev.cascade.os.tcp.IpPort;
+import dev.cascade.os.tcp.Label;
 import java.io.IOException;
 import java.net.SocketException;
 import java.util.Map;

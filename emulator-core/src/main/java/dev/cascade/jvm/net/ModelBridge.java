@@ -1,8 +1,8 @@
 package dev.cascade.jvm.net;
 
-import dev.cascade.jvm.tcp.Kernel;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
+import dev.cascade.os.tcp.Kernel;
 import java.util.Optional;
 
 /** Translates between the sockets of a host's program and the messages of models, in its kernel. */

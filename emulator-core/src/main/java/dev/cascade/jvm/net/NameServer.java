@@ -2,10 +2,10 @@ package dev.cascade.jvm.net;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.cascade.jvm.tcp.IpPort;
-import dev.cascade.jvm.tcp.Label;
-import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.node.Caption;
+import dev.cascade.os.tcp.IpPort;
+import dev.cascade.os.tcp.Label;
+import dev.cascade.os.tcp.Packet;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.cascade.jvm.net;
 
 import dev.cascade.jvm.process.GuestJvm;
-import dev.cascade.jvm.tcp.Keepalive;
-import dev.cascade.jvm.tcp.Socket;
+import dev.cascade.os.tcp.Keepalive;
+import dev.cascade.os.tcp.Socket;
 import java.net.SocketException;
 import java.net.SocketOption;
 

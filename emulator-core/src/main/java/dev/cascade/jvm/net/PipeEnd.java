@@ -1,6 +1,6 @@
 package dev.cascade.jvm.net;
 
-import dev.cascade.jvm.tcp.ByteQueue;
+import dev.cascade.os.tcp.ByteQueue;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

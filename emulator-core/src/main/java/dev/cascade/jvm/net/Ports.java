@@ -1,7 +1,7 @@
 package dev.cascade.jvm.net;
 
-import dev.cascade.jvm.tcp.IpPort;
-import dev.cascade.jvm.tcp.Kernel;
+import dev.cascade.os.tcp.IpPort;
+import dev.cascade.os.tcp.Kernel;
 import dev.cascade.random.RandomStream;
 import java.net.BindException;
 import java.util.ArrayList;

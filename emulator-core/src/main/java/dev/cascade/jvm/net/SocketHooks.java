@@ -6,7 +6,7 @@ import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
-import dev.cascade.jvm.tcp.IpPort;
+import dev.cascade.os.tcp.IpPort;
 import java.io.FileDescriptor;
 import java.io.IOException;
 import java.net.BindException;

@@ -1,10 +1,10 @@
 package dev.cascade.jvm.net;
 
 import dev.cascade.jvm.process.GuestThread;
-import dev.cascade.jvm.tcp.IpPort;
-import dev.cascade.jvm.tcp.Packet;
-import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.node.Address;
+import dev.cascade.os.tcp.IpPort;
+import dev.cascade.os.tcp.Packet;
+import dev.cascade.os.tcp.Socket;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.PortUnreachableException;

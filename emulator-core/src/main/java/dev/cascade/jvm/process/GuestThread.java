@@ -4,8 +4,8 @@ import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.jvm.hook.Internals;
-import dev.cascade.jvm.os.ErrorReturn;
-import dev.cascade.jvm.os.Timers;
+import dev.cascade.os.Errno;
+import dev.cascade.os.Timers;
 import java.lang.invoke.MethodHandle;
 import java.util.List;
 import java.util.Objects;
@@ -247,7 +247,7 @@ public final class GuestThread {
     try {
       return Outside.get(() -> Objects.requireNonNull(carrier).callEngine(call));
     } catch (RuntimeException thrown) {
-      if (thrown instanceof ErrorReturn) {
+      if (thrown instanceof Errno.Failure) {
         throw thrown;
       }
       jvm.fail(new CannotEmulateException(thrown));

@@ -3,7 +3,7 @@ package dev.cascade.jvm.process;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
 import dev.cascade.engine.Watchdog;
-import dev.cascade.jvm.os.Timers;
+import dev.cascade.os.Timers;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Comparator;

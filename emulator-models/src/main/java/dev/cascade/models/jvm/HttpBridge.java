@@ -2,9 +2,7 @@ package dev.cascade.models.jvm;
 
 import dev.cascade.jvm.net.HostNetwork;
 import dev.cascade.jvm.net.ModelBridge;
-import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.process.GuestJvm;
-import dev.cascade.jvm.tcp.Kernel;
 import dev.cascade.models.balancer.BalancerConfig;
 import dev.cascade.models.http.Connect;
 import dev.cascade.models.http.HttpResponse;
@@ -21,6 +19,8 @@ import dev.cascade.node.Placement;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.TcpRequest;
 import dev.cascade.node.internal.Hangup;
+import dev.cascade.os.Timers;
+import dev.cascade.os.tcp.Kernel;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

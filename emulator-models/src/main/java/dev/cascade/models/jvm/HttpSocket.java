@@ -1,14 +1,14 @@
 package dev.cascade.models.jvm;
 
-import dev.cascade.jvm.os.Step;
-import dev.cascade.jvm.tcp.Label;
-import dev.cascade.jvm.tcp.Packet;
-import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.node.Env;
 import dev.cascade.node.KeepaliveProbe;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.os.Step;
+import dev.cascade.os.tcp.Label;
+import dev.cascade.os.tcp.Packet;
+import dev.cascade.os.tcp.Socket;
 import dev.cascade.port.HttpCodec;
 import java.net.ProtocolException;
 import java.time.Duration;

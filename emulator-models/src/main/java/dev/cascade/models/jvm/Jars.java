@@ -2,7 +2,7 @@ package dev.cascade.models.jvm;
 
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.classes.ClassPath;
-import dev.cascade.jvm.os.JarContents;
+import dev.cascade.jvm.classes.JarContents;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

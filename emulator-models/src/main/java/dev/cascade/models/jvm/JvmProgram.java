@@ -1,7 +1,7 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.jvm.classes.JarContents;
 import dev.cascade.jvm.decode.Decoder;
-import dev.cascade.jvm.os.JarContents;
 import dev.cascade.node.Action;
 import dev.cascade.node.Cost;
 import dev.cascade.node.DiskSpace;

@@ -1,10 +1,7 @@
 package dev.cascade.models.jvm;
 
 import dev.cascade.jvm.net.HostNetwork;
-import dev.cascade.jvm.os.Step;
-import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.process.GuestJvm;
-import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.models.http.ClientConnections;
 import dev.cascade.models.http.Connect;
 import dev.cascade.models.http.Ending;
@@ -19,6 +16,9 @@ import dev.cascade.node.ReplyTo;
 import dev.cascade.node.TcpRequest;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.internal.ProgramEnv;
+import dev.cascade.os.Step;
+import dev.cascade.os.Timers;
+import dev.cascade.os.tcp.Socket;
 import dev.cascade.port.HttpCodec;
 import java.net.ProtocolException;
 import java.util.LinkedHashMap;

@@ -1,13 +1,7 @@
 package dev.cascade.models.jvm;
 
 import dev.cascade.jvm.net.HostNetwork;
-import dev.cascade.jvm.os.Step;
-import dev.cascade.jvm.os.Timers;
 import dev.cascade.jvm.process.GuestJvm;
-import dev.cascade.jvm.tcp.Kernel;
-import dev.cascade.jvm.tcp.Label;
-import dev.cascade.jvm.tcp.Packet;
-import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.models.http.Connect;
 import dev.cascade.models.http.Ending;
 import dev.cascade.models.http.HttpRequest;
@@ -23,6 +17,12 @@ import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
 import dev.cascade.node.internal.Hangup;
+import dev.cascade.os.Step;
+import dev.cascade.os.Timers;
+import dev.cascade.os.tcp.Kernel;
+import dev.cascade.os.tcp.Label;
+import dev.cascade.os.tcp.Packet;
+import dev.cascade.os.tcp.Socket;
 import dev.cascade.port.HttpCodec;
 import java.net.ProtocolException;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.cascade.models.jvm;
 
-import dev.cascade.jvm.os.RestartOrder;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
 import dev.cascade.node.Operation;
 import dev.cascade.node.RollingRestart;
+import dev.cascade.os.RestartOrder;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package dev.cascade.models.jvm;
 
 import dev.cascade.engine.check.ProgramLife;
-import dev.cascade.jvm.os.Timers;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
 import dev.cascade.node.Env;
 import dev.cascade.node.WireMessage;
+import dev.cascade.os.Timers;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

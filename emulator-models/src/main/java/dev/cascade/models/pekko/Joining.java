@@ -1,10 +1,10 @@
 package dev.cascade.models.pekko;
 
-import dev.cascade.jvm.os.Timers;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
 import dev.cascade.node.Env;
 import dev.cascade.node.WireMessage;
+import dev.cascade.os.Timers;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,12 +1,12 @@
 package dev.cascade.models.pekko;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import dev.cascade.jvm.os.RestartOrder;
 import dev.cascade.node.Action;
 import dev.cascade.node.JoinHost;
 import dev.cascade.node.Operation;
 import dev.cascade.node.RollingRestart;
 import dev.cascade.node.WireMessage;
+import dev.cascade.os.RestartOrder;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -1,10 +1,5 @@
 package dev.cascade.models.pekko;
 
-import dev.cascade.jvm.os.RestartOrder;
-import dev.cascade.jvm.os.Step;
-import dev.cascade.jvm.os.Timers;
-import dev.cascade.jvm.tcp.Kernel;
-import dev.cascade.jvm.tcp.Packet;
 import dev.cascade.models.heartbeat.Heartbeats;
 import dev.cascade.models.pekko.adapter.Node;
 import dev.cascade.models.pekko.jvm.Cores;
@@ -19,6 +14,11 @@ import dev.cascade.node.Env;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
+import dev.cascade.os.RestartOrder;
+import dev.cascade.os.Step;
+import dev.cascade.os.Timers;
+import dev.cascade.os.tcp.Kernel;
+import dev.cascade.os.tcp.Packet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -3,7 +3,7 @@ package dev.cascade.models.pekko;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.cascade.engine.agent.Instrumenting;
-import dev.cascade.jvm.os.JarContents;
+import dev.cascade.jvm.classes.JarContents;
 import dev.cascade.node.Suggestion;
 import java.io.IOException;
 import java.io.UncheckedIOException;

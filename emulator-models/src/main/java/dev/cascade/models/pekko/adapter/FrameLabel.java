@@ -1,8 +1,8 @@
 package dev.cascade.models.pekko.adapter;
 
-import dev.cascade.jvm.tcp.Label;
 import dev.cascade.models.pekko.link.Frames;
 import dev.cascade.node.Caption;
+import dev.cascade.os.tcp.Label;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.ActorSelectionMessage;
 import org.apache.pekko.actor.WrappedMessage;

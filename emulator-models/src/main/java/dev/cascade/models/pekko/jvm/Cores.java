@@ -1,10 +1,10 @@
 package dev.cascade.models.pekko.jvm;
 
-import dev.cascade.jvm.os.Step;
 import dev.cascade.node.Alarm;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.os.Step;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.apache.pekko.actor.typed.ActorRef;

@@ -1,7 +1,7 @@
 package dev.cascade.models.pekko.jvm;
 
 import com.typesafe.config.Config;
-import dev.cascade.jvm.os.Timers;
+import dev.cascade.os.Timers;
 import java.util.concurrent.ThreadFactory;
 import org.apache.pekko.actor.AbstractScheduler;
 import org.apache.pekko.actor.Cancellable;

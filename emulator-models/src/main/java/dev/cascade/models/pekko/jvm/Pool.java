@@ -1,6 +1,6 @@
 package dev.cascade.models.pekko.jvm;
 
-import dev.cascade.jvm.os.Timers;
+import dev.cascade.os.Timers;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package dev.cascade.models.pekko.jvm;
 
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.engine.agent.UnisolatedNodes;
-import dev.cascade.jvm.os.Timers;
+import dev.cascade.os.Timers;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

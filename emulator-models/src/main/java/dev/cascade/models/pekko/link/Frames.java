@@ -3,8 +3,8 @@ package dev.cascade.models.pekko.link;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.cascade.jvm.decode.Decoder;
-import dev.cascade.jvm.tcp.Label;
 import dev.cascade.node.Caption;
+import dev.cascade.os.tcp.Label;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -1,7 +1,5 @@
 package dev.cascade.models.pekko.store;
 
-import dev.cascade.jvm.os.Step;
-import dev.cascade.jvm.os.Timers;
 import dev.cascade.models.pekko.store.StoreRequest.Change;
 import dev.cascade.models.pekko.store.StoreRequest.UpdateLease;
 import dev.cascade.node.Disk;
@@ -13,6 +11,8 @@ import dev.cascade.node.Metrics;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Slowdown;
 import dev.cascade.node.WireRequest;
+import dev.cascade.os.Step;
+import dev.cascade.os.Timers;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -1,9 +1,9 @@
 package dev.cascade.models.pekko.tcp;
 
 import dev.cascade.jvm.net.Ipv4;
-import dev.cascade.jvm.tcp.Packet;
-import dev.cascade.jvm.tcp.Socket;
 import dev.cascade.models.pekko.jvm.Jvm;
+import dev.cascade.os.tcp.Packet;
+import dev.cascade.os.tcp.Socket;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,5 +1,0 @@
-/** A file system in memory that answers as Linux, and survives a crash as ext4; no API. */
-@NullMarked
-package dev.cascade.jvm.disk.fs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-package dev.cascade.jvm.os;
-
-/** A message to a process from itself: work for a turn. */
-public record Step(Runnable work) {}

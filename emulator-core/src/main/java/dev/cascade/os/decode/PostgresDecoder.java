@@ -1,0 +1,264 @@
+package dev.cascade.os.decode;
+
+import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.node.Caption.Role;
+import dev.cascade.os.tcp.Label;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the statements in PostgreSQL's protocol 3; see "Message Formats" in its manual.
+ *
+ * <p>A client sends statements in rounds, each ended by a Sync or a Query. The ReadyForQuery that
+ * answers a round carries the names of its results: clients wait for it, and until then an implicit
+ * commit can fail.
+ */
+final class PostgresDecoder implements Decoder {
+  private static final int CANCEL_REQUEST = 80_877_102;
+  private static final int SSL_REQUEST = 80_877_103;
+  private static final int GSS_REQUEST = 80_877_104;
+
+  /** MAX_STARTUP_PACKET_LENGTH in PostgreSQL's pqcomm.h. */
+  private static final int STARTUP_BYTES_MAX = 10_000;
+
+  /** The significant length of a prepared statement's name (NAMEDATALEN - 1). */
+  private static final int NAME_MAX = 63;
+
+  private static final Label LOGIN = Names.plain("SQL login", Role.FOLDED);
+  private static final SqlStatement END_OF_ROUND = new SqlStatement("", Names.HIDDEN);
+  private static final Pattern ROWS = Pattern.compile("([A-Z]+)(?: 0)? (\\d+)");
+
+  private enum Phase {
+    /** The client's next message has no type byte. */
+    STARTUP,
+    /** The server answers a request for encryption with one byte. */
+    NEGOTIATING,
+    /** All messages have a type and a length. */
+    TYPED,
+    /** The rest cannot be read. */
+    ENCRYPTED
+  }
+
+  private final Map<String, SqlStatement> prepared = new LinkedHashMap<>();
+  private final Map<String, SqlStatement> portals = new LinkedHashMap<>();
+  private final Deque<SqlStatement> open = new ArrayDeque<>();
+  private Phase phase = Phase.STARTUP;
+  private Label results = LOGIN;
+  private @Nullable String errorCode;
+  private boolean isExtended;
+
+  /** Whether the client has asked for results before the end of its round. */
+  private boolean isFlushing;
+
+  @Override
+  public @Nullable Message decode(ByteBuffer bytes, boolean isFromClient) {
+    return switch (phase) {
+      case STARTUP -> isFromClient ? startup(bytes) : null;
+      case NEGOTIATING -> {
+        phase = !isFromClient && bytes.get() == 'N' ? Phase.STARTUP : Phase.ENCRYPTED;
+        yield phase == Phase.STARTUP ? Names.message(1, LOGIN) : null;
+      }
+      case TYPED -> typed(bytes, isFromClient);
+      case ENCRYPTED -> null;
+    };
+  }
+
+  private @Nullable Message startup(ByteBuffer bytes) {
+    int size = bytes.getInt();
+    int code = bytes.getInt();
+    if (size < bytes.position() || size > STARTUP_BYTES_MAX) {
+      return null;
+    } else if (code == CANCEL_REQUEST) {
+      return new Message(size, "SQL cancel");
+    } else if (code == SSL_REQUEST || code == GSS_REQUEST) {
+      phase = Phase.NEGOTIATING;
+    } else if (code >> 16 == 3 && strings(body(bytes, size)).contains("user")) {
+      phase = Phase.TYPED;
+      open.add(END_OF_ROUND);
+    } else {
+      return null;
+    }
+    return Names.message(size, LOGIN);
+  }
+
+  private @Nullable Message typed(ByteBuffer bytes, boolean isFromClient) {
+    char type = (char) bytes.get();
+    long size = 1L + bytes.getInt();
+    if (size < bytes.position() || open.size() > Names.REMEMBERED_MAX) {
+      return null;
+    }
+    Label name = isFromClient ? request(type, bytes, size) : reply(type, bytes, size);
+    return name == null ? null : Names.message(size, name);
+  }
+
+  private @Nullable Label request(char type, ByteBuffer bytes, long size) {
+    return switch (type) {
+      case 'Q' -> query(statements(body(bytes, size), size));
+      case 'P' -> parse(body(bytes, size), size);
+      case 'B' -> { // Bind
+        String portal = name(body(bytes, size));
+        Names.remember(portals, portal, prepared.getOrDefault(name(bytes), SqlStatement.UNKNOWN));
+        yield Names.HIDDEN;
+      }
+      case 'E' -> { // Execute
+        open.add(portals.getOrDefault(name(body(bytes, size)), SqlStatement.UNKNOWN));
+        isExtended = true;
+        yield open.getLast().name();
+      }
+      case 'C' -> { // Close
+        boolean isStatement = body(bytes, size).hasRemaining() && bytes.get() == 'S';
+        (isStatement ? prepared : portals).remove(name(bytes));
+        yield Names.HIDDEN;
+      }
+      case 'S', 'F' -> { // Sync, FunctionCall
+        open.add(END_OF_ROUND);
+        isFlushing = false;
+        yield type == 'S' ? Names.HIDDEN : Names.plain("SQL function call", Role.DRAWN);
+      }
+      case 'H' -> { // Flush
+        isFlushing = true;
+        yield Names.HIDDEN;
+      }
+      case 'D' -> Names.HIDDEN; // Describe
+      // A server ignores Sync during COPY, so that rounds can no longer be counted.
+      case 'd', 'c', 'f' -> isExtended ? null : Names.plain("COPY", Role.DRAWN).part();
+      case 'p' -> LOGIN;
+      case 'X' -> Names.plain("SQL logout", Role.FOLDED);
+      default -> null;
+    };
+  }
+
+  private Label query(List<SqlStatement> statements) {
+    open.addAll(statements);
+    open.add(END_OF_ROUND);
+    isExtended = false;
+    return statements.stream().map(SqlStatement::name).reduce(Names.HIDDEN, Label::followedBy);
+  }
+
+  private Label parse(ByteBuffer body, long size) {
+    String name = name(body);
+    SqlStatement statement = statements(body, size).get(0);
+    // The server refuses a name that is in use, unless DEALLOCATE has freed it.
+    boolean isCertain = name.isEmpty() || prepared.getOrDefault(name, statement).equals(statement);
+    Names.remember(prepared, name, isCertain ? statement : SqlStatement.UNKNOWN);
+    return Names.plain("SQL prepare", Role.FOLDED);
+  }
+
+  private @Nullable Label reply(char type, ByteBuffer bytes, long size) {
+    return switch (type) {
+      case 'C' -> completed("done", string(body(bytes, size)));
+      case 'I' -> completed("done", ""); // EmptyQueryResponse
+      case 's' -> completed("suspended", "");
+      case 'E' -> error(strings(body(bytes, size)));
+      case 'Z' -> ready();
+      case 'A' -> Names.plain("SQL notification", Role.DRAWN);
+      // Rows, descriptions, notices, steps of the login, and confirmations of Parse and Bind.
+      default -> "123DGHKNRSTVcdntv".indexOf(type) >= 0 ? Names.HIDDEN : null;
+    };
+  }
+
+  private boolean hasOpenStatement() {
+    return !open.isEmpty() && !open.element().equals(END_OF_ROUND);
+  }
+
+  private Label completed(String outcome, String tag) {
+    if (errorCode != null || !hasOpenStatement()) {
+      return Names.HIDDEN;
+    }
+    SqlStatement statement = open.remove();
+    boolean isUndone =
+        tag.equals("ROLLBACK") && List.of("COMMIT", "END", "PREPARE").contains(statement.verb());
+    Label name = Names.reply(statement.name(), isUndone ? "rolled back" : outcome);
+    Matcher rows = ROWS.matcher(tag);
+    if (rows.matches() && rows.group(1).equals(statement.verb())) {
+      name = Names.detailed(name, rows.group(2) + (rows.group(2).equals("1") ? " row" : " rows"));
+    }
+    results = results.followedBy(name);
+    return isFlushing ? takeResults() : Names.HIDDEN;
+  }
+
+  /** Shows only the SQLSTATE, as an error's text quotes values. */
+  private Label error(List<String> fields) {
+    if (errorCode == null) {
+      errorCode =
+          fields.stream()
+              .filter(field -> field.startsWith("C"))
+              .map(field -> field.substring(1))
+              .findFirst()
+              .orElse("");
+    }
+    boolean isLast =
+        results.equals(LOGIN) || fields.contains("VFATAL") || fields.contains("VPANIC");
+    if (isLast) { // the open statement may have taken effect
+      return Names.detailed(Names.plain("SQL session failed", Role.DRAWN), errorCode);
+    }
+    return isFlushing && !open.contains(END_OF_ROUND) ? takeResults() : Names.HIDDEN;
+  }
+
+  private Label ready() {
+    Label name = takeResults();
+    while (hasOpenStatement()) {
+      open.remove();
+    }
+    open.poll();
+    errorCode = null;
+    return name;
+  }
+
+  private Label takeResults() {
+    Label taken = results;
+    results = Names.HIDDEN;
+    if (errorCode == null) {
+      return taken;
+    }
+    Label failed =
+        Names.reply((hasOpenStatement() ? open.element() : SqlStatement.UNKNOWN).name(), "failed");
+    return Names.detailed(Label.decoded(failed.type(), failed.text(), Role.DRAWN), errorCode);
+  }
+
+  /** Waits for all that can be visible of a message, and limits the buffer to that. */
+  private static ByteBuffer body(ByteBuffer bytes, long size) {
+    int visible = (int) Math.min(size, VISIBLE_BYTES);
+    if (bytes.limit() < visible) {
+      throw new BufferUnderflowException();
+    }
+    return bytes.limit(visible);
+  }
+
+  private static List<SqlStatement> statements(ByteBuffer body, long size) {
+    return SqlStatement.allOf(string(body), size <= VISIBLE_BYTES);
+  }
+
+  private static String name(ByteBuffer body) {
+    String name = string(body);
+    return name.substring(0, Math.min(name.length(), NAME_MAX));
+  }
+
+  private static List<String> strings(ByteBuffer body) {
+    List<String> all = new ArrayList<>();
+    while (body.hasRemaining()) {
+      all.add(string(body));
+    }
+    return all;
+  }
+
+  /** Reads up to a zero byte, or to the end. */
+  private static String string(ByteBuffer body) {
+    int from = body.position();
+    int length = 0;
+    while (body.hasRemaining() && body.get() != 0) {
+      length++;
+    }
+    return StandardCharsets.UTF_8.decode(body.slice(from, length)).toString();
+  }
+}

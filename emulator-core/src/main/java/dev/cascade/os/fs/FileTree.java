@@ -1,0 +1,328 @@
+package dev.cascade.os.fs;
+
+import static dev.cascade.os.Errno.EACCES;
+import static dev.cascade.os.Errno.EBUSY;
+import static dev.cascade.os.Errno.EEXIST;
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.EISDIR;
+import static dev.cascade.os.Errno.ELOOP;
+import static dev.cascade.os.Errno.ENAMETOOLONG;
+import static dev.cascade.os.Errno.ENOENT;
+import static dev.cascade.os.Errno.ENOSPC;
+import static dev.cascade.os.Errno.ENOTDIR;
+import static dev.cascade.os.Errno.ENOTEMPTY;
+import static dev.cascade.os.Errno.EPERM;
+import static dev.cascade.os.Errno.EROFS;
+import static dev.cascade.os.Errno.EXDEV;
+import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
+
+import dev.cascade.os.fs.Inode.Folder;
+import dev.cascade.os.fs.OpenFile.Flag;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The calls of one process that take a path. It runs as root, in the folder {@code /}. */
+public final class FileTree {
+  /** Linux's NAME_MAX, PATH_MAX and MAXSYMLINKS. */
+  public static final int NAME_BYTES_MAX = 255;
+
+  private static final int PATH_BYTES_MAX = 4095;
+  private static final int LINKS_MAX = 40;
+  private static final int UMASK = 022;
+
+  /** The surroundings of a process's calls. */
+  public interface Host {
+    /** Makes a change as one effect; fails if the process ends before it. */
+    void change(String path, Runnable change);
+
+    /** The free space. With less than the needed bytes, the disk counts as full. */
+    long freeBytes(long neededBytes);
+  }
+
+  /** The read-only files and the devices that cover some paths, which are absolute and normal. */
+  public interface Mounts {
+    boolean covers(String path);
+
+    @Nullable Inode find(String path);
+  }
+
+  /** A name in a folder, and its file if it has one. Mounted paths have no folder. */
+  private record Place(@Nullable Folder folder, String name, @Nullable Inode node) {
+    Inode existing() {
+      if (node == null) {
+        checkName();
+        throw ENOENT.failure();
+      }
+      return node;
+    }
+
+    Folder writable() {
+      if (folder == null) {
+        throw EROFS.failure();
+      }
+      checkName();
+      return folder;
+    }
+
+    /** Linux checks the last name only after it has found all folders of a call. */
+    private void checkName() {
+      ENAMETOOLONG.failIf(
+          folder != null && name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX);
+    }
+
+    boolean isDots() {
+      return name.equals(".") || name.equals("..");
+    }
+
+    String path() {
+      return folder == null || isDots() ? existing().path() : folder.pathOf(name);
+    }
+  }
+
+  final Volume volume;
+  final Host host;
+  private final Mounts mounts;
+
+  public FileTree(Volume volume, Host host, Mounts mounts) {
+    this.volume = volume;
+    this.host = host;
+    this.mounts = mounts;
+  }
+
+  /** Makes a path absolute and removes its dots, without a look at any file. */
+  public static String normal(String path) {
+    Deque<String> kept = new ArrayDeque<>();
+    for (String name : namesIn(path)) {
+      if (name.equals("..")) {
+        kept.pollLast();
+      } else if (!name.equals(".")) {
+        kept.addLast(name);
+      }
+    }
+    return "/" + String.join("/", kept);
+  }
+
+  private static List<String> namesIn(String path) {
+    return Stream.of(path.split("/", -1)).filter(name -> !name.isEmpty()).toList();
+  }
+
+  private Place place(String path, boolean followsLast) {
+    ENOENT.failIf(path.isEmpty());
+    ENAMETOOLONG.failIf(path.getBytes(StandardCharsets.UTF_8).length > PATH_BYTES_MAX);
+    return place(path, followsLast, 0);
+  }
+
+  private Place place(String path, boolean followsLast, int followed) {
+    ELOOP.failIf(followed > LINKS_MAX);
+    String normal = normal(path);
+    if (mounts.covers(normal)) {
+      return new Place(null, normal, mounts.find(normal));
+    }
+    Place place = new Place(volume.root, ".", volume.root);
+    List<String> names = namesIn(path);
+    for (int i = 0; i < names.size(); i++) {
+      place = step(place.existing(), names.get(i));
+      if (place.node instanceof Inode.Link link && (followsLast || i < names.size() - 1)) {
+        String target =
+            link.target.startsWith("/") ? link.target : place.writable().pathOf(link.target);
+        return place(
+            target + "/" + String.join("/", names.subList(i + 1, names.size())),
+            followsLast,
+            followed + 1);
+      }
+    }
+    return place;
+  }
+
+  private static Place step(Inode from, String name) {
+    if (!(from instanceof Folder folder)) {
+      throw ENOTDIR.failure();
+    }
+
+    return switch (name) {
+      case "." -> new Place(folder, name, folder);
+      case ".." -> new Place(folder, name, folder.parent == null ? folder : folder.parent);
+      default -> new Place(folder, name, folder.entries.get(name));
+    };
+  }
+
+  public Inode find(String path) {
+    return find(path, true);
+  }
+
+  public Inode find(String path, boolean followsLink) {
+    return place(path, followsLink).existing();
+  }
+
+  public String realPath(String path) {
+    Place place = place(path, true);
+    return place.existing().isMounted() ? place.name : place.path();
+  }
+
+  /** Takes the bits of access(2): 2 to write, and 1 to execute. */
+  public void access(String path, int bits) {
+    Inode node = find(path);
+    EROFS.failIf((bits & 2) != 0 && node.isMounted() && node.kind != Inode.Kind.DEVICE);
+    EACCES.failIf(
+        (bits & 1) != 0 && node.kind != Inode.Kind.FOLDER && (node.attributes.mode() & 0111) == 0);
+  }
+
+  public OpenFile open(String path, Set<Flag> flags, int mode) {
+    boolean mustBeNew = flags.contains(Flag.CREAT) && flags.contains(Flag.EXCL);
+    Place place = place(path, !mustBeNew && !flags.contains(Flag.NOFOLLOW));
+    if (mustBeNew || (place.node == null && flags.contains(Flag.CREAT))) {
+      Inode created = new RegularFile(volume, mode & ~UMASK);
+      add(place, created);
+      return new OpenFile(this, created, flags);
+    }
+    Inode node = place.existing();
+    ELOOP.failIf(node.kind == Inode.Kind.LINK);
+    if (OpenFile.writes(flags)) {
+      EISDIR.failIf(node.kind == Inode.Kind.FOLDER);
+      EROFS.failIf(node.isMounted() && node.kind == Inode.Kind.FILE);
+    }
+    if (flags.contains(Flag.TRUNC) && node instanceof RegularFile file) {
+      host.change(place.path(), () -> file.resize(0));
+    }
+    return new OpenFile(this, node, flags);
+  }
+
+  public void makeFolder(String path, int mode) {
+    Place place = place(path, false);
+    ENOSPC.failIf(place.node == null && host.freeBytes(BLOCK_BYTES) < BLOCK_BYTES);
+    add(place, new Folder(volume, mode & ~UMASK));
+  }
+
+  /** Creates a folder and its parents, as far as they are missing. */
+  public void makeFolders(String path) {
+    String reached = "";
+    for (String name : namesIn(path)) {
+      reached += "/" + name;
+      if (place(reached, true).node == null) {
+        makeFolder(reached, 0777);
+      }
+    }
+  }
+
+  public void symbolicLink(String target, String path) {
+    ENOENT.failIf(target.isEmpty());
+    add(place(path, false), new Inode.Link(volume, target));
+  }
+
+  public String readLink(String path) {
+    if (find(path, false) instanceof Inode.Link link) {
+      return link.target;
+    }
+    throw EINVAL.failure();
+  }
+
+  public void link(String existing, String path) {
+    Inode node = find(existing, false);
+    Place place = place(path, false);
+    EEXIST.failIf(place.node != null);
+    place.checkName();
+    EXDEV.failIf(node.isMounted());
+    EPERM.failIf(node.kind == Inode.Kind.FOLDER);
+    add(place, node);
+  }
+
+  private void add(Place place, Inode node) {
+    EEXIST.failIf(place.node != null);
+    change(place.writable().pathOf(place.name), node, () -> bind(place, node));
+  }
+
+  /** Acts as rmdir or as unlink. */
+  public void remove(String path, boolean asFolder) {
+    Place place = place(path, false);
+    EINVAL.failIf(asFolder && place.name.equals("."));
+    EROFS.failIf(place.folder == null && place.node != null);
+    requireRemovable(place.existing(), asFolder);
+    change(place.path(), place.existing(), () -> bind(place, null));
+  }
+
+  private static void requireRemovable(Inode node, boolean asFolder) {
+    (asFolder ? ENOTDIR : EISDIR).failIf(asFolder != (node.kind == Inode.Kind.FOLDER));
+    ENOTEMPTY.failIf(node instanceof Folder folder && !folder.entries.isEmpty());
+  }
+
+  public void rename(String source, String target) {
+    Place from = place(source, false);
+    Place to = place(target, false);
+    EBUSY.failIf(from.isDots() || to.isDots());
+    Inode node = from.existing();
+    EINVAL.failIf(to.writable().isWithin(node));
+    ENOTEMPTY.failIf(from.writable().isWithin(to.node));
+    if (node.equals(to.node)) {
+      return;
+    } else if (to.node != null) {
+      requireRemovable(to.node, node.kind == Inode.Kind.FOLDER);
+    }
+    change(
+        to.path(),
+        node,
+        () -> {
+          if (to.node != null && node instanceof RegularFile file) {
+            file.storeWithJournal(); // auto_da_alloc
+          }
+          Runnable undoTarget = bind(to, node);
+          Runnable undoSource = bind(from, null);
+          return () -> {
+            undoSource.run();
+            undoTarget.run();
+          };
+        });
+  }
+
+  public void setAttributes(Inode node, UnaryOperator<Inode.Attributes> change) {
+    EROFS.failIf(node.isMounted());
+    Inode.Attributes before = node.attributes;
+    change(
+        node.path(),
+        node,
+        () -> {
+          node.attributes = change.apply(before);
+          return () -> node.attributes = before;
+        });
+  }
+
+  /** Makes a journaled change, which returns its undoing. */
+  private void change(String path, Inode node, Supplier<Runnable> change) {
+    host.change(
+        path,
+        () -> {
+          Runnable undo = change.get();
+          node.changedNanos = volume.wallNanos;
+          node.lastChange = volume.nextNumber();
+          volume.log(path, () -> {}, undo);
+        });
+  }
+
+  /** Gives a name to a file or to none, and returns the undoing. */
+  private Runnable bind(Place place, @Nullable Inode node) {
+    Folder folder = place.writable();
+    folder.modified(volume.wallNanos);
+    put(folder, place.name, node);
+    return () -> put(folder, place.name, place.node);
+  }
+
+  private void put(Folder folder, String name, @Nullable Inode node) {
+    Inode old = node == null ? folder.entries.remove(name) : folder.entries.put(name, node);
+    if (old != null) {
+      old.links--;
+      volume.count(old);
+    }
+    if (node != null) {
+      node.parent = folder;
+      node.name = name;
+      node.links++;
+      volume.count(node);
+    }
+  }
+}

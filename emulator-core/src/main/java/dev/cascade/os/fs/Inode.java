@@ -1,0 +1,201 @@
+package dev.cascade.os.fs;
+
+import dev.cascade.os.Errno;
+import dev.cascade.random.Hash64;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A file of any kind, apart from its names. */
+public abstract class Inode {
+  /** The kinds of file, with their bits in {@code st_mode}. */
+  public enum Kind {
+    FILE(0100000),
+    FOLDER(0040000),
+    LINK(0120000),
+    DEVICE(0020000);
+
+    public final int bits;
+
+    Kind(int bits) {
+      this.bits = bits;
+    }
+  }
+
+  /** The attributes that a program can set; times count from 1970. */
+  public record Attributes(int mode, int user, int group, long accessedNanos, long modifiedNanos) {
+    public Attributes withMode(int newMode) {
+      return new Attributes(newMode & 07777, user, group, accessedNanos, modifiedNanos);
+    }
+
+    /** An id of -1 stays as it is. */
+    public Attributes withOwner(int newUser, int newGroup) {
+      return new Attributes(
+          mode,
+          newUser == -1 ? user : newUser,
+          newGroup == -1 ? group : newGroup,
+          accessedNanos,
+          modifiedNanos);
+    }
+
+    public Attributes withTimes(long newAccessedNanos, long newModifiedNanos) {
+      return new Attributes(mode, user, group, newAccessedNanos, newModifiedNanos);
+    }
+  }
+
+  public final Kind kind;
+  public final long number;
+  public final long createdNanos;
+  Attributes attributes;
+  long changedNanos;
+
+  /** Its latest name. A mounted file has no parent, and its whole path here. */
+  String name;
+
+  @Nullable Folder parent;
+  int links;
+
+  /** The descriptors and mappings that keep it after its last name. */
+  int users;
+
+  /** The number of its latest change. */
+  long lastChange;
+
+  /** Its share in the sums of its {@link Volume}. */
+  long countedBlocks;
+
+  long countedMemoryBytes;
+
+  Inode(Kind kind, Volume volume, int mode) {
+    this(kind, "/", volume.nextNumber(), mode, volume.wallNanos);
+  }
+
+  /** Creates a file that is mounted at a path. */
+  protected Inode(Kind kind, String path, long number, int mode, long wallNanos) {
+    this.kind = kind;
+    this.name = path;
+    this.number = number;
+    this.createdNanos = wallNanos;
+    this.changedNanos = wallNanos;
+    this.attributes = new Attributes(mode, 0, 0, wallNanos, wallNanos);
+  }
+
+  /** Whether it lies outside the host's disk. */
+  public final boolean isMounted() {
+    return !(this instanceof RegularFile || this instanceof Folder || this instanceof Link);
+  }
+
+  public final String path() {
+    return parent == null ? name : parent.pathOf(name);
+  }
+
+  public final Attributes attributes() {
+    return attributes;
+  }
+
+  public final long changedNanos() {
+    return changedNanos;
+  }
+
+  public int linkCount() {
+    return isMounted() ? 1 : links;
+  }
+
+  public abstract long size();
+
+  /** Fills an array, as far as the file reaches; returns the number of bytes. */
+  public int read(long at, byte[] into) {
+    throw Errno.EISDIR.failure();
+  }
+
+  /** Takes a write to a device. */
+  protected void accept(byte[] data) {
+    throw Errno.EROFS.failure();
+  }
+
+  /** The names in a folder, in the order of a listing. */
+  public List<String> names() {
+    throw Errno.ENOTDIR.failure();
+  }
+
+  /** Called when a descriptor of it is closed. */
+  protected void closed() {}
+
+  final boolean exists() {
+    return links > 0 || users > 0;
+  }
+
+  long blocks() {
+    return 0;
+  }
+
+  long contentBytes() {
+    return 0;
+  }
+
+  final void modified(long wallNanos) {
+    attributes = attributes.withTimes(attributes.accessedNanos(), wallNanos);
+    changedNanos = wallNanos;
+  }
+
+  /** A directory. */
+  static final class Folder extends Inode {
+    final Map<String, Inode> entries = new TreeMap<>();
+    private final long hashSeed;
+
+    Folder(Volume volume, int mode) {
+      super(Kind.FOLDER, volume, mode);
+      this.hashSeed = volume.hashSeed;
+    }
+
+    String pathOf(String entry) {
+      return (parent == null ? "" : path()) + "/" + entry;
+    }
+
+    boolean isWithin(@Nullable Inode other) {
+      return equals(other) || (parent != null && parent.isWithin(other));
+    }
+
+    @Override
+    public int linkCount() {
+      return links == 0
+          ? 0
+          : 2 + (int) entries.values().stream().filter(Folder.class::isInstance).count();
+    }
+
+    @Override
+    public long size() {
+      return Volume.BLOCK_BYTES;
+    }
+
+    @Override
+    public List<String> names() {
+      return entries.keySet().stream()
+          .sorted(Comparator.comparingLong(entry -> Hash64.mix(hashSeed ^ Hash64.of(entry))))
+          .toList();
+    }
+
+    @Override
+    long blocks() {
+      return 1;
+    }
+  }
+
+  /** A symbolic link. */
+  static final class Link extends Inode {
+    final String target;
+
+    Link(Volume volume, String target) {
+      super(Kind.LINK, volume, 0777);
+      this.target = target;
+    }
+
+    @Override
+    public long size() {
+      return target.getBytes(StandardCharsets.UTF_8).length;
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package dev.cascade.os.tcp;
+
+import dev.cascade.engine.TcpTimers;
+import dev.cascade.node.Address;
+import dev.cascade.node.Env;
+import dev.cascade.node.Outcome;
+import dev.cascade.node.Purpose;
+import dev.cascade.node.ReplyTo;
+import dev.cascade.os.Step;
+import dev.cascade.os.Timers;
+import dev.cascade.os.tcp.Packet.Ack;
+import dev.cascade.os.tcp.Packet.End;
+import dev.cascade.os.tcp.Packet.Forgotten;
+import dev.cascade.os.tcp.Packet.Part;
+import dev.cascade.os.tcp.Packet.Rst;
+import dev.cascade.os.tcp.Packet.Segment;
+import dev.cascade.os.tcp.Packet.Syn;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/** The TCP connections of a host. They live as long as the actor that holds them. */
+public final class Kernel {
+
+  /** The start of Linux's ip_local_port_range. */
+  public static final int EPHEMERAL_PORT = 32768;
+
+  /** The size of Linux's ip_local_port_range. */
+  public static final int EPHEMERAL_PORTS = 61_000 - EPHEMERAL_PORT;
+
+  private static final Duration UNTIL_CLOSED = Duration.ofDays(365);
+
+  private final Env<Object> env;
+
+  private final LongConsumer unconfirmed;
+  private final Timers timers;
+  private final Map<End, Socket> sockets = new LinkedHashMap<>();
+  private final Map<Integer, Consumer<Syn>> listeners = new TreeMap<>();
+
+  /** The packets between the ends of pairs, which their windows bound. */
+  private final Deque<Packet> paired = new ArrayDeque<>();
+
+  private long pairs;
+
+  /** Both ends of a connection whose packets stay in this kernel, and take no time. */
+  public record Pair(Socket client, Socket server) {}
+
+  /**
+   * Creates a kernel without sockets.
+   *
+   * @param unconfirmed counts the messages that broken connections had not confirmed
+   */
+  public Kernel(Env<Object> env, LongConsumer unconfirmed) {
+    this.env = env;
+
+    this.unconfirmed = unconfirmed;
+    this.timers = new Timers(env);
+  }
+
+  public void arrived(Packet packet) {
+    if (packet instanceof Syn syn) {
+      offer(syn);
+    } else if (packet instanceof Segment segment) {
+      find(segment.to())
+          .ifPresentOrElse(
+              socket -> socket.arrived(segment),
+              () -> send(segment.from(), new Rst(segment.to().other(), 0)));
+    } else if (packet instanceof Ack ack) {
+      find(ack.to()).ifPresent(socket -> socket.confirmed(ack));
+    } else if (packet instanceof Rst rst) {
+      find(rst.to()).ifPresent(socket -> socket.reset(rst.next()));
+    }
+  }
+
+  /** Closes all sockets, as the exit of their process does. */
+  public void closeAll() {
+    listeners.clear();
+    List.copyOf(sockets.values()).forEach(Socket::close);
+  }
+
+  Optional<Socket> find(End end) {
+    return Optional.ofNullable(sockets.get(end));
+  }
+
+  private void offer(Syn syn) {
+    Consumer<Syn> listener = listeners.get(syn.to().port());
+    if (listener == null) {
+      env.refuse(syn, "closed");
+      return;
+    }
+    listener.accept(syn);
+  }
+
+  /** Answers a SYN. */
+  public Socket accept(Syn syn) {
+    Socket socket = open(new End(syn.replyTo(), true), syn.replyTo().client());
+    socket.write(Part.ACCEPT, "", Label.NONE);
+    return socket;
+  }
+
+  /** Opens a pair, one end of which stands for a peer. The server has yet to write its ACCEPT. */
+  public Pair pair(Address peer) {
+    End client = new End(new ReplyTo(peer, - ++pairs), false);
+    return new Pair(open(client, peer), open(client.other(), peer));
+  }
+
+  private Socket open(End end, Address peer) {
+    Socket socket = new Socket(this, end, peer);
+    sockets.put(end, socket);
+    return socket;
+  }
+
+  public Socket connect(Address to, IpPort local, IpPort remote) {
+    List<End> opened = new ArrayList<>(1);
+    env.request(
+        Purpose.CONNECTION,
+        to,
+        connection -> {
+          opened.add(new End(connection, false));
+          return new Syn(connection, local, remote);
+        },
+        UNTIL_CLOSED,
+        outcome ->
+            new Step(
+                () -> {
+                  if (!(outcome instanceof Outcome.Reply)) {
+                    find(opened.get(0))
+                        .ifPresent(
+                            socket ->
+                                socket.fail(
+                                    outcome instanceof Outcome.Refused
+                                        ? Socket.Failure.REFUSED
+                                        : Socket.Failure.RESET));
+                  }
+                }));
+    return open(opened.get(0), to);
+  }
+
+  /** Hands the SYNs for a free port to a listener, which may {@link #accept} them. */
+  public void listen(int port, Consumer<Syn> listener) {
+    listeners.put(port, listener);
+  }
+
+  public void unlisten(int port) {
+    listeners.remove(port);
+  }
+
+  void forget(End end, int unconfirmedMessages) {
+    Socket socket = sockets.remove(end);
+    if (socket == null) {
+      return;
+    }
+    unconfirmed.accept(unconfirmedMessages);
+    if (end.isPaired()) {
+      if (!socket.isConnected() || socket.error() == Socket.Failure.TIMED_OUT) {
+        send(socket.peer(), new Rst(end.other(), 0));
+      }
+    } else if (end.isServer()) {
+      env.reply(end.connection(), new Forgotten());
+    } else {
+      env.giveUp(end.connection());
+    }
+  }
+
+  Timers.Timer after(long nanos, Runnable task) {
+    return timers.after(nanos, task);
+  }
+
+  /** Starts a timer that fires in the coarse steps of Linux. */
+  public Timers.Timer afterJiffies(long nanos, Runnable task) {
+    return timers.after(
+        TcpTimers.expiryNanos(nowNanos(), nanos, self().hostKey()) - nowNanos(), task);
+  }
+
+  void dropped(Packet packet, String reason) {
+    env.dropped(packet, reason);
+  }
+
+  void send(Address to, Packet.Connected packet) {
+    if (!packet.to().isPaired()) {
+      env.send(to, packet);
+      return;
+    }
+    paired.add(packet);
+    if (paired.size() == 1) {
+      timers.after(0, this::deliverPaired);
+    }
+  }
+
+  private void deliverPaired() {
+    while (!paired.isEmpty()) {
+      arrived(paired.element()); // it stays meanwhile, so that answers start no further timer
+      paired.remove();
+    }
+  }
+
+  public Address self() {
+    return env.self();
+  }
+
+  long nowNanos() {
+    return env.monotonicNanos();
+  }
+}

@@ -1,0 +1,574 @@
+package dev.cascade.os.tcp;
+
+import dev.cascade.engine.TcpTimers;
+import dev.cascade.engine.dump.ConnectionState;
+import dev.cascade.node.Address;
+import dev.cascade.os.Timers;
+import dev.cascade.os.tcp.Packet.Ack;
+import dev.cascade.os.tcp.Packet.End;
+import dev.cascade.os.tcp.Packet.Part;
+import dev.cascade.os.tcp.Packet.Rst;
+import dev.cascade.os.tcp.Packet.Segment;
+import dev.cascade.random.RandomStream;
+import java.net.ConnectException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The kernel's state of one end of a connection. */
+public final class Socket {
+  /** Bytes in each buffer: the maximum of tcp_wmem in Linux 6.12. */
+  public static final int BUFFER_BYTES = 4 << 20;
+
+  /** Segments without an acknowledgement; a guess at the congestion window on a LAN. */
+  private static final int WINDOW = 256;
+
+  /** The payload of an Ethernet frame with TCP's time stamps. */
+  public static final int MSS_BYTES = 1448;
+
+  /** The bytes that leave before the first acknowledgement (RFC 6928). */
+  private static final int FIRST_WINDOW_BYTES = 10 * MSS_BYTES;
+
+  /** The wait after a piece; a guess, longer than a reader needs to wake up. */
+  private static final long PIECE_NANOS = 100_000;
+
+  /** The time for which a closed socket waits for its peer's FIN (tcp_fin_timeout). */
+  public static final long FIN_WAIT_NANOS = 60_000_000_000L;
+
+  /** The time for which the end that closed first keeps its port (TCP_TIMEWAIT_LEN). */
+  private static final long TIME_WAIT_NANOS = 60_000_000_000L;
+
+  /** The time after which Linux 6.12 gives up a SYN (tcp_syn_retries in ip-sysctl.rst). */
+  public static final long CONNECT_NANOS = 131_000_000_000L;
+
+  /** The largest segment that Linux hands to a network card (GSO_LEGACY_MAX_SIZE). */
+  private static final int SEGMENT_BYTES_MAX = 65_536;
+
+  /**
+   * The share of small writes that are cut in two. More find careless readers sooner, at two
+   * packets each.
+   */
+  private static final double CUT_RATIO = 0.125;
+
+  /** The default of rmem_max, wmem_max and rmem_default. */
+  public static final int OPTION_BYTES_MAX = 212_992;
+
+  /** The first bytes of a TLS client (RFC 8446, 5.1). */
+  private static final String TLS_HELLO = "\026\003";
+
+  /** The first bytes of an HTTP/2 client, also after an upgrade (RFC 9113, 3.4). */
+  private static final String HTTP2_PREFACE = "PRI * ";
+
+  private static final int HTTP2_PREFACE_BYTES = 24;
+
+  /** The reasons for which a connection breaks. */
+  public enum Failure {
+    REFUSED("Connection refused"),
+    RESET("Connection reset"),
+    TIMED_OUT("Connection timed out"),
+    CLOSED("Socket closed");
+
+    private final String message;
+
+    Failure(String message) {
+      this.message = message;
+    }
+
+    public String message() {
+      return message;
+    }
+  }
+
+  /** Labels the segments of one write. */
+  public interface Labels {
+    Label of(int length, boolean isLast);
+  }
+
+  private final Kernel kernel;
+  private final End end;
+  private final Address peer;
+  private final Deque<Segment> unsent = new ArrayDeque<>();
+  private final Deque<Segment> inFlight = new ArrayDeque<>();
+  private final Map<Long, Segment> early = new TreeMap<>();
+  private Runnable onChange = () -> {};
+  private Timers.@Nullable Timer retransmission;
+  private Timers.@Nullable Timer nextPiece;
+  private Timers.@Nullable Timer finWait;
+  private @Nullable BooleanSupplier admission;
+  private @Nullable Runnable onPortFree;
+  private @Nullable Runnable onProbe;
+  private final ByteQueue unread = new ByteQueue();
+  private int sendBufferBytes = BUFFER_BYTES;
+  private int receiveBufferBytes = BUFFER_BYTES;
+  private Supplier<Label> finLabel = () -> Label.NONE;
+  private boolean hasWindow;
+  private long peerLimit = Long.MAX_VALUE;
+  private long sentBytes;
+  private long readBytes;
+  private long heardNanos;
+  private long resetAt = Long.MAX_VALUE;
+  private long doneNanos = -1;
+  private long written;
+  private long expected;
+  private long unconfirmedBytes;
+  private long armedNanos;
+  private long roundTripNanos;
+  private int resent;
+  private boolean isConnected;
+  private boolean hasSentFin;
+  private boolean hasGotFin;
+  private boolean hasClosedFirst;
+  private boolean isClosed;
+  private boolean isPeerFull;
+  private boolean hidesPaths;
+  private @Nullable Failure error;
+
+  Socket(Kernel kernel, End end, Address peer) {
+    this.kernel = kernel;
+    this.end = end;
+    this.peer = peer;
+    this.isConnected = end.isServer();
+    this.heardNanos = kernel.nowNanos();
+  }
+
+  /** Sets what to call, outside the JVM's turns, when the application has something to learn. */
+  public void onChange(Runnable listener) {
+    onChange = listener;
+  }
+
+  /** Lets a server drop its client's packets, the handshake's last one too, until it has room. */
+  public void establishIf(BooleanSupplier admits) {
+    admission = admits;
+  }
+
+  /** Leaves keepalive probes to a listener, which may {@link #acknowledge} them, until its FIN. */
+  public void onProbe(Runnable listener) {
+    onProbe = listener;
+  }
+
+  /** Lets diagrams show the end of its stream. */
+  public void labelFin(Supplier<Label> label) {
+    finLabel = label;
+  }
+
+  /** Sizes the buffers, and keeps to the peer's receive window; the peer must do the same. */
+  public void setBuffers(int sendBytes, int receiveBytes) {
+    peerLimit = hasWindow ? peerLimit : 0;
+    hasWindow = true;
+    sendBufferBytes = sendBytes;
+    receiveBufferBytes = receiveBytes;
+  }
+
+  /** Whether its connect has succeeded; throws if it has failed. */
+  public boolean finishConnect() throws ConnectException {
+    if (error != null && !isConnected) {
+      throw new ConnectException((error == Failure.RESET ? Failure.REFUSED : error).message());
+    }
+    return isConnected;
+  }
+
+  /** Sends an application's write, which the seed may cut, or join to the one before. */
+  public void send(String bytes, RandomStream random, Labels labels) {
+    int length = bytes.length();
+    if (append(bytes, labels.of(length, true))) {
+      return;
+    }
+    boolean isCut = length > MSS_BYTES || (length > 1 && random.chance(CUT_RATIO));
+    int from = isCut ? random.nextInt(1, Math.min(length, SEGMENT_BYTES_MAX)) : 0;
+    // Servers choose their protocol by the first read, and no network cuts so early.
+    if (from < HTTP2_PREFACE_BYTES && bytes.startsWith(HTTP2_PREFACE)) {
+      from = 0;
+    }
+    if (from > 0) {
+      write(Part.PIECE, bytes.substring(0, from), labels.of(from, false));
+    }
+    for (; from < length; from += SEGMENT_BYTES_MAX) {
+      String piece = bytes.substring(from, Math.min(length, from + SEGMENT_BYTES_MAX));
+      write(Part.DATA, piece, labels.of(piece.length(), from + piece.length() == length));
+    }
+  }
+
+  /** Adds bytes to a small segment that has yet to leave; false if there is none. */
+  private boolean append(String bytes, Label label) {
+    Segment last = unsent.peekLast();
+    if (last == null
+        || last.part() != Part.DATA
+        || last.bytes().length() + bytes.length() > MSS_BYTES) {
+      return false;
+    }
+    unconfirmedBytes += bytes.length();
+    unsent.removeLast();
+    unsent.add(
+        new Segment(
+            last.to(),
+            last.from(),
+            last.number(),
+            Part.DATA,
+            last.bytes() + bytes,
+            last.frame().followedBy(label),
+            hidesPaths));
+    return true;
+  }
+
+  /** Returns the segment that a write would send. */
+  public Segment segment(Part part, String bytes, Label label) {
+    return new Segment(end.other(), kernel.self(), written, part, bytes, label, hidesPaths);
+  }
+
+  public void write(Part part, String bytes, Label label) {
+    if (error == null && !hasSentFin) {
+      hasSentFin = part == Part.FIN;
+      hidesPaths |=
+          (written == 0 && bytes.startsWith(TLS_HELLO)) || bytes.startsWith(HTTP2_PREFACE);
+      unconfirmedBytes += bytes.length();
+      unsent.add(segment(part, bytes, label));
+      written++;
+      transmit();
+    }
+  }
+
+  /** A timeout leaves a window of one segment, so new data waits for the next retransmission. */
+  private void transmit() {
+    while (nextPiece == null && maySend()) {
+      if (sendNext().part() == Part.PIECE) {
+        nextPiece =
+            kernel.after(
+                PIECE_NANOS,
+                () -> {
+                  nextPiece = null;
+                  transmit();
+                });
+      }
+    }
+    if (retransmission == null && !inFlight.isEmpty()) {
+      armedNanos = kernel.nowNanos();
+      retransmission =
+          kernel.afterJiffies(TcpTimers.dataWaitNanos(resent, roundTripNanos), this::retransmit);
+    }
+  }
+
+  /** One segment beyond a closed window probes it. */
+  private boolean maySend() {
+    return !unsent.isEmpty()
+        && inFlight.size() < WINDOW
+        && resent < 2
+        && (sentBytes < Math.max(peerLimit, FIRST_WINDOW_BYTES) || inFlight.isEmpty());
+  }
+
+  private Segment sendNext() {
+    Segment next = unsent.remove();
+    inFlight.add(next);
+    sentBytes += next.bytes().length();
+    kernel.send(peer, next);
+    return next;
+  }
+
+  private void retransmit() {
+    retransmission = null;
+    if (++resent > (isClosed ? TcpTimers.ORPHAN_RESENDS : TcpTimers.RESENDS)) {
+      fail(Failure.TIMED_OUT);
+    } else {
+      kernel.send(peer, inFlight.element());
+      transmit();
+    }
+  }
+
+  private boolean hears(Packet packet) {
+    if (admission != null && !admission.getAsBoolean()) {
+      kernel.dropped(packet, "backlog-full");
+      return false;
+    }
+    admission = null;
+    heardNanos = kernel.nowNanos();
+    return true;
+  }
+
+  void confirmed(Ack ack) {
+    if (!hears(ack)) {
+      return;
+    }
+    long next = ack.next();
+    boolean isFull = ack.isFull();
+    peerLimit = Math.max(peerLimit, ack.limit());
+    boolean hasRoomAgain = isPeerFull && !isFull;
+    isPeerFull = isFull;
+    if (isFull) {
+      resent = Math.min(resent, TcpTimers.RESENDS - 1); // answered probes never time out
+    }
+    if (inFlight.isEmpty() || (inFlight.element().number() >= next && !hasRoomAgain)) {
+      return;
+    }
+    boolean wasFull = isFull();
+    while (!inFlight.isEmpty() && inFlight.element().number() < next) {
+      unconfirmedBytes -= inFlight.remove().bytes().length();
+    }
+    if (resent == 0 && !hasRoomAgain) {
+      // A longer sample has waited through a pause.
+      roundTripNanos =
+          Math.min(kernel.nowNanos() - armedNanos, TcpTimers.dataWaitNanos(0, roundTripNanos));
+    } else {
+      inFlight.forEach(lost -> kernel.send(peer, lost));
+    }
+    resent = 0;
+    disarm();
+    transmit();
+    forgetIfDone();
+    if ((wasFull && !isFull()) || (isClosed && isFlushed())) {
+      onChange.run();
+    }
+  }
+
+  void arrived(Segment segment) {
+    if (!hears(segment)) {
+      return;
+    }
+    if (isClosed && segment.part() != Part.FIN && segment.number() >= expected) {
+      abort();
+      return;
+    }
+    if (segment.part() == Part.PROBE && onProbe != null && !hasSentFin) {
+      onProbe.run();
+      return;
+    }
+    long before = expected;
+    if (segment.number() >= expected && unread.size() < receiveBufferBytes) {
+      early.put(segment.number(), segment);
+    }
+    for (Segment next = early.remove(expected); next != null; next = early.remove(expected)) {
+      expected++;
+      isConnected = true;
+      hasGotFin = next.part() == Part.FIN;
+      unread.add(next.bytes());
+    }
+    acknowledge();
+    forgetIfDone();
+    if (expected >= resetAt) {
+      fail(Failure.RESET);
+    } else if (expected > before) {
+      onChange.run();
+    }
+  }
+
+  public void acknowledge() {
+    kernel.send(
+        peer,
+        new Ack(
+            end.other(),
+            expected,
+            unread.size() >= receiveBufferBytes,
+            readBytes + receiveBufferBytes));
+  }
+
+  /** A reset that has overtaken data waits for that, unless it is lost. */
+  void reset(long next) {
+    if (expected >= next || unread.size() >= receiveBufferBytes) {
+      fail(Failure.RESET);
+    } else {
+      resetAt = next;
+      kernel.afterJiffies(TcpTimers.dataWaitNanos(0, roundTripNanos), () -> fail(Failure.RESET));
+    }
+  }
+
+  /** Takes at most this many bytes. */
+  public byte[] read(int length) {
+    boolean wasFull = unread.size() >= receiveBufferBytes;
+    byte[] bytes = unread.take(length);
+    readBytes += bytes.length;
+    if (wasFull && unread.size() < receiveBufferBytes) {
+      acknowledge();
+    }
+    return bytes;
+  }
+
+  /** Asks the peer whether it still knows the connection. */
+  public void probe() {
+    kernel.send(
+        peer, new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, hidesPaths));
+  }
+
+  public void shutdownOutput() {
+    if (!hasSentFin) { // on a real loopback, the peer's FIN or reset would be here already
+      hasClosedFirst =
+          !hasGotFin
+              && (!isLocal()
+                  || kernel.find(end.other()).filter(other -> !other.hasSentFin).isPresent());
+    }
+    write(Part.FIN, "", finLabel.get());
+  }
+
+  private boolean isLocal() {
+    return peer.equals(kernel.self());
+  }
+
+  /** Sets what to call when a closed socket has ended its connection, and its TIME_WAIT. */
+  public void onPortFree(Runnable listener) {
+    onPortFree = listener;
+    freePortIfDone();
+  }
+
+  private void freePortIfDone() {
+    Runnable listener = onPortFree;
+    if (listener == null) {
+      return;
+    }
+    if (error != null || (!hasClosedFirst && (doneNanos >= 0 || isLocal()))) {
+      onPortFree = null;
+      listener.run();
+    } else if (doneNanos >= 0) {
+      onPortFree = null;
+      kernel.after(Math.max(0, doneNanos + TIME_WAIT_NANOS - kernel.nowNanos()), listener);
+    }
+  }
+
+  /** The application lets go; the kernel still delivers what it has written. */
+  public void close() {
+    isClosed = true;
+    onChange = () -> {};
+    if (isConnected) {
+      shutdownOutput();
+      forgetIfDone();
+    } else {
+      fail(Failure.CLOSED);
+    }
+  }
+
+  /** Closes as Linux does, with a reset if bytes are unread; returns whether it was orderly. */
+  public boolean release(boolean resets) {
+    if (error != null) {
+      return false;
+    } else if (resets || unread.size() > 0) {
+      abort();
+      return false;
+    }
+    close();
+    limitFinWait();
+    return true;
+  }
+
+  /** Gives a closed socket up if its peer has all data, but never closes. */
+  public void limitFinWait() {
+    if (error == null && !hasGotFin) {
+      finWait =
+          kernel.afterJiffies(
+              FIN_WAIT_NANOS,
+              () -> {
+                if (isFlushed()) {
+                  fail(Failure.CLOSED);
+                } else {
+                  limitFinWait();
+                }
+              });
+    }
+  }
+
+  public void abort() {
+    onChange = () -> {};
+    while (nextPiece != null && maySend()) {
+      sendNext();
+    }
+    kernel.send(peer, new Rst(end.other(), hasWindow ? written - unsent.size() : 0));
+    fail(Failure.CLOSED);
+  }
+
+  public void fail(Failure reason) {
+    if (error == null) {
+      error = reason;
+      disarm();
+      cancel(nextPiece);
+      nextPiece = null;
+      cancel(finWait);
+      kernel.forget(
+          end,
+          (int)
+              Stream.concat(inFlight.stream(), unsent.stream())
+                  .filter(one -> one.part() == Part.DATA)
+                  .count());
+      freePortIfDone();
+      onChange.run();
+    }
+  }
+
+  private void forgetIfDone() {
+    if (hasSentFin && hasGotFin && isFlushed()) {
+      cancel(finWait);
+      kernel.forget(end, 0);
+      doneNanos = doneNanos < 0 ? kernel.nowNanos() : doneNanos;
+      freePortIfDone();
+    }
+  }
+
+  private void disarm() {
+    cancel(retransmission);
+    retransmission = null;
+  }
+
+  private static void cancel(Timers.@Nullable Timer timer) {
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+
+  /** The free part of the send buffer. */
+  public int roomBytes() {
+    return (int) Math.max(0, sendBufferBytes - unconfirmedBytes);
+  }
+
+  public boolean isFull() {
+    return roomBytes() == 0;
+  }
+
+  /** Whether the peer has confirmed everything. */
+  public boolean isFlushed() {
+    return inFlight.isEmpty() && unsent.isEmpty();
+  }
+
+  public boolean isConnected() {
+    return isConnected;
+  }
+
+  /** Whether its application has let go of it. */
+  public boolean isClosed() {
+    return isClosed;
+  }
+
+  public boolean hasWritten() {
+    return written > 0;
+  }
+
+  public int unreadBytes() {
+    return unread.size();
+  }
+
+  public boolean hasGotFin() {
+    return hasGotFin;
+  }
+
+  public boolean hasSentFin() {
+    return hasSentFin;
+  }
+
+  /** Returns null unless a segment is overdue. A probe of a full peer does not count. */
+  public ConnectionState.@Nullable Retransmission retransmission() {
+    return retransmission == null || resent == 0 || isPeerFull
+        ? null
+        : new ConnectionState.Retransmission(resent, retransmission.dueNanos());
+  }
+
+  /** The time since the peer's last packet. */
+  public long idleNanos() {
+    return kernel.nowNanos() - heardNanos;
+  }
+
+  public @Nullable Failure error() {
+    return error;
+  }
+
+  public Address peer() {
+    return peer;
+  }
+}
