@@ -95,6 +95,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The compiler warns without the annotations of these. -->
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-codegen-api</artifactId>
+      <version>5.0.5</version>
+      <scope>test</scope>
+    </dependency>
     <!-- One real ensemble for the tests of JVM programs; SLF4J comes with the core. -->
     <dependency>
       <groupId>io.netty</groupId>

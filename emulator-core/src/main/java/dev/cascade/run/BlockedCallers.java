@@ -75,7 +75,7 @@ final class BlockedCallers {
     long from = Math.max(time.quietFromNanos(), one.operation().invoked().timeNanos());
     return new Stalls.Stall(
         from + time.boundNanos(),
-        "The thread \"%s\" is blocked in one operation %s Others succeed.\n  The operation: %s\n  Maybe it lacks a timeout?"
+        "The thread \"%s\" is blocked in one operation %s Others succeed.\n  The operation: %s\n  Maybe it lacks a timeout, or has one above progressWithin?"
             .formatted(one.thread.name(), time.span(from), Liveness.words(one.operation())),
         one.operation());
   }

@@ -95,7 +95,7 @@ public final class DriverCalls {
         () -> {
           thread.jvm().part(DriverCalls.class).open.remove(open.begun);
           if (open.begun.thread.operations().end(open.begun)) {
-            thread.operations().noteOutcome(thread.jvm().nowNanos());
+            thread.operations().noteOutcome(open.begun, thread.jvm().nowNanos());
             ReportedOutcomes outcomes = thread.jvm().part(DriverCalls.class).outcomes;
             Throwable begin = thread.operations().placeIfLast(open.begun);
             if (begin != null) {

@@ -2,19 +2,23 @@ package dev.cascade.jvm.driver;
 
 import dev.cascade.history.Invocation;
 import dev.cascade.jvm.classes.ClassPath;
+import dev.cascade.jvm.classes.Loaders;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -65,23 +69,19 @@ final class DriverCode {
     this.path = path;
   }
 
-  /** Whether some frame goes on to report an outcome, or to pass its invocation on. */
-  boolean hasOutcomeAhead(List<StackTraceElement> stack) {
-    return callsIn(stack)
-        .anyMatch(call -> !yieldsInvocation(call) && follow(call.getNext(), 0) == Reach.USE);
-  }
+  /**
+   * What is known of a thread.
+   *
+   * @param wrappers the classes between its variable and an invocation; null if it holds none
+   * @param mayGiveUp whether unknown and failed count as a use. A watchdog calls only these
+   */
+  record Holding(@Nullable List<Class<?>> wrappers, boolean mayGiveUp) {}
 
-  /** Whether some frame goes on to read a field with an invocation, before it begins another. */
-  boolean readsFieldAhead(List<StackTraceElement> stack) {
+  /** Whether some frame goes on to report an outcome, or to pass its invocation on. */
+  boolean hasOutcomeAhead(List<StackTraceElement> stack, Holding holding) {
     return callsIn(stack)
         .anyMatch(
-            call ->
-                reaches(
-                    call,
-                    one ->
-                        one.getOpcode() == Opcodes.GETFIELD
-                            && ((FieldInsnNode) one).desc.equals(INVOCATION.getDescriptor()),
-                    this::yieldsInvocation));
+            call -> !yieldsInvocation(call) && follow(call.getNext(), 0, holding) == Reach.USE);
   }
 
   /** Whether a frame will read a variable's present value, wherever in its line it stands. */
@@ -89,32 +89,21 @@ final class DriverCode {
     List<AbstractInsnNode> line = codeOfLine(frame);
     List<AbstractInsnNode> calls = callsOf(line, callee);
     return !line.isEmpty()
-        && (calls.isEmpty() ? line : calls)
-            .stream()
-                .allMatch(
-                    place ->
-                        reaches(
-                            place,
-                            one -> isAccess(one, Opcodes.ALOAD, slot),
-                            one -> isAccess(one, Opcodes.ASTORE, slot)));
+        && (calls.isEmpty() ? line : calls).stream().allMatch(place -> readsAfter(place, slot));
   }
 
   private static boolean isAccess(AbstractInsnNode one, int opcode, int slot) {
     return one.getOpcode() == opcode && ((VarInsnNode) one).var == slot;
   }
 
-  /** Whether a path after an instruction comes to a goal, without an obstacle before it. */
-  private static boolean reaches(
-      AbstractInsnNode from,
-      Predicate<AbstractInsnNode> goal,
-      Predicate<AbstractInsnNode> obstacle) {
+  private static boolean readsAfter(AbstractInsnNode from, int slot) {
     Set<AbstractInsnNode> seen = new LinkedHashSet<>();
     Deque<AbstractInsnNode> open = new ArrayDeque<>(successorsOf(from).toList());
     while (!open.isEmpty()) {
       AbstractInsnNode next = open.remove();
-      if (goal.test(next)) {
+      if (isAccess(next, Opcodes.ALOAD, slot)) {
         return true;
-      } else if (seen.add(next) && !obstacle.test(next)) {
+      } else if (seen.add(next) && !isAccess(next, Opcodes.ASTORE, slot)) {
         successorsOf(next).forEach(open::add);
       }
     }
@@ -183,13 +172,13 @@ final class DriverCode {
     return line;
   }
 
-  private Reach follow(AbstractInsnNode first, int depth) {
+  private Reach follow(AbstractInsnNode first, int depth, Holding holding) {
     Reach best = Reach.NOTHING;
     Set<AbstractInsnNode> seen = new LinkedHashSet<>();
     Deque<AbstractInsnNode> open = new ArrayDeque<>(List.of(first));
     while (!open.isEmpty()) {
       AbstractInsnNode next = open.remove();
-      Reach step = seen.add(next) ? reachOf(next, depth) : Reach.NOTHING;
+      Reach step = seen.add(next) ? reachOf(next, depth, holding) : Reach.NOTHING;
       if (step == Reach.USE) {
         return step;
       } else if (isReturn(next)) {
@@ -201,17 +190,65 @@ final class DriverCode {
     return best;
   }
 
-  private Reach reachOf(AbstractInsnNode one, int depth) {
-    if (usesInvocation(one)) {
-      return Reach.USE;
-    } else if (yieldsInvocation(one) || one.getOpcode() == Opcodes.ATHROW) {
+  private Reach reachOf(AbstractInsnNode one, int depth, Holding holding) {
+    if (one instanceof MethodInsnNode call && call.owner.equals(INVOCATION.getInternalName())) {
+      return holding.mayGiveUp || call.name.equals("ok") ? Reach.USE : Reach.RETURN;
+    } else if (one.getOpcode() == Opcodes.ATHROW
+        || (yieldsInvocation(one) && (holding.wrappers == null || !unwraps(one)))) {
       return Reach.NOTHING;
-    } else if (one instanceof MethodInsnNode call && depth < DEPTH_MAX) {
-      return bodyOf(call)
-          .map(method -> follow(method.instructions.getFirst(), depth + 1))
-          .orElse(Reach.RETURN);
     }
-    return Reach.RETURN;
+    List<Class<?>> wrappers = Objects.requireNonNullElse(holding.wrappers, List.of());
+    if (one instanceof MethodInsnNode call && depth < DEPTH_MAX + wrappers.size()) {
+      Optional<Reach> inside =
+          Stream.concat(Stream.of(call), wrappers.stream().flatMap(type -> targetsIn(type, call)))
+              .flatMap(target -> reachInside(target, depth, holding).stream())
+              .min(Comparator.naturalOrder());
+      if (inside.isPresent()) {
+        return inside.get();
+      }
+    }
+    return usesInvocation(one) ? Reach.USE : Reach.RETURN;
+  }
+
+  private Optional<Reach> reachInside(MethodInsnNode call, int depth, Holding holding) {
+    return call.owner.equals(INVOCATION.getInternalName())
+        ? Optional.of(reachOf(call, depth, holding))
+        : bodyOf(call).map(method -> follow(method.instructions.getFirst(), depth + 1, holding));
+  }
+
+  /** Whether it reads a wrapper's field, or calls its accessor. */
+  private static boolean unwraps(AbstractInsnNode one) {
+    return one.getOpcode() == Opcodes.GETFIELD
+        || (one.getOpcode() == Opcodes.INVOKEVIRTUAL
+            && ((MethodInsnNode) one).desc.startsWith("()"));
+  }
+
+  /** The methods that a call would reach in an object of a class, which may be a lambda's. */
+  private Stream<MethodInsnNode> targetsIn(Class<?> type, MethodInsnNode call) {
+    if (call.getOpcode() != Opcodes.INVOKEVIRTUAL && call.getOpcode() != Opcodes.INVOKEINTERFACE) {
+      return Stream.empty();
+    }
+    String source = Loaders.sourceNameOf(type).replace('.', '/');
+    if (!type.isHidden()) {
+      return Stream.of(new MethodInsnNode(call.getOpcode(), source, call.name, call.desc));
+    }
+    List<Type> captured =
+        Stream.of(type.getDeclaredFields()).map(one -> Type.getType(one.getType())).toList();
+    return withSuperclasses(source)
+        .limit(1)
+        .flatMap(host -> host.methods.stream())
+        .flatMap(method -> Stream.of(method.instructions.toArray()))
+        .flatMap(
+            one ->
+                one instanceof InvokeDynamicInsnNode site
+                        && site.name.equals(call.name)
+                        && List.of(Type.getArgumentTypes(site.desc)).equals(captured)
+                        && site.bsmArgs.length > 1
+                        && site.bsmArgs[1] instanceof Handle body
+                    ? Stream.of(
+                        new MethodInsnNode(
+                            call.getOpcode(), body.getOwner(), body.getName(), body.getDesc()))
+                    : Stream.empty());
   }
 
   private static boolean usesInvocation(AbstractInsnNode one) {

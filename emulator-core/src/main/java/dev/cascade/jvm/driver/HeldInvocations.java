@@ -29,9 +29,9 @@ final class HeldInvocations {
   /**
    * One of these invocations.
    *
-   * @param isFixed whether all fields on the way are final, so that the variable is for it alone
+   * @param wrappers the classes of the objects on the way to it
    */
-  record Held(Begun begun, boolean isFixed) {}
+  record Held(Begun begun, List<Class<?>> wrappers) {}
 
   private HeldInvocations(ClassPath path, DriverCode code) {
     this.path = path;
@@ -49,10 +49,10 @@ final class HeldInvocations {
     for (int i = 1; i < frames.size(); i++) {
       LiveFrames.Frame frame = frames.get(i);
       if (path.mayHoldInvocation(frame.place().getClassName())) {
-        frame.operands().forEach(value -> search(value, 0, true));
+        frame.operands().forEach(value -> search(value, List.of()));
         for (int slot = 0; slot < frame.locals().size(); slot++) {
           if (code.readsAgain(frame.place(), frames.get(i - 1).place().getMethodName(), slot)) {
-            search(frame.locals().get(slot), 0, true);
+            search(frame.locals().get(slot), List.of());
           }
         }
       }
@@ -60,16 +60,16 @@ final class HeldInvocations {
     return found;
   }
 
-  private void search(@Nullable Object value, int depth, boolean isFixed) {
+  private void search(@Nullable Object value, List<Class<?>> wrappers) {
     if (value instanceof DriverCalls.Open<?> invocation) {
-      found.add(new Held(invocation.begun, isFixed));
-    } else if (value != null && depth < WRAPPERS_MAX) {
+      found.add(new Held(invocation.begun, wrappers));
+    } else if (value != null && wrappers.size() < WRAPPERS_MAX) {
+      List<Class<?>> longer = new ArrayList<>(wrappers);
+      longer.add(value.getClass());
       for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
         for (Field field : referencesOf(type)) {
           search(
-              UNSAFE.getReference(value, UNSAFE.objectFieldOffset(type, field.getName())),
-              depth + 1,
-              isFixed && Modifier.isFinal(field.getModifiers()));
+              UNSAFE.getReference(value, UNSAFE.objectFieldOffset(type, field.getName())), longer);
         }
       }
     }

@@ -10,6 +10,7 @@ import dev.cascade.engine.dump.ThreadState.Frame;
 import dev.cascade.engine.dump.ThreadState.Origin;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.driver.DriverCode.Holding;
 import dev.cascade.jvm.driver.HeldInvocations.Held;
 import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.process.BegunOperations;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the threads and connections of an emulated JVM. It runs no code of the program. */
 public final class ProgramInspector implements RunningProgram {
+  /** The time in which a worker takes a task, connects and sends its request; a guess. */
+  private static final long FIRST_REQUEST_NANOS = 20_000_000;
+
   private final GuestJvm jvm;
   private final DriverCode code;
 
@@ -79,23 +83,56 @@ public final class ProgramInspector implements RunningProgram {
       return null;
     }
     List<Held> held = HeldInvocations.of(thread, stack, code);
-    Begun used =
+    List<Held> open =
         held.stream()
             .filter(one -> one.begun().isOpen())
-            .filter(
-                one -> one.isFixed() || code.hasOutcomeAhead(stack) || code.readsFieldAhead(stack))
-            .map(Held::begun)
-            .min(Comparator.comparingLong(one -> one.operation().invoked().order()))
-            .orElse(null);
-    if (used != null) {
-      return callOf(used, used.thread.equals(thread) || !isTimer(thread, awaited, boundNanos));
+            .sorted(Comparator.comparingLong(one -> one.begun().operation().invoked().order()))
+            .toList();
+    for (Held one : open) {
+      if (code.hasOutcomeAhead(stack, new Holding(one.wrappers(), isAtWork(awaited)))) {
+        return callOf(
+            one.begun(),
+            one.begun().thread.equals(thread) || !isTimer(thread, awaited, boundNanos));
+      }
     }
     Begun own = thread.operations().latestOpen().orElse(null);
     if (own != null) {
       return ownCallOf(thread, own, awaited, stack);
+    } else if (held.isEmpty()) {
+      return handedCallOf(thread, awaited, stack);
     }
-    return held.isEmpty() && code.hasOutcomeAhead(stack) // it is in a static field, for example
-        ? openBefore(thread).map(one -> callOf(one, false)).orElse(null)
+    return open.stream()
+        .filter(one -> code.hasOutcomeAhead(stack, new Holding(one.wrappers(), true)))
+        .findFirst()
+        .map(one -> callOf(one.begun(), false))
+        .orElse(null);
+  }
+
+  /** A watchdog, or a thread that awaits the shutdown, waits for neither of these. */
+  private static boolean isAtWork(Awaited awaited) {
+    return awaited instanceof Awaited.Peer || awaited.isLock();
+  }
+
+  /**
+   * A worker may have only an id, or leave the outcome to a callback. It counts if it has ended
+   * other threads' operations before, and its wait began together with an open one.
+   */
+  private @Nullable OpenCall handedCallOf(
+      GuestThread thread, Awaited awaited, List<StackTraceElement> stack) {
+    boolean awaitsReply =
+        awaited == Awaited.Other.FUTURE
+            || (awaited instanceof Awaited.Peer peer
+                && !peer.connection().isServer()
+                && peer.connection().phase() != ConnectionState.Phase.RECEIVED
+                && peer.connection().threadId() == Threads.idOf(thread.thread()));
+    Begun latest = openBefore(thread).orElse(null);
+    if (latest == null || !awaitsReply || stack.stream().noneMatch(frame -> isOwn(jvm, frame))) {
+      return null;
+    }
+    boolean isWorker = thread.operations().hasEndedForOthers();
+    boolean isPrompt = thread.waitsSinceNanos() - latest.timeNanos() <= FIRST_REQUEST_NANOS;
+    return isWorker || (isPrompt && awaited instanceof Awaited.Peer)
+        ? callOf(latest, isWorker && isPrompt)
         : null;
   }
 
@@ -113,7 +150,8 @@ public final class ProgramInspector implements RunningProgram {
   private @Nullable OpenCall ownCallOf(
       GuestThread thread, Begun open, Awaited awaited, List<StackTraceElement> stack) {
     BegunOperations begun = thread.operations();
-    if (isWhereOthersEnded(begun, stack) || code.hasOutcomeAhead(stack)) {
+    if (isWhereOthersEnded(begun, stack)
+        || code.hasOutcomeAhead(stack, new Holding(null, isAtWork(awaited)))) {
       return callOf(open, true);
     }
     boolean awaitsThread = awaited == Awaited.Other.FUTURE || awaited == Awaited.Other.SIGNAL;
@@ -136,11 +174,18 @@ public final class ProgramInspector implements RunningProgram {
     return mayBeIdle ? null : callOf(open, false);
   }
 
-  /** A library's frame does not count, as an event loop runs unrelated code between its lines. */
+  /**
+   * A library's frame counts only inside a call by the user's code, as an event loop runs unrelated
+   * code between its lines.
+   */
   private boolean isWhereOthersEnded(BegunOperations begun, List<StackTraceElement> stack) {
     return Optional.ofNullable(begun.placeOfLastOpen())
         .flatMap(begin -> outcomes().frameInside(begin, stack))
-        .filter(frame -> isOwn(jvm, frame))
+        .filter(
+            frame ->
+                stack.stream()
+                    .dropWhile(one -> !one.equals(frame))
+                    .anyMatch(one -> isOwn(jvm, one)))
         .isPresent();
   }
 

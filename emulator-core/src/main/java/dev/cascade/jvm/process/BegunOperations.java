@@ -21,6 +21,7 @@ public final class BegunOperations {
   private long settledNanos;
   private long lastNanos;
   private long waits;
+  private boolean hasEndedForOthers;
 
   /** One operation, as its process knows it. */
   public static final class Begun {
@@ -71,8 +72,13 @@ public final class BegunOperations {
   }
 
   /** Notes that the thread has reported an outcome, also of another thread's operation. */
-  public void noteOutcome(long nowNanos) {
+  public void noteOutcome(Begun begun, long nowNanos) {
     lastNanos = nowNanos;
+    hasEndedForOthers |= !begun.thread.operations().equals(this);
+  }
+
+  public boolean hasEndedForOthers() {
+    return hasEndedForOthers;
   }
 
   void countWait() {

@@ -119,6 +119,7 @@ public final class GuestThread {
 
   public void polls(@Nullable Descriptor descriptor) {
     polled = descriptor;
+    waitsSinceNanos = descriptor == null ? waitsSinceNanos : jvm.nowNanos();
   }
 
   public Thread.State state() {
@@ -212,7 +213,8 @@ public final class GuestThread {
       return false;
     }
     deadlineNanos = untilNanos;
-    waitsSinceNanos = jvm.nowNanos();
+    waitsSinceNanos =
+        polled == null ? jvm.nowNanos() : waitsSinceNanos; // a poll ignores interrupts
     if (shown == Thread.State.WAITING) {
       operations.countWait();
     }

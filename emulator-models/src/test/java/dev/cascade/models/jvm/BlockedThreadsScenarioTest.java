@@ -111,6 +111,9 @@ class BlockedThreadsScenarioTest {
     "keepsItsLastInAFieldAndAwaitsShutdown, true",
     "checksALostOneBetweenOthers, false",
     "sendsAtTicksThatEnd, true",
+    "givesUpAtTheShutdown, true",
+    "sendsWithAWatchdog, true",
+    "idlesAndPrintsItsLast, true",
     "sendsWithASleepingTimer, true"
   })
   void threadThatHasLeftItsOperationGetsAtMostAWarning(String method, boolean warns) {
@@ -132,6 +135,7 @@ class BlockedThreadsScenarioTest {
     "handsItToAWorkerThatPolls, worker, another thread",
     "handsItToAWorkerThatSleepsBetweenPolls, worker, its wake-up",
     "startsHelpersAtTicksThatEnd, helper, server-1:9",
+    "endsInTheCallbackOfItsWorker, worker, server-1:9",
     "fansOutOnce, helper, server-1:9"
   })
   void workerThatHangsWithAnotherThreadsInvocationViolatesProgress(

@@ -402,6 +402,58 @@ final class WaitingDrivers {
     }
   }
 
+  static void givesUpAtTheShutdown() throws Exception {
+    var call = Driver.invoke("ask");
+    var unused = new CompletableFuture<>().thenAccept(call::ok);
+    Thread.sleep(10);
+    new CountDownLatch(1).await();
+    call.unknown();
+  }
+
+  static void sendsWithAWatchdog() {
+    var call = Driver.invoke("ask");
+    start(
+        "watchdog",
+        () -> {
+          if (!new CountDownLatch(1).await(60, TimeUnit.SECONDS)) {
+            call.unknown();
+          }
+        });
+  }
+
+  static void idlesAndPrintsItsLast() throws Exception {
+    BlockingQueue<String> events = new LinkedBlockingQueue<>(List.of("first"));
+    Object last = null;
+    while (true) {
+      String event = events.take();
+      System.out.println(event + " after " + last);
+      Wrapper wrapper = new Wrapper();
+      var unused = new CompletableFuture<>().thenRun(wrapper::succeed);
+      last = wrapper;
+    }
+  }
+
+  private static ExecutorService oneWorker() {
+    return Executors.newSingleThreadExecutor(task -> new Thread(task, "worker"));
+  }
+
+  static void endsInTheCallbackOfItsWorker() throws Exception {
+    ExecutorService pool = oneWorker();
+    for (int round = 0; round < 3; round++) {
+      var reply = new CompletableFuture<>();
+      var unused = reply.thenAccept(Driver.invoke("ask")::ok);
+      int own = round;
+      var task =
+          pool.submit(
+              () -> {
+                askInRound(own);
+                return reply.complete(1);
+              });
+      Thread.sleep(100);
+      System.out.println(task.isDone());
+    }
+  }
+
   static void keepsItInAReference() throws Exception {
     var call = new AtomicReference<>(Driver.invoke("ask"));
     new LinkedBlockingQueue<>().take();
