@@ -27,8 +27,8 @@ public final class DatagramHooks {
 
   private DatagramHooks() {}
 
-  private static UdpSocket udp(FileDescriptor descriptor) throws IOException {
-    return (UdpSocket) Pollable.of(descriptor);
+  private static UdpDescriptor udp(FileDescriptor descriptor) throws IOException {
+    return (UdpDescriptor) Pollable.of(descriptor);
   }
 
   @Hook(at = INSTEAD, of = CHANNEL + "send0")
@@ -36,16 +36,13 @@ public final class DatagramHooks {
       throws IOException {
     int ip = Integer.reverseBytes(UNSAFE.getInt(null, target + IP));
     int port = Short.toUnsignedInt(Short.reverseBytes(UNSAFE.getShort(null, target + PORT)));
-    return udp(descriptor)
-        .send(
-            new IpPort(ip == IpPort.ANY ? Ipv4.LOOPBACK : ip, port),
-            Pollable.load(null, address, length));
+    return udp(descriptor).send(new IpPort(ip, port), Pollable.load(null, address, length));
   }
 
   @Hook(at = INSTEAD, of = CHANNEL + "receive0")
   public static int receive(FileDescriptor descriptor, long address, int length, long source)
       throws IOException {
-    UdpSocket socket = udp(descriptor);
+    UdpDescriptor socket = udp(descriptor);
     int count = socket.read(null, address, length);
     if (count >= 0) {
       UNSAFE.putShort(
@@ -58,7 +55,7 @@ public final class DatagramHooks {
 
   @Hook(at = INSTEAD, of = CHANNEL + "disconnect0")
   public static void disconnect(FileDescriptor descriptor) throws IOException {
-    udp(descriptor).disconnect();
+    udp(descriptor).socket.disconnect();
   }
 
   @Hook(at = INSTEAD, of = NET + "joinOrDrop4")
@@ -68,20 +65,20 @@ public final class DatagramHooks {
       throw GuestJvm.current()
           .refuse("Source-specific multicast is not emulated. Maybe join the whole group?");
     } else if (joins) {
-      udp(descriptor).groups.add(new UdpSocket.Membership(group, Ipv4.isLoopback(via)));
+      udp(descriptor).socket.join(group, via);
     } else {
-      udp(descriptor).groups.remove(new UdpSocket.Membership(group, Ipv4.isLoopback(via)));
+      udp(descriptor).socket.leave(group, via);
     }
     return 0;
   }
 
   @Hook(at = INSTEAD, of = NET + "setInterface4")
   public static void setInterface(FileDescriptor descriptor, int ip) throws IOException {
-    udp(descriptor).multicastInterface = ip;
+    udp(descriptor).socket.setMulticastInterface(ip);
   }
 
   @Hook(at = INSTEAD, of = NET + "getInterface4")
   public static int getInterface(FileDescriptor descriptor) throws IOException {
-    return udp(descriptor).multicastInterface;
+    return udp(descriptor).socket.multicastInterface();
   }
 }

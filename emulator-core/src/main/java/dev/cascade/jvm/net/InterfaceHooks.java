@@ -5,6 +5,7 @@ import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
 import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
+import dev.cascade.os.net.Ipv4;
 import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
@@ -30,7 +31,7 @@ public final class InterfaceHooks {
   @Hook(at = INSTEAD, of = TYPE + "getAll")
   public static NetworkInterface[] all() throws UnknownHostException {
     return new NetworkInterface[] {
-      create("eth0", 2, HostNetwork.current().ip), create(LOOPBACK, 1, Ipv4.LOOPBACK)
+      create("eth0", 2, NetCalls.network().namespace().ip()), create(LOOPBACK, 1, Ipv4.LOOPBACK)
     };
   }
 
@@ -121,7 +122,7 @@ public final class InterfaceHooks {
         ? null
         : ByteBuffer.allocate(Short.BYTES + Integer.BYTES)
             .putShort(MAC_PREFIX)
-            .putInt(HostNetwork.current().ip)
+            .putInt(NetCalls.network().namespace().ip())
             .array();
   }
 }

@@ -6,6 +6,10 @@ import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.os.Errno;
+import dev.cascade.os.net.HostNames;
+import dev.cascade.os.net.HostNetwork;
+import dev.cascade.os.net.Ipv4;
 import dev.cascade.os.tcp.IpPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -60,7 +64,7 @@ public final class NameHooks {
 
   @Hook(at = INSTEAD, of = RESOLVER + "lookupAllHostAddr")
   public static InetAddress[] lookUp(Object resolver, String name) throws UnknownHostException {
-    HostNames names = HostNetwork.current().names;
+    HostNames names = NetCalls.network().names();
     List<InetAddress> found = new ArrayList<>();
     for (int ip : GuestThread.current().systemCall(() -> names.addressesOf(name))) {
       found.add(Ipv4.toInet(name, ip));
@@ -74,10 +78,10 @@ public final class NameHooks {
   @Hook(at = INSTEAD, of = RESOLVER + "getHostByAddr")
   public static String nameOf(Object resolver, byte[] address) throws UnknownHostException {
     int ip = ByteBuffer.wrap(address).getInt();
-    HostNetwork network = HostNetwork.current();
-    var unused = network.hostAt(ip); // refuses an address that two hosts have
+    HostNetwork network = NetCalls.network();
+    var unused = NetCalls.call(() -> network.hostAt(ip)); // refuses an address that two hosts have
     return GuestThread.current()
-        .systemCall(() -> network.names.nameAt(ip))
+        .systemCall(() -> network.names().nameAt(ip))
         .filter(any -> address.length == Integer.BYTES)
         .orElseThrow(UnknownHostException::new);
   }
@@ -87,11 +91,12 @@ public final class NameHooks {
   public static boolean isReachable(Object resolver, byte[] address, int millis)
       throws IOException {
     int number = SocketHooks.open(false, true, false);
-    TcpSocket socket = (TcpSocket) Pollable.of(number);
+    TcpDescriptor tcp = (TcpDescriptor) Pollable.of(number);
     try {
-      socket.connect(new IpPort(Ipv4.of(InetAddress.getByAddress(address)), ECHO_PORT));
-      return socket.await(Pollable.OUT, Pollable.deadline(millis == 0 ? -1 : millis)) != 0
-          && !socket.hasTimedOut();
+      IpPort target = new IpPort(NetCalls.ipOf(InetAddress.getByAddress(address)), ECHO_PORT);
+      var unused = NetCalls.call(() -> tcp.socket.connect(target), NetCalls::exceptionOf);
+      return tcp.await(Pollable.OUT, Pollable.deadline(millis == 0 ? -1 : millis)) != 0
+          && tcp.socket.takeError() != Errno.ETIMEDOUT;
     } catch (SocketException noRoute) {
       return false;
     } finally {

@@ -2,6 +2,7 @@ package dev.cascade.jvm.net;
 
 import dev.cascade.os.tcp.ByteQueue;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /** One end of a pipe. */
@@ -47,7 +48,7 @@ final class PipeEnd extends Pollable {
     if (count == 0) {
       return idle(UNAVAILABLE);
     }
-    other.unread.add(load(base, offset, count));
+    other.unread.add(new String(load(base, offset, count), StandardCharsets.ISO_8859_1));
     other.changed();
     return count;
   }

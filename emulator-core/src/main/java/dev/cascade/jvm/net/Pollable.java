@@ -7,9 +7,9 @@ import dev.cascade.jvm.process.Descriptor;
 import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.os.net.IpSocket;
 import java.io.FileDescriptor;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class Pollable implements Descriptor {
   // The events of poll(2), on Linux and macOS.
-  static final int IN = 1;
-  static final int OUT = 4;
-  static final int ERROR = 8;
-  static final int HANG_UP = 16;
+  static final int IN = IpSocket.IN;
+  static final int OUT = IpSocket.OUT;
+  static final int ERROR = IpSocket.ERROR;
+  static final int HANG_UP = IpSocket.HANG_UP;
 
   // The codes of sun.nio.ch.IOStatus.
   static final int END = -1;
@@ -154,11 +154,10 @@ abstract class Pollable implements Descriptor {
     return result;
   }
 
-  /** Reads memory as one character for each byte. */
-  static String load(@Nullable Object base, long offset, int length) {
+  static byte[] load(@Nullable Object base, long offset, int length) {
     byte[] bytes = new byte[length];
     UNSAFE.copyMemory(base, offset, bytes, Internals.BYTES, length);
-    return new String(bytes, StandardCharsets.ISO_8859_1);
+    return bytes;
   }
 
   static int store(byte[] bytes, @Nullable Object base, long offset) {

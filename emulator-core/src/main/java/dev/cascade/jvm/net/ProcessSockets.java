@@ -1,56 +1,54 @@
 package dev.cascade.jvm.net;
 
-import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.dump.ConnectionState;
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.jvm.process.BegunOperations.Begun;
 import dev.cascade.jvm.process.Descriptor;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.jvm.process.Threads;
 import dev.cascade.node.Env;
-import dev.cascade.random.RandomStream;
+import dev.cascade.os.net.OpenSockets;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The open sockets of a process, which its end closes. */
-public final class ProcessSockets {
+/** The sockets of a JVM process, and the threads and operations that use them. */
+public final class ProcessSockets implements OpenSockets.Caller {
   /** The time in which a client's own threads pass a request on to its socket; a guess. */
   private static final long HAND_OVER_NANOS = 5_000_000;
 
   /** Operations in that time whose writes are noted; a guess above a driver's batch. */
   private static final int RECENT_MAX = 256;
 
-  final Env<Object> env;
-  final RandomStream random;
-  final Set<IpSocket> open = new LinkedHashSet<>();
+  final OpenSockets open;
 
+  private final Env<Object> env;
   private final Deque<Begun> recent = new ArrayDeque<>();
-  private boolean hasListened;
-  private IntConsumer observer = port -> {};
-  final List<Supplier<Decoder>> decoders = new ArrayList<>();
 
   public ProcessSockets(GuestJvm jvm) {
     this.env = jvm.env();
-    this.random = env.random("sockets");
-    jvm.onEnd(this::closeAll);
+    this.open = new OpenSockets(env, this);
+    jvm.onEnd(open::closeAll);
+  }
+
+  @Override
+  public String threadName() {
+    return GuestThread.current().thread().getName();
+  }
+
+  @Override
+  public long threadId() {
+    return Threads.idOf(GuestThread.current().thread());
   }
 
   /** Sets who learns of each port that it opens for connections, outside the emulation. */
   public void onListen(IntConsumer action) {
-    observer = action;
-  }
-
-  void listens(int port) {
-    hasListened = true;
-    GuestThread.current().systemRun(() -> observer.accept(port));
+    open.onListen(action);
   }
 
   /** Lets an operation learn where the process writes next, since its thread may not do so. */
@@ -62,7 +60,8 @@ public final class ProcessSockets {
   }
 
   /** A thread that has an operation of its own writes for that one. */
-  void noteRequest(String host, int port) {
+  @Override
+  public void writesTo(String host, int port) {
     if (recent.isEmpty()) {
       return;
     }
@@ -78,29 +77,20 @@ public final class ProcessSockets {
 
   /** Adds a decoder, which is asked before the built-in ones. */
   public void decodeWith(Supplier<Decoder> decoder) {
-    decoders.add(decoder);
+    open.decodeWith(decoder);
   }
 
   /** Whether it has ever opened a port for connections. */
   public boolean isServer() {
-    return hasListened;
+    return open.isServer();
   }
 
   /** Returns its TCP connections, the oldest first. */
   public List<ConnectionState> connections() {
-    return open.stream().flatMap(socket -> connectionOf(socket).stream()).toList();
+    return open.connections();
   }
 
   public static Optional<ConnectionState> connectionOf(@Nullable Descriptor descriptor) {
-    return descriptor instanceof TcpSocket socket ? socket.state() : Optional.empty();
-  }
-
-  private void closeAll() {
-    for (IpSocket socket : open) {
-      if (!((LowLevel) socket.network.env()).isHalted()) {
-        socket.release();
-      }
-    }
-    open.clear();
+    return descriptor instanceof TcpDescriptor tcp ? tcp.socket.state() : Optional.empty();
   }
 }

@@ -4,12 +4,16 @@ import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
 import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
+import dev.cascade.jvm.process.Descriptors;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
+import dev.cascade.os.net.IpSocket;
+import dev.cascade.os.net.Ipv4;
+import dev.cascade.os.net.Option;
+import dev.cascade.os.net.TcpSocket;
 import dev.cascade.os.tcp.IpPort;
 import java.io.FileDescriptor;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProtocolFamily;
@@ -54,11 +58,11 @@ public final class SocketHooks {
   private SocketHooks() {}
 
   private static IpSocket socketOf(FileDescriptor descriptor) throws IOException {
-    return (IpSocket) Pollable.of(descriptor);
+    return ((SocketDescriptor<?>) Pollable.of(descriptor)).socket;
   }
 
-  private static TcpSocket tcp(FileDescriptor descriptor) throws IOException {
-    return (TcpSocket) Pollable.of(descriptor);
+  private static TcpDescriptor tcp(FileDescriptor descriptor) throws IOException {
+    return (TcpDescriptor) Pollable.of(descriptor);
   }
 
   @Hook(at = INSTEAD, of = NET + "isIPv6Available")
@@ -88,13 +92,9 @@ public final class SocketHooks {
   @Hook(at = INSTEAD, of = NET + "socket0")
   public static int open(boolean prefersIpv6, boolean isStream, boolean reusesAddress)
       throws IOException {
-    ProcessSockets process = GuestJvm.current().part(ProcessSockets.class);
-    IpSocket socket =
-        isStream
-            ? new TcpSocket(HostNetwork.current(), process)
-            : new UdpSocket(HostNetwork.current(), process);
-    socket.options.put(Option.SO_REUSEADDR, reusesAddress ? 1 : 0);
-    return socket.register();
+    SocketDescriptor<?> opened = isStream ? new TcpDescriptor() : new UdpDescriptor();
+    NetCalls.run(() -> opened.socket.set(Option.SO_REUSEADDR, reusesAddress ? 1 : 0));
+    return opened.register();
   }
 
   @Hook(at = INSTEAD, of = NET + "bind0")
@@ -106,29 +106,29 @@ public final class SocketHooks {
       int port)
       throws IOException {
     IpSocket socket = socketOf(descriptor);
-    int ip = Ipv4.of(address);
-    if (!socket.network.isOwn(ip) && !Ipv4.isGroup(ip)) {
-      throw new BindException("Cannot assign requested address");
-    }
-    socket.bind(new IpPort(ip, port));
+    IpPort wanted = new IpPort(NetCalls.ipOf(address), port);
+    NetCalls.run(() -> socket.bind(wanted));
   }
 
   @Hook(at = INSTEAD, of = NET + "listen")
   public static void listen(FileDescriptor descriptor, int backlog) throws IOException {
-    tcp(descriptor).listen(backlog);
-    GuestJvm.current().part(ProcessSockets.class).listens(tcp(descriptor).local.port());
+    TcpSocket socket = tcp(descriptor).socket;
+    NetCalls.run(() -> socket.listen(backlog));
   }
 
   @Hook(at = INSTEAD, of = NET + "accept")
   public static int accept(
       FileDescriptor listener, FileDescriptor descriptor, InetSocketAddress[] peer)
       throws IOException {
-    TcpSocket accepted = tcp(listener).accept(descriptor);
-    if (accepted == null) {
+    TcpDescriptor server = tcp(listener);
+    if (server.isClosing || !server.socket.canAccept()) {
       return Pollable.idle(Pollable.UNAVAILABLE);
     }
-    peer[0] =
-        new InetSocketAddress(Ipv4.toInet(null, accepted.remote.ip()), accepted.remote.port());
+    TcpDescriptor accepted = new TcpDescriptor();
+    Descriptors.setNumber(descriptor, accepted.register());
+    NetCalls.run(() -> server.socket.accept(accepted.socket));
+    IpPort client = accepted.socket.remote();
+    peer[0] = new InetSocketAddress(Ipv4.toInet(null, client.ip()), client.port());
     return 1;
   }
 
@@ -137,39 +137,45 @@ public final class SocketHooks {
       boolean prefersIpv6, FileDescriptor descriptor, InetAddress address, int port)
       throws IOException {
     GuestThread.current().spin(); // it may fail at once
-    return socketOf(descriptor)
-        .connect(new IpPort(address.isAnyLocalAddress() ? Ipv4.LOOPBACK : Ipv4.of(address), port));
+    IpSocket socket = socketOf(descriptor);
+    IpPort target =
+        new IpPort(address.isAnyLocalAddress() ? IpPort.ANY : NetCalls.ipOf(address), port);
+    return NetCalls.call(() -> socket.connect(target), NetCalls::exceptionOf)
+        ? 1
+        : Pollable.UNAVAILABLE;
   }
 
   @Hook(at = INSTEAD, of = NET + "pollConnect")
   public static boolean pollConnect(FileDescriptor descriptor, long millis) throws IOException {
-    TcpSocket socket = tcp(descriptor);
+    TcpDescriptor socket = tcp(descriptor);
     return socket.await(Pollable.OUT, Pollable.deadline(millis)) != 0 && socket.finishConnect();
   }
 
   @Hook(at = INSTEAD, of = "sun/nio/ch/UnixAsynchronousSocketChannelImpl.checkConnect")
   public static void checkConnect(int number) throws IOException {
-    ((TcpSocket) Pollable.of(number)).finishConnect();
+    ((TcpDescriptor) Pollable.of(number)).finishConnect();
   }
 
   @Hook(at = INSTEAD, of = NET + "shutdown")
   public static void shutdown(FileDescriptor descriptor, int how) throws IOException {
-    tcp(descriptor).shutdown(how != SHUT_WR, how != SHUT_RD);
+    TcpSocket socket = tcp(descriptor).socket;
+    // The JDK ignores ENOTCONN here.
+    var unused = NetCalls.call(() -> socket.shutdown(how != SHUT_WR, how != SHUT_RD));
   }
 
   @Hook(at = INSTEAD, of = NET + "available")
   public static int available(FileDescriptor descriptor) throws IOException {
-    return Pollable.idle(tcp(descriptor).available());
+    return Pollable.idle(tcp(descriptor).socket.available());
   }
 
   @Hook(at = INSTEAD, of = NET + "localPort")
   public static int localPort(FileDescriptor descriptor) throws IOException {
-    return socketOf(descriptor).local.port();
+    return socketOf(descriptor).local().port();
   }
 
   @Hook(at = INSTEAD, of = NET + "localInetAddress")
   public static InetAddress localAddress(FileDescriptor descriptor) throws IOException {
-    return Ipv4.toInet(null, socketOf(descriptor).local.ip());
+    return Ipv4.toInet(null, socketOf(descriptor).local().ip());
   }
 
   /** The native method below it takes numbers that differ between operating systems. */
@@ -184,17 +190,40 @@ public final class SocketHooks {
       throw new IllegalArgumentException("Invalid option value");
     }
     IpSocket socket = socketOf(descriptor);
-    Option option = Option.of(name);
-    socket.options.put(
-        option,
-        option.admitted(value instanceof Integer number ? number : value.equals(true) ? 1 : 0));
-    GuestThread.current().systemRun(socket::configure);
+    Option option = optionOf(name);
+    int wanted = value instanceof Integer number ? number : value.equals(true) ? 1 : 0;
+    switch (option) {
+      case SO_RCVBUF, SO_SNDBUF ->
+          requireWithin(wanted, Integer.MAX_VALUE, "Invalid send/receive buffer size");
+      case IP_TOS -> requireWithin(wanted, 0xff, "Invalid IP_TOS value");
+      case IP_MULTICAST_TTL -> requireWithin(wanted, 0xff, "Invalid TTL/hop value");
+      default -> {}
+    }
+    NetCalls.run(() -> socket.set(option, wanted));
+  }
+
+  /** The hook replaces the JDK's own checks too. */
+  private static void requireWithin(int value, int most, String message) {
+    if (value < 0 || value > most) {
+      throw new IllegalArgumentException(message);
+    }
+  }
+
+  private static Option optionOf(SocketOption<?> option) {
+    try {
+      return Option.valueOf(option.name());
+    } catch (IllegalArgumentException unknown) {
+      throw GuestJvm.current()
+          .refuse(
+              "The socket option (%s) is not emulated. Maybe a setting turns it off?"
+                  .formatted(option));
+    }
   }
 
   @Hook(at = INSTEAD, of = NET + "getSocketOption" + WITH_FAMILY)
   public static Object getOption(
       FileDescriptor descriptor, ProtocolFamily family, SocketOption<?> name) throws IOException {
-    int value = socketOf(descriptor).get(Option.of(name));
+    int value = socketOf(descriptor).get(optionOf(name));
     if (name.type() == Boolean.class) {
       return value != 0;
     }

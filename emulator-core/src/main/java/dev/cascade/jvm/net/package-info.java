@@ -1,4 +1,4 @@
-/** The sockets, names and interfaces of JVM programs, below the JDK's own classes. No API. */
+/** The hooks that put the JDK's sockets, names and interfaces on {@code os.net}. No API. */
 @NullMarked
 package dev.cascade.jvm.net;
 

@@ -33,6 +33,18 @@ public final class ByteQueue {
     return taken;
   }
 
+  /** Copies at most this many bytes, and keeps them. */
+  public byte[] peek(int length) {
+    ByteBuffer copy = ByteBuffer.allocate(Math.min(length, size));
+    for (ByteBuffer part : parts) {
+      if (!copy.hasRemaining()) {
+        break;
+      }
+      copy.put(part.slice(part.position(), Math.min(part.remaining(), copy.remaining())));
+    }
+    return copy.array();
+  }
+
   public int size() {
     return size;
   }

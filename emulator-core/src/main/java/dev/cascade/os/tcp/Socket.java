@@ -385,6 +385,11 @@ public final class Socket {
     return bytes;
   }
 
+  /** Copies at most this many bytes, and leaves them unread. */
+  public byte[] peek(int length) {
+    return unread.peek(length);
+  }
+
   /** Asks the peer whether it still knows the connection. */
   public void probe() {
     kernel.send(

@@ -1,7 +1,5 @@
 package dev.cascade.models.jvm;
 
-import dev.cascade.jvm.net.HostNetwork;
-import dev.cascade.jvm.net.ModelBridge;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.models.balancer.BalancerConfig;
 import dev.cascade.models.http.Connect;
@@ -20,6 +18,8 @@ import dev.cascade.node.Surroundings;
 import dev.cascade.node.TcpRequest;
 import dev.cascade.node.internal.Hangup;
 import dev.cascade.os.Timers;
+import dev.cascade.os.net.HostNetwork;
+import dev.cascade.os.net.ModelBridge;
 import dev.cascade.os.tcp.Kernel;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.cascade.models.jvm;
 
-import dev.cascade.jvm.net.HostNetwork;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.models.http.ClientConnections;
 import dev.cascade.models.http.Connect;
@@ -18,6 +17,7 @@ import dev.cascade.node.WireMessage;
 import dev.cascade.node.internal.ProgramEnv;
 import dev.cascade.os.Step;
 import dev.cascade.os.Timers;
+import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.tcp.Socket;
 import dev.cascade.port.HttpCodec;
 import java.net.ProtocolException;

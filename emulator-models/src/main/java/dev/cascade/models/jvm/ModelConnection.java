@@ -1,6 +1,5 @@
 package dev.cascade.models.jvm;
 
-import dev.cascade.jvm.net.HostNetwork;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.models.http.Connect;
 import dev.cascade.models.http.Ending;
@@ -19,6 +18,7 @@ import dev.cascade.node.WireRequest;
 import dev.cascade.node.internal.Hangup;
 import dev.cascade.os.Step;
 import dev.cascade.os.Timers;
+import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.tcp.Kernel;
 import dev.cascade.os.tcp.Label;
 import dev.cascade.os.tcp.Packet;

@@ -3,11 +3,11 @@ package dev.cascade.models.pekko.tcp;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.cascade.engine.agent.UnisolatedNodes;
-import dev.cascade.jvm.net.Ipv4;
 import dev.cascade.models.pekko.jvm.Jvm;
 import dev.cascade.models.pekko.link.Frames;
 import dev.cascade.models.pekko.link.NodeLink;
 import dev.cascade.node.Address;
+import dev.cascade.os.net.Ipv4;
 import dev.cascade.os.tcp.IpPort;
 import dev.cascade.os.tcp.Keepalive;
 import dev.cascade.os.tcp.Label;

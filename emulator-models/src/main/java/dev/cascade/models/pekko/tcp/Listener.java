@@ -1,7 +1,7 @@
 package dev.cascade.models.pekko.tcp;
 
-import dev.cascade.jvm.net.Ipv4;
 import dev.cascade.models.pekko.jvm.Jvm;
+import dev.cascade.os.net.Ipv4;
 import dev.cascade.os.tcp.Packet;
 import dev.cascade.os.tcp.Socket;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.cascade.jvm.net;
+package dev.cascade.os.net;
 
 import dev.cascade.node.HostInfo;
 import java.util.ArrayList;
@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The names that a host can resolve, both through the JDK and through its {@link NameServer}. */
-final class HostNames {
+public final class HostNames {
   private static final String LOCALHOST = "localhost";
 
   private final HostNetwork network;
@@ -17,7 +17,7 @@ final class HostNames {
   }
 
   /** Returns none for an unknown name. An entry's name stands for all its hosts. */
-  List<Integer> addressesOf(String name) {
+  public List<Integer> addressesOf(String name) {
     String wanted =
         (name.endsWith(".") ? name.substring(0, name.length() - 1) : name).toLowerCase(Locale.ROOT);
     if (wanted.equals(LOCALHOST)) {
@@ -34,7 +34,7 @@ final class HostNames {
     return found;
   }
 
-  Optional<String> nameAt(int ip) {
+  public Optional<String> nameAt(int ip) {
     return ip == Ipv4.LOOPBACK
         ? Optional.of(LOCALHOST)
         : network.hosts().stream()

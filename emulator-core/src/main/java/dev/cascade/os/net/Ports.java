@@ -1,9 +1,9 @@
-package dev.cascade.jvm.net;
+package dev.cascade.os.net;
 
+import dev.cascade.os.Errno;
 import dev.cascade.os.tcp.IpPort;
 import dev.cascade.os.tcp.Kernel;
 import dev.cascade.random.RandomStream;
-import java.net.BindException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The bound sockets of one protocol on a host. */
+/** The bound sockets of one protocol in a {@link NetworkNamespace}. */
 final class Ports<S extends IpSocket> {
   private final Map<Integer, List<S>> byPort = new TreeMap<>();
 
@@ -24,20 +24,20 @@ final class Ports<S extends IpSocket> {
   private int next = -1;
 
   /** Binds a socket; the port 0 stands for any free one. */
-  void bind(S socket, IpPort wanted) throws BindException {
+  void bind(S socket, IpPort wanted) {
     IpPort chosen = wanted.port() == 0 ? new IpPort(wanted.ip(), freePort(socket)) : wanted;
     requireFree(socket, chosen);
     add(socket, chosen);
   }
 
-  void requireFree(S socket, IpPort wanted) throws BindException {
+  void requireFree(S socket, IpPort wanted) {
     List<S> holders = new ArrayList<>(byPort.getOrDefault(wanted.port(), List.of()));
     holders.addAll(closedAt(wanted.port()));
     for (S other : holders) {
       if (!other.equals(socket)
           && (other.local.covers(wanted) || wanted.covers(other.local))
           && !other.sharesPortWith(socket)) {
-        throw new BindException("Address already in use");
+        throw Errno.EADDRINUSE.failure();
       }
     }
   }
@@ -80,10 +80,10 @@ final class Ports<S extends IpSocket> {
             .allMatch(
                 old ->
                     target.port() != 0
-                        && (!old.remote.equals(target) || socket.network.isOwn(target.ip())));
+                        && (!old.remote.equals(target) || socket.namespace.isOwn(target.ip())));
   }
 
-  private int freePort(S socket) throws BindException {
+  private int freePort(S socket) {
     RandomStream random = socket.process.random;
     for (int tried = 0; tried < Kernel.EPHEMERAL_PORTS; tried++) {
       next =
@@ -92,7 +92,7 @@ final class Ports<S extends IpSocket> {
         return Kernel.EPHEMERAL_PORT + next;
       }
     }
-    throw new BindException("Cannot assign requested address");
+    throw Errno.EADDRNOTAVAIL.failure();
   }
 
   /** The sockets that may get a packet, oldest first. */

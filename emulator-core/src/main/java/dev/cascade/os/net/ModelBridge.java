@@ -1,4 +1,4 @@
-package dev.cascade.jvm.net;
+package dev.cascade.os.net;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;

@@ -1,9 +1,7 @@
-package dev.cascade.jvm.net;
+package dev.cascade.os.net;
 
 import dev.cascade.random.Hash64;
-import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.regex.Matcher;
@@ -13,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** IPv4 addresses as numbers. All hosts share the network 10.0.0.0/8. */
 public final class Ipv4 {
   public static final int LOOPBACK = 0x7f000001;
-  static final int BROADCAST = 0x0affffff;
-  static final int PREFIX_BITS = 8;
+  public static final int BROADCAST = 0x0affffff;
+  public static final int PREFIX_BITS = 8;
 
   private static final int NETWORK = 10;
 
@@ -32,13 +30,6 @@ public final class Ipv4 {
     int index = isNumbered ? Integer.parseInt(parts.group(2)) - 1 : 0;
     int block = (int) (Hash64.of(isNumbered ? parts.group(1) : name) + index / BLOCK) & 0xffff;
     return (NETWORK << 24) | (block << 8) | (index % BLOCK + 1);
-  }
-
-  static int of(InetAddress address) throws SocketException {
-    if (address instanceof Inet6Address) {
-      throw new SocketException("Protocol family unavailable");
-    }
-    return ByteBuffer.wrap(address.getAddress()).getInt();
   }
 
   public static InetAddress toInet(@Nullable String name, int ip) throws UnknownHostException {

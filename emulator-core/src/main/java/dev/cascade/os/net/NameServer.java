@@ -1,4 +1,4 @@
-package dev.cascade.jvm.net;
+package dev.cascade.os.net;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -67,8 +67,8 @@ final class NameServer {
     Optional<Integer> reverse = addressIn(query.name);
     List<byte[]> records =
         reverse.isPresent()
-            ? host.names.nameAt(reverse.get()).map(NameServer::encode).stream().toList()
-            : host.names.addressesOf(query.name).stream()
+            ? host.names().nameAt(reverse.get()).map(NameServer::encode).stream().toList()
+            : host.names().addressesOf(query.name).stream()
                 .map(ip -> ByteBuffer.allocate(Integer.BYTES).putInt(ip).array())
                 .toList();
     Label label =

@@ -1,20 +1,18 @@
-package dev.cascade.jvm.net;
+package dev.cascade.os.net;
 
 import dev.cascade.engine.HostKernel;
-import dev.cascade.jvm.process.GuestJvm;
-import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Placement;
 import dev.cascade.node.ReplyTo;
+import dev.cascade.os.Errno;
 import dev.cascade.os.Step;
 import dev.cascade.os.tcp.IpPort;
 import dev.cascade.os.tcp.Kernel;
 import dev.cascade.os.tcp.Packet;
 import dev.cascade.os.tcp.Socket;
-import java.net.SocketException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostNetwork extends HostKernel {
   final Kernel tcp;
-  final Ports<TcpSocket> tcpPorts = new Ports<>();
-  final Ports<UdpSocket> udpPorts = new Ports<>();
-  final HostNames names = new HostNames(this);
-  final int ip;
+
+  private final NetworkNamespace namespace;
+  private final HostNames names = new HostNames(this);
 
   /** The hosts that it has had a route to. */
   private final Map<Integer, Address> neighbors = new TreeMap<>();
@@ -43,7 +40,7 @@ public final class HostNetwork extends HostKernel {
   private HostNetwork(Env<Object> env, Function<HostNetwork, ModelBridge> bridges) {
     super(env);
     this.tcp = new Kernel(env, count -> unconfirmed.accept(count));
-    this.ip = Ipv4.ofHost(env.host().name());
+    this.namespace = new NetworkNamespace(this, Ipv4.ofHost(env.host().name()));
     this.bridge = bridges.apply(this);
   }
 
@@ -54,11 +51,21 @@ public final class HostNetwork extends HostKernel {
 
   /** Counts the messages of a host that were not confirmed when their connection broke. */
   public static void countUnconfirmed(Env<?> process, Metrics.Counter counter) {
-    ((HostNetwork) of(process)).unconfirmed = counter::add;
+    ofProcess(process).unconfirmed = counter::add;
   }
 
-  static HostNetwork current() {
-    return (HostNetwork) of(GuestJvm.current().env());
+  /** Returns the network stack of a process's host. */
+  public static HostNetwork ofProcess(Env<?> process) {
+    return (HostNetwork) of(process);
+  }
+
+  /** The host's own address and ports. */
+  public NetworkNamespace namespace() {
+    return namespace;
+  }
+
+  public HostNames names() {
+    return names;
   }
 
   @Override
@@ -76,7 +83,7 @@ public final class HostNetwork extends HostKernel {
     if (message instanceof Step step) {
       step.work().run();
     } else if (message instanceof Packet.Syn syn) {
-      Ports.choose(tcpPorts.at(syn.to(), TcpSocket::isListening), syn.from())
+      Ports.choose(namespace.tcpPorts.at(syn.to(), TcpSocket::isListening), syn.from())
           .ifPresentOrElse(
               listener -> listener.backlog().arrived(syn), () -> env().refuse(syn, "closed"));
     } else if (message instanceof Packet.Datagram query && query.to().equals(NameServer.ADDRESS)) {
@@ -84,7 +91,8 @@ public final class HostNetwork extends HostKernel {
     } else if (message instanceof Packet.Datagram datagram) {
       deliver(datagram);
     } else if (message instanceof Packet.Unreachable notice) {
-      udpPorts
+      namespace
+          .udpPorts
           .at(notice.to(), one -> one.remote.equals(notice.closed()))
           .forEach(UdpSocket::refused);
     } else if (message instanceof Packet packet) {
@@ -96,7 +104,10 @@ public final class HostNetwork extends HostKernel {
 
   /** Whether other hosts can connect to a port. */
   public boolean isOpenToOthers(int port) {
-    return !tcpPorts.at(new IpPort(ip, port), TcpSocket::isListening).isEmpty();
+    return !namespace
+        .tcpPorts
+        .at(new IpPort(namespace.ip(), port), TcpSocket::isListening)
+        .isEmpty();
   }
 
   /** Connects a model to a port, and returns the model's end; null unless a backlog has room. */
@@ -106,8 +117,8 @@ public final class HostNetwork extends HostKernel {
         new IpPort(
             Ipv4.ofHost(client.host()),
             Kernel.EPHEMERAL_PORT + (int) (connection.connection() % Kernel.EPHEMERAL_PORTS));
-    IpPort to = new IpPort(ip, port);
-    return Ports.choose(tcpPorts.at(to, TcpSocket::isListening), from)
+    IpPort to = new IpPort(namespace.ip(), port);
+    return Ports.choose(namespace.tcpPorts.at(to, TcpSocket::isListening), from)
         .map(listener -> listener.backlog().admit(client, from, to))
         .orElse(null);
   }
@@ -119,17 +130,15 @@ public final class HostNetwork extends HostKernel {
     return pair.client();
   }
 
-  /** Finds the modelled server at an address, for the calling thread; null if there is none. */
+  /** Finds the modelled server at an address; null if there is none. */
   @Nullable Address modelAt(int address) {
     return neighbors.containsKey(address) || !Ipv4.isOnLink(address)
         ? null
-        : hostAt(address)
-            .flatMap(host -> GuestThread.current().systemCall(() -> bridge.serverOn(host)))
-            .orElse(null);
+        : hostAt(address).flatMap(bridge::serverOn).orElse(null);
   }
 
   private void deliver(Packet.Datagram datagram) {
-    List<UdpSocket> open = udpPorts.at(datagram.to(), one -> one.wants(datagram));
+    List<UdpSocket> open = namespace.udpPorts.at(datagram.to(), one -> one.wants(datagram));
     boolean isForAll = Ipv4.isGroup(datagram.to().ip());
     boolean isTaken = false;
     for (UdpSocket socket :
@@ -144,31 +153,24 @@ public final class HostNetwork extends HostKernel {
     }
   }
 
-  boolean isOwn(int address) {
-    return address == ip || address == IpPort.ANY || Ipv4.isLoopback(address);
-  }
-
-  /** Finds the host with an address, for the calling thread. */
-  Optional<HostInfo> hostAt(int address) {
+  /** Finds the host with an address, and refuses one that two hosts have. */
+  public Optional<HostInfo> hostAt(int address) {
     List<HostInfo> found =
-        GuestThread.current()
-            .systemCall(
-                () -> hosts().stream().filter(one -> Ipv4.ofHost(one.name()) == address).toList());
+        hosts().stream().filter(one -> Ipv4.ofHost(one.name()) == address).toList();
     if (found.size() > 1) {
-      throw GuestJvm.current()
-          .refuse(
-              "The hosts (%s) and (%s) have the same IP address, which is derived from the name. Maybe rename one?"
-                  .formatted(found.get(0).name(), found.get(1).name()));
+      throw new NotEmulatedException(
+          "The hosts (%s) and (%s) have the same IP address, which is derived from the name. Maybe rename one?"
+              .formatted(found.get(0).name(), found.get(1).name()));
     }
     return found.stream().findFirst();
   }
 
-  /** Finds the kernel at an address, for the calling thread; null if no host has it. */
-  @Nullable Address route(int address) throws SocketException {
+  /** Finds the kernel at an address; null if no host has it. */
+  @Nullable Address route(int address) {
     if (Ipv4.isLoopback(address)) {
       return env().self();
     } else if (!Ipv4.isOnLink(address)) {
-      throw new SocketException("Network is unreachable");
+      throw Errno.ENETUNREACH.failure();
     } else if (!neighbors.containsKey(address)) {
       hostAt(address).ifPresent(host -> neighbors.put(address, kernelOf(host)));
     }
@@ -182,10 +184,9 @@ public final class HostNetwork extends HostKernel {
 
   private Address kernelOf(HostInfo host) {
     if (!runsOn(host)) {
-      throw GuestJvm.current()
-          .refuse(
-              "The program uses a socket to a host (%s) whose model speaks no bytes. Only a service and a balancer take HTTP/1.1, over TCP. Maybe run that server as a JVM program too?"
-                  .formatted(host.name()));
+      throw new NotEmulatedException(
+          "The program uses a socket to a host (%s) whose model speaks no bytes. Only a service and a balancer take HTTP/1.1, over TCP. Maybe run that server as a JVM program too?"
+              .formatted(host.name()));
     }
     return Address.of(host.name(), host.entry());
   }

@@ -1,4 +1,4 @@
-package dev.cascade.jvm.net;
+package dev.cascade.os.net;
 
 import dev.cascade.node.Address;
 import dev.cascade.os.Timers;
@@ -23,15 +23,19 @@ final class Backlog {
   private static final long HALF_OPEN_NANOS = 63_000_000_000L;
 
   private final TcpSocket listener;
-  private final int length;
   private final Set<Connection> halfOpen = new LinkedHashSet<>();
   private final Deque<Connection> ready = new ArrayDeque<>();
+  private int length;
 
   record Connection(Socket socket, IpPort from, IpPort to) {}
 
-  Backlog(TcpSocket listener, int length) {
+  Backlog(TcpSocket listener) {
     this.listener = listener;
-    this.length = Math.min(length, LENGTH_MAX);
+  }
+
+  /** Linux reads the length as unsigned. */
+  void resize(int wanted) {
+    length = wanted < 0 ? LENGTH_MAX : Math.min(wanted, LENGTH_MAX);
   }
 
   /** Linux holds one more than the length. It drops further SYNs, which their clients repeat. */
@@ -44,7 +48,8 @@ final class Backlog {
     Socket socket = network.tcp.accept(syn);
     Connection connection = new Connection(socket, syn.from(), syn.to());
     listener.sizeBuffers(socket);
-    if (network.isOwn(syn.from().ip())) { // it is complete when its client's connect returns
+    if (listener.namespace.isOwn(
+        syn.from().ip())) { // it is complete when its client's connect returns
       complete(connection);
       return;
     }

@@ -1,0 +1,170 @@
+package dev.cascade.os.net;
+
+import dev.cascade.node.Caption;
+import dev.cascade.os.Errno;
+import dev.cascade.os.tcp.IpPort;
+import dev.cascade.os.tcp.Label;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The addresses and options of a TCP or UDP socket. */
+public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
+  // The events of poll(2), with Linux's numbers.
+  public static final int IN = 1;
+  public static final int OUT = 4;
+  public static final int ERROR = 8;
+  public static final int HANG_UP = 16;
+  public static final int READ_HANG_UP = 0x2000;
+
+  /** The parts of a thread's name that differ between hosts, pools and connections. */
+  private static final Pattern VARYING =
+      Pattern.compile("(?<=\\w)[(\\[:/@].*|\\p{XDigit}{8}-[-\\p{XDigit}]{27}|[^A-Za-z]");
+
+  final NetworkNamespace namespace;
+  final HostNetwork network;
+  final OpenSockets process;
+  final Map<Option, Integer> options = new TreeMap<>();
+  IpPort local = IpPort.UNBOUND;
+  IpPort remote = IpPort.UNBOUND;
+
+  private Runnable onChange = () -> {};
+  private String lastThread = "";
+  private String threadKind = "";
+
+  IpSocket(NetworkNamespace namespace, OpenSockets process) {
+    this.namespace = namespace;
+    this.network = namespace.network;
+    this.process = process;
+  }
+
+  /** Binds it; the port 0 stands for any free one. */
+  public final void bind(IpPort wanted) {
+    Errno.EADDRNOTAVAIL.failIf(!namespace.isOwn(wanted.ip()) && !Ipv4.isGroup(wanted.ip()));
+    Errno.EINVAL.failIf(local.port() != 0);
+    takePort(wanted);
+  }
+
+  abstract void takePort(IpPort wanted);
+
+  /** Returns false if the connection is under way (EINPROGRESS), which {@link #OUT} ends. */
+  public abstract boolean connect(IpPort target);
+
+  /** Returns the pending events. */
+  public abstract int events();
+
+  /** Returns the pending error and clears it, as SO_ERROR does; null if there is none. */
+  public abstract @Nullable Errno takeError();
+
+  final void throwPendingError() {
+    Errno error = takeError();
+    if (error != null) {
+      throw error.failure();
+    }
+  }
+
+  /** The number of bytes that a read can return now, as FIONREAD reports it. */
+  public abstract int available();
+
+  /** Closes it without a wait. The kernel still delivers what was written. */
+  public void close() {
+    if (process.remove(this)) {
+      release();
+    }
+  }
+
+  abstract void release();
+
+  /**
+   * Sets the one listener that runs when events may have begun. It also runs in turns of the host's
+   * kernel, while the process may be paused, so it should only schedule a wake-up.
+   */
+  public final void onChange(Runnable listener) {
+    onChange = listener;
+  }
+
+  final void changed() {
+    onChange.run();
+  }
+
+  public final IpPort local() {
+    return local;
+  }
+
+  /** The target of its connect, or the client that it was accepted for; else unbound. */
+  public final IpPort remote() {
+    return remote;
+  }
+
+  public final int get(Option option) {
+    return options.getOrDefault(option, option.initial);
+  }
+
+  public final void set(Option option, int value) {
+    options.put(option, option.admitted(value));
+    configure();
+  }
+
+  final boolean isOn(Option option) {
+    return get(option) != 0;
+  }
+
+  /** Applies changed options. */
+  void configure() {}
+
+  boolean isListening() {
+    return false;
+  }
+
+  final boolean sharesPortWith(IpSocket later) {
+    return (isOn(Option.SO_REUSEPORT) && later.isOn(Option.SO_REUSEPORT))
+        || (isOn(Option.SO_REUSEADDR) && later.isOn(Option.SO_REUSEADDR) && !isListening());
+  }
+
+  /** The number of its addresses that are no wildcards. */
+  final int specificity() {
+    return (local.ip() == IpPort.ANY ? 0 : 1) + (remote.ip() == IpPort.ANY ? 0 : 1);
+  }
+
+  /** Whether its packets to an address leave through the interface lo. */
+  boolean usesLoopback(int target) {
+    return Ipv4.isLoopback(target);
+  }
+
+  /** As a target, the wildcard address stands for loopback. */
+  static IpPort resolved(IpPort target) {
+    return target.ip() == IpPort.ANY ? new IpPort(Ipv4.LOOPBACK, target.port()) : target;
+  }
+
+  /** Returns the source of its packets to a target. It binds the socket if necessary. */
+  final IpPort sourceFor(IpPort target) {
+    if (local.port() == 0) {
+      takePort(local);
+    }
+    if (Ipv4.isLoopback(local.ip())
+        && !namespace.isOwn(target.ip())
+        && !usesLoopback(target.ip())) {
+      throw Errno.EINVAL.failure();
+    }
+    return local.ip() != IpPort.ANY && namespace.isOwn(local.ip())
+        ? local
+        : new IpPort(usesLoopback(target.ip()) ? Ipv4.LOOPBACK : namespace.ip(), local.port());
+  }
+
+  /** Describes bytes of the calling thread by the server's port, which may be its own. */
+  final Label label(int length, boolean isServer, int port) {
+    String thread = process.caller.threadName();
+    if (!thread.equals(lastThread)) {
+      lastThread = thread;
+      threadKind = VARYING.matcher(thread).replaceAll(" ").trim().replaceAll(" +", "-");
+    }
+    return new Label(
+        ":" + port + "/" + threadKind,
+        length
+            + (isServer ? " B from :" : " B to :")
+            + port
+            + (thread.isEmpty() ? "" : " by " + thread),
+        Caption.Role.DRAWN);
+  }
+}

@@ -1,0 +1,98 @@
+package dev.cascade.os.net;
+
+import dev.cascade.engine.LowLevel;
+import dev.cascade.engine.dump.ConnectionState;
+import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.node.Env;
+import dev.cascade.random.RandomStream;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
+
+/** The open sockets of a process, which its end closes. */
+public final class OpenSockets {
+  /** The process, asked during a call on one of its sockets. */
+  public interface Caller {
+    /** The calling thread's name, which labels bytes that no decoder knows. */
+    String threadName();
+
+    /** The calling thread's id, for {@link ConnectionState}. */
+    long threadId();
+
+    /** Reports that the calling thread writes to a server. */
+    default void writesTo(String host, int port) {}
+  }
+
+  final Env<Object> env;
+  final Caller caller;
+  final RandomStream random;
+  final List<Supplier<Decoder>> decoders = new ArrayList<>();
+
+  private final Set<IpSocket> open = new LinkedHashSet<>();
+  private boolean hasListened;
+  private IntConsumer observer = port -> {};
+
+  public OpenSockets(Env<Object> env, Caller caller) {
+    this.env = env;
+    this.caller = caller;
+    this.random = env.random("sockets");
+  }
+
+  public TcpSocket openTcp(NetworkNamespace namespace) {
+    TcpSocket socket = new TcpSocket(namespace, this);
+    open.add(socket);
+    return socket;
+  }
+
+  public UdpSocket openUdp(NetworkNamespace namespace) {
+    UdpSocket socket = new UdpSocket(namespace, this);
+    open.add(socket);
+    return socket;
+  }
+
+  /** Returns whether the socket was open. */
+  boolean remove(IpSocket socket) {
+    return open.remove(socket);
+  }
+
+  /** Sets the listener for each port that the process opens for connections. */
+  public void onListen(IntConsumer action) {
+    observer = action;
+  }
+
+  void listens(int port) {
+    hasListened = true;
+    observer.accept(port);
+  }
+
+  /** Adds a decoder, which is asked before the built-in ones. */
+  public void decodeWith(Supplier<Decoder> decoder) {
+    decoders.add(decoder);
+  }
+
+  /** Whether it has ever opened a port for connections. */
+  public boolean isServer() {
+    return hasListened;
+  }
+
+  /** Returns its TCP connections, the oldest first. */
+  public List<ConnectionState> connections() {
+    return open.stream()
+        .filter(TcpSocket.class::isInstance)
+        .flatMap(socket -> ((TcpSocket) socket).state().stream())
+        .toList();
+  }
+
+  /** Closes all at the end of the process. A host without power sends nothing. */
+  public void closeAll() {
+    for (IpSocket socket : open) {
+      if (!((LowLevel) socket.network.env()).isHalted()) {
+        socket.release();
+      }
+    }
+    open.clear();
+  }
+}

@@ -1,0 +1,402 @@
+package dev.cascade.os.net;
+
+import dev.cascade.engine.HostKernel;
+import dev.cascade.engine.dump.ConnectionState;
+import dev.cascade.engine.dump.ConnectionState.Phase;
+import dev.cascade.node.Address;
+import dev.cascade.node.Caption;
+import dev.cascade.os.Errno;
+import dev.cascade.os.decode.Conversation;
+import dev.cascade.os.tcp.IpPort;
+import dev.cascade.os.tcp.Keepalive;
+import dev.cascade.os.tcp.Label;
+import dev.cascade.os.tcp.Packet;
+import dev.cascade.os.tcp.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A program's TCP socket, with the results and errors of Linux. */
+public final class TcpSocket extends IpSocket {
+  private static final byte[] END = {};
+
+  private final Conversation conversation;
+  private @Nullable Socket connection;
+  private @Nullable Backlog backlog;
+
+  /** Cancels the timeout of a connect, and afterwards the keepalive probes. */
+  private Runnable cancelTimer = () -> {};
+
+  private Phase lastUse = Phase.UNUSED;
+  private long lastUseNanos;
+  private long lastUserId;
+  private boolean isServer;
+  private boolean isConnecting;
+  private boolean isInputShut;
+  private boolean isErrorReported;
+
+  TcpSocket(NetworkNamespace namespace, OpenSockets process) {
+    super(namespace, process);
+    this.conversation = new Conversation(process.decoders);
+  }
+
+  @Override
+  void takePort(IpPort wanted) {
+    namespace.tcpPorts.bind(this, wanted);
+  }
+
+  /** Opens its port for connections, or changes the backlog's length. It binds if necessary. */
+  public void listen(int length) {
+    Errno.EINVAL.failIf(connection != null);
+    if (backlog != null) {
+      backlog.resize(length);
+      return;
+    } else if (local.port() == 0) {
+      takePort(local);
+    }
+    namespace.tcpPorts.requireFree(this, local);
+    backlog = new Backlog(this);
+    backlog.resize(length);
+    process.listens(local.port());
+  }
+
+  @Override
+  public boolean isListening() {
+    return backlog != null;
+  }
+
+  Backlog backlog() {
+    return Objects.requireNonNull(backlog);
+  }
+
+  /** Whether a connection waits in its backlog. */
+  public boolean canAccept() {
+    return backlog != null && !backlog.isEmpty();
+  }
+
+  /**
+   * Hands the next connection to a newly opened socket. The caller finds a descriptor for that
+   * first, since without one the connection stays in the backlog.
+   */
+  public void accept(TcpSocket accepted) {
+    Errno.EINVAL.failIf(backlog == null);
+    Errno.EAGAIN.failIf(!canAccept());
+    Backlog.Connection next = backlog().take();
+    accepted.options.putAll(options);
+    accepted.isServer = true;
+    accepted.remote = next.from();
+    namespace.tcpPorts.add(accepted, next.to());
+    accepted.attach(next.socket());
+  }
+
+  @Override
+  public boolean connect(IpPort wanted) {
+    requireUnconnected();
+    IpPort target = resolved(wanted);
+    Address model = network.modelAt(target.ip());
+    Address peer = model == null ? network.route(target.ip()) : model;
+    if (peer == null) {
+      throw Errno.EHOSTUNREACH.failure();
+    }
+    remote = target;
+    local = sourceFor(target);
+    isConnecting = true;
+    Socket socket =
+        model == null ? network.tcp.connect(peer, local, remote) : network.connectToModel(model);
+    attach(socket);
+    cancelTimer =
+        network.tcp.afterJiffies(Socket.CONNECT_NANOS, () -> socket.fail(Socket.Failure.TIMED_OUT))
+            ::cancel;
+    return false;
+  }
+
+  private void requireUnconnected() {
+    Errno.EISCONN.failIf(backlog != null || (connection != null && connection.isConnected()));
+    if (connection != null) {
+      Errno.EALREADY.failIf(connection.error() == null);
+      throwPendingError();
+      throw new NotEmulatedException(
+          "The program connects a socket again after its connect has failed. Maybe open a new one?");
+    }
+  }
+
+  private void attach(Socket socket) {
+    connection = socket;
+    noteUse(Phase.UNUSED);
+    socket.labelFin(this::finLabel);
+    configure();
+    socket.onChange(
+        () -> {
+          if (isConnecting) {
+            isConnecting = false;
+            configure();
+          }
+          changed();
+        });
+  }
+
+  private void noteUse(Phase use) {
+    lastUse = use;
+    lastUseNanos = process.env.monotonicNanos();
+    lastUserId = process.caller.threadId();
+  }
+
+  /** Returns nothing for a listener, and for a connection that has broken. */
+  public Optional<ConnectionState> state() {
+    return Optional.ofNullable(connection)
+        .filter(socket -> socket.error() == null)
+        .map(
+            socket ->
+                new ConnectionState(
+                    process.env.host().name(),
+                    local.port(),
+                    socket.peer().host(),
+                    remote.port(),
+                    isServer,
+                    phaseOf(socket),
+                    lastUseNanos,
+                    lastUserId,
+                    socket.retransmission()));
+  }
+
+  private Phase phaseOf(Socket socket) {
+    if (isConnecting) {
+      return Phase.CONNECTING;
+    } else if (socket.isFull()) {
+      return Phase.FULL;
+    }
+    return socket.unreadBytes() > 0 || socket.hasGotFin() ? Phase.RECEIVED : lastUse;
+  }
+
+  /** Whether its connect has succeeded; throws if it has failed, and leaves that error pending. */
+  public boolean finishConnect() {
+    Socket socket = connection();
+    Errno error = errorOf(socket);
+    if (error != null && !socket.isConnected()) {
+      throw error.failure();
+    }
+    return socket.isConnected();
+  }
+
+  /** Whether it has a connection that has not broken. */
+  public boolean isConnected() {
+    return connection != null && connection.isConnected() && connection.error() == null;
+  }
+
+  private Socket connection() {
+    if (connection == null) {
+      throw Errno.ENOTCONN.failure();
+    }
+    return connection;
+  }
+
+  @Override
+  void configure() {
+    Socket socket = connection;
+    if (socket != null) {
+      sizeBuffers(socket);
+      if (!isConnecting) {
+        keepAlive(socket);
+      }
+      changed();
+    }
+  }
+
+  void sizeBuffers(Socket socket) {
+    socket.setBuffers(bufferBytes(Option.SO_SNDBUF), bufferBytes(Option.SO_RCVBUF));
+  }
+
+  /** Linux doubles a size that is set, and otherwise lets the buffer grow. */
+  private int bufferBytes(Option option) {
+    return options.containsKey(option) ? 2 * get(option) : Socket.BUFFER_BYTES;
+  }
+
+  private void keepAlive(Socket socket) {
+    cancelTimer.run();
+    if (isOn(Option.SO_KEEPALIVE)) {
+      cancelTimer =
+          Keepalive.start(
+              network.tcp,
+              socket,
+              new Keepalive.Times(
+                  get(Option.TCP_KEEPIDLE),
+                  get(Option.TCP_KEEPINTERVAL),
+                  get(Option.TCP_KEEPCOUNT)));
+    }
+  }
+
+  @Override
+  public int events() {
+    if (backlog != null) {
+      return backlog.isEmpty() ? 0 : IN;
+    } else if (connection == null) {
+      return OUT | HANG_UP;
+    } else if (connection.error() != null) {
+      return IN | OUT | HANG_UP | READ_HANG_UP | (isErrorReported ? 0 : ERROR);
+    }
+    boolean isAtEnd = isInputShut || connection.hasGotFin();
+    return (isAtEnd ? IN | READ_HANG_UP : 0)
+        | (connection.unreadBytes() > 0 ? IN : 0)
+        | (connection.isConnected() && (connection.hasSentFin() || !connection.isFull()) ? OUT : 0)
+        | (isAtEnd && connection.hasSentFin() ? HANG_UP : 0);
+  }
+
+  @Override
+  public int available() {
+    return connection == null ? 0 : connection.unreadBytes();
+  }
+
+  @Override
+  public @Nullable Errno takeError() {
+    Errno error = connection == null || isErrorReported ? null : errorOf(connection);
+    isErrorReported |= error != null;
+    return error;
+  }
+
+  /** Linux reports a reset by the state that it meets (tcp_reset). */
+  private static @Nullable Errno errorOf(Socket socket) {
+    Socket.Failure failure = socket.error();
+    if (failure == null) {
+      return null;
+    }
+    return switch (failure) {
+      case REFUSED -> Errno.ECONNREFUSED;
+      case TIMED_OUT -> Errno.ETIMEDOUT;
+      case CLOSED -> Errno.ECONNABORTED;
+      case RESET -> {
+        if (!socket.isConnected()) {
+          yield Errno.ECONNREFUSED;
+        }
+        yield socket.hasGotFin() ? Errno.EPIPE : Errno.ECONNRESET;
+      }
+    };
+  }
+
+  /** Takes at most this many bytes: none at the stream's end, and null if it must wait (EAGAIN). */
+  public byte @Nullable [] read(int length) {
+    Socket socket = connection();
+    if (socket.unreadBytes() == 0) {
+      return readNothing(socket);
+    }
+    byte[] bytes = socket.read(length);
+    noteUse(Phase.RECEIVED);
+    var unused = conversation.next(bytes, isServer);
+    return bytes;
+  }
+
+  /** Does the same as {@link #read}, but leaves the bytes unread. */
+  public byte @Nullable [] peek(int length) {
+    Socket socket = connection();
+    return socket.unreadBytes() == 0 ? readNothing(socket) : socket.peek(length);
+  }
+
+  private byte @Nullable [] readNothing(Socket socket) {
+    if (isInputShut || socket.hasGotFin()) {
+      return END;
+    }
+    throwPendingError();
+    return socket.error() == null ? null : END;
+  }
+
+  /** The most that a write takes now, so that its caller need not copy more. */
+  public int roomBytes() {
+    return connection == null || !connection.isConnected() ? 0 : connection.roomBytes();
+  }
+
+  /** Sends the bytes for which there is room, and returns their number; 0 if it must wait. */
+  public int write(byte[] bytes) {
+    throwPendingError();
+    Errno.EPIPE.failIf(connection == null || connection.error() != null || connection.hasSentFin());
+    int count = Math.min(bytes.length, roomBytes());
+    if (count > 0) {
+      send(connection(), count == bytes.length ? bytes : Arrays.copyOf(bytes, count));
+    }
+    return count;
+  }
+
+  private void send(Socket socket, byte[] bytes) {
+    noteUse(Phase.SENT);
+    if (!isServer) {
+      process.caller.writesTo(socket.peer().host(), remote.port());
+    }
+    int length = bytes.length;
+    Label name = conversation.next(bytes, !isServer);
+    Label whole = label(name, length, true);
+    String payload = new String(bytes, StandardCharsets.ISO_8859_1);
+    if (HostKernel.handOver(
+        process.env, socket.peer(), socket.segment(Packet.Part.DATA, payload, whole))) {
+      socket.send(
+          payload,
+          process.random,
+          (count, isLast) -> count == length ? whole : label(name, count, isLast));
+    }
+  }
+
+  private Label label(@Nullable Label name, int length, boolean endsWrite) {
+    if (name == null) {
+      return label(length, isServer, serverPort());
+    }
+    return endsWrite ? name : name.part();
+  }
+
+  private Label finLabel() {
+    String text = (isServer ? "close from :" : "close to :") + serverPort();
+    return conversation.isDecoded()
+        ? Label.decoded("close", text, Caption.Role.ROUTINE)
+        : new Label(":" + serverPort() + "/close", text, Caption.Role.DRAWN);
+  }
+
+  private int serverPort() {
+    return (isServer ? local : remote).port();
+  }
+
+  /** Ends one or both directions. Returns false, and does nothing, before it has connected. */
+  public boolean shutdown(boolean input, boolean output) {
+    if (backlog != null && input) {
+      throw new NotEmulatedException(
+          "The program shuts a listening socket down. Maybe close it instead?");
+    } else if (connection == null || !connection.isConnected()) {
+      return false;
+    }
+    isInputShut |= input;
+    if (output) {
+      connection.shutdownOutput();
+    }
+    changed();
+    return true;
+  }
+
+  @Override
+  public void close() {
+    super.close();
+    if (lingerNanos() > 0) {
+      connection().onChange(this::changed);
+    }
+  }
+
+  /**
+   * The longest time for which the caller of {@link #close} waits while it {@link #isLingering}.
+   */
+  public long lingerNanos() {
+    return connection == null ? 0 : TimeUnit.SECONDS.toNanos(Math.max(0, get(Option.SO_LINGER)));
+  }
+
+  /** Whether the peer has yet to confirm something. The listener runs when that ends. */
+  public boolean isLingering() {
+    return connection != null && !connection.isFlushed() && connection.error() == null;
+  }
+
+  @Override
+  void release() {
+    namespace.tcpPorts.remove(this);
+    cancelTimer.run();
+    if (backlog != null) {
+      backlog.close();
+    } else if (connection != null && connection.release(get(Option.SO_LINGER) == 0)) {
+      connection.onPortFree(namespace.tcpPorts.hold(this));
+    }
+  }
+}
