@@ -28,7 +28,9 @@ class ArchitectureTest {
 
   /** Classes in the test tree that break each rule on purpose. */
   private static final JavaClasses TRESPASSERS =
-      new ClassFileImporter().importPackages("dev.cascade.trespass", "dev.cascade.models.trespass");
+      new ClassFileImporter()
+          .importPackages(
+              "dev.cascade.trespass", "dev.cascade.models.trespass", "dev.cascade.os.trespass");
 
   private static final DescribedPredicate<JavaClass> ALL_CLASSES = DescribedPredicate.alwaysTrue();
 

@@ -1,7 +1,9 @@
 package dev.cascade.architecture;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
@@ -20,6 +22,7 @@ import static java.util.stream.Collectors.toUnmodifiableSet;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.scenario.Settings;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -383,6 +386,17 @@ final class Rules {
             .because(
                 "a package can then be read after those below it; maybe the lower one should own an"
                     + " interface, or a class sits in the wrong one of the two"));
+    ALL.put(
+        "the operating system knows nothing of JVM programs but Decoder",
+        noClasses()
+            .that()
+            .resideInAPackage("dev.cascade.os..")
+            .should()
+            .dependOnClassesThat(
+                resideInAPackage("dev.cascade.jvm..").and(not(belongToAnyOf(Decoder.class))))
+            .because(
+                "all kinds of real program share it; maybe return a result or throw an Errno, and"
+                    + " let the hook wait, or give os an interface that the process implements"));
     ALL.put("sub-packages form no cycle", Boundaries.noCircleBut(Boundaries.CIRCLES));
     ALL.put("only closed packages use closed ones", Boundaries.closedPackagesStayClosed());
     ALL.put(
