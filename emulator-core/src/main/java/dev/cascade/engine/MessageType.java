@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.check.ReleasedNames;
 import dev.cascade.random.Hash64;
 import org.apache.pekko.actor.AutoReceivedMessage;
 import org.apache.pekko.actor.typed.Signal;
@@ -26,19 +27,13 @@ final class MessageType {
 
   private MessageType(Class<?> type) {
     this.type = type;
-    String full = type.getName();
+    String full = ReleasedNames.of(type);
     int lambda = full.indexOf(LAMBDA);
     String stable = lambda < 0 ? full : full.substring(0, lambda);
     this.name = stable.substring(Math.max(stable.lastIndexOf('.'), stable.lastIndexOf('$')) + 1);
-    this.hash = Hash64.of(releasedName(stable));
+    this.hash = Hash64.of(stable);
     this.isSignal =
         AutoReceivedMessage.class.isAssignableFrom(type) || Signal.class.isAssignableFrom(type);
-  }
-
-  /** Types that have moved keep their hashes, so that stored runs repeat. */
-  private static String releasedName(String name) {
-    return name.replace("dev.cascade.os.tcp.", "dev.cascade.models.pekko.tcp.")
-        .replace("dev.cascade.os.Step", "dev.cascade.models.pekko.jvm.Step");
   }
 
   /** The type of a payload as a mailbox got it. */

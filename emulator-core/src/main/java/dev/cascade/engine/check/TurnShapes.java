@@ -77,7 +77,7 @@ final class TurnShapes {
 
   private static long of(@Nullable Object value, int depth) {
     if (value instanceof Record && depth > 0) {
-      long shape = value.getClass().getName().hashCode();
+      long shape = ReleasedNames.of(value.getClass()).hashCode();
       for (Object part : ValueHash.components(value)) {
         shape = Hash64.combine(shape, of(part, depth - 1));
       }

@@ -70,7 +70,7 @@ final class ValueHash {
     boolean isTagged =
         value instanceof Record
             || (value instanceof scala.Product && !(value instanceof scala.collection.Iterable));
-    long hash = isTagged ? Hash64.of(value.getClass().getName()) : 1;
+    long hash = isTagged ? Hash64.of(ReleasedNames.of(value.getClass())) : 1;
     for (Object part : parts(value, width)) {
       long own = of(part, depth - 1, width);
       hash = isOrdered ? Hash64.combine(hash, own) : hash + Hash64.mix(own);
