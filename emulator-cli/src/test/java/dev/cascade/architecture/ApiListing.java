@@ -49,7 +49,7 @@ final class ApiListing {
   private static final Pattern NOT_API =
       Pattern.compile(
           "dev\\.cascade\\.(?!scenario\\.patch\\.ScenarioPatch\\b|run\\.result\\.Resource\\$Kind)"
-              + "(engine\\..*|(scenario|run)\\.[a-z]+\\..*|fault\\.(Injector|FaultText).*|history\\.OperationKind)");
+              + "(engine\\..*|models\\.program\\..*|(scenario|run)\\.[a-z]+\\..*|fault\\.(Injector|FaultText).*|history\\.OperationKind)");
 
   private ApiListing() {}
 

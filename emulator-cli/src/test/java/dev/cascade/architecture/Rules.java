@@ -72,6 +72,7 @@ final class Rules {
   // These run users' code: they give it the JDK's and Pekko's interfaces.
   private static final String CODE = "dev.cascade.models.code";
   private static final String PROGRAMS = "dev.cascade.models.jvm";
+  private static final String SUPERVISION = "dev.cascade.models.program";
   private static final String NODES = "dev.cascade.models.pekko";
 
   /** Core is what is no model, and neither the importer nor the command line. */
@@ -360,7 +361,7 @@ final class Rules {
             .that()
             .resideInAPackage(MODELS)
             .and()
-            .resideOutsideOfPackages(CODE, PROGRAMS + "..", NODES + "..")
+            .resideOutsideOfPackages(CODE, SUPERVISION, PROGRAMS + "..", NODES + "..")
             .should()
             .onlyDependOnClassesThat(
                 describe(
@@ -374,6 +375,15 @@ final class Rules {
             .because(
                 "the same model runs in virtual, paced and real time; maybe what you need is on Env,"
                     + " or belongs there (ports sit in dev.cascade.node)"));
+    ALL.put(
+        "the life cycle of programs knows no kind of program",
+        noClasses()
+            .that()
+            .resideInAPackage("dev.cascade.models..program") // a trespasser matches too
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("dev.cascade.jvm..", PROGRAMS + "..", NODES + "..")
+            .because("all kinds share it; maybe what you need belongs behind Guest"));
     ALL.put(
         "core's packages form no cycle",
         slices()

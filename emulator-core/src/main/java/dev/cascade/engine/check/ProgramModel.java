@@ -44,5 +44,7 @@ public interface ProgramModel<C> extends Model<C>, UsersWrites {
   String fingerprint(C config);
 
   /** Returns settings for cheaper runs, which may be wrong; the same if the user has chosen. */
-  C withSharedClasses(C config);
+  default C withSharedClasses(C config) {
+    return config;
+  }
 }

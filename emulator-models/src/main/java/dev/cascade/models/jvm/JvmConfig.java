@@ -4,6 +4,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.http.ProgramSettings;
+import dev.cascade.models.program.Lifecycle;
+import dev.cascade.models.program.ProgramConfig;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
 import dev.cascade.scenario.Settings;
@@ -83,7 +85,7 @@ public record JvmConfig(
             "How each start gets its own static fields. If absent, a run has fresh classes, and a search has shared ones that it checks.")
         @Nullable Classes classes,
     @JsonUnwrapped JvmExtras extras)
-    implements ProgramSettings {
+    implements ProgramSettings, ProgramConfig {
   /** The ways to give each start its own static fields. */
   public enum Classes {
     /** Each start loads its classes anew. */
@@ -196,11 +198,17 @@ public record JvmConfig(
         Settings.defaults(JvmExtras.class));
   }
 
-  /** Returns its sign of readiness; null if it has none. */
-  @Nullable ReadyWhen sign() {
-    return readyWhen != null || httpPort == null || lastCheck
-        ? readyWhen
-        : new ReadyWhen(httpPort, null, false);
+  /** Returns the settings of its supervisor. No API. */
+  @Override
+  public Lifecycle lifecycle() {
+    return new Lifecycle(sign(), readyAfter, restartAfter, grace, extras.dependsOn(), lastCheck);
+  }
+
+  private Lifecycle.@Nullable Sign sign() {
+    if (readyWhen != null) {
+      return new Lifecycle.Sign(readyWhen.port(), readyWhen.line(), readyWhen.infrastructure());
+    }
+    return httpPort == null || lastCheck ? null : new Lifecycle.Sign(httpPort, null, false);
   }
 
   /** Takes a module and a package, with a slash between them. */

@@ -5,8 +5,9 @@ import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.Installation;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.JarContents;
+import dev.cascade.models.program.Dependencies;
+import dev.cascade.models.program.Supervisor;
 import dev.cascade.node.Action;
-import dev.cascade.node.Address;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.HostSpec;
@@ -14,6 +15,7 @@ import dev.cascade.node.Invariant;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Offer;
 import dev.cascade.node.Placement;
+import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.World;
 import dev.cascade.os.decode.Decoders;
@@ -96,12 +98,12 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
 
   @Override
   public void place(Placement<JvmConfig> placement) {
-    place(placement, placement.config(), null, any -> ProgramAdapter.NONE);
+    place(placement, placement.config(), null, ProgramAdapter.Factory.NONE);
   }
 
   @Override
   public void place(Placement<JvmConfig> placement, Surroundings others) {
-    place(placement, placement.config(), others, any -> ProgramAdapter.NONE);
+    place(placement, placement.config(), others, ProgramAdapter.Factory.NONE);
   }
 
   void place(
@@ -112,14 +114,18 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
     if (others != null) {
       HttpBridge.place(placement, config.httpPort(), others);
     }
-    StartOrder.Place place =
-        others == null
-            ? StartOrder.Place.ALONE
-            : new Dependencies(placement.entry(), config, others).place();
+    ProcessSpec<Object> process =
+        Supervisor.spec(
+            JvmProcess.KIND,
+            placement.entry(),
+            config.lifecycle(),
+            others,
+            lines,
+            supervisor -> new JvmProcess(supervisor, config, this, adapter));
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.cores()).diskSpace(config.diskSpace()),
-        boot -> boot.start(placement.entry(), JvmProcess.spec(config, this, place, adapter)));
+        boot -> boot.start(placement.entry(), process));
     if (config.httpPort() != null) {
       placement.serves(TEMPLATE, placement.entry());
     }
@@ -129,7 +135,7 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
   @Override
   public void check(String entry, JvmConfig config, Surroundings others) {
     jars().check(config, (where, message) -> others.problem(entry, where, message));
-    new Dependencies(entry, config, others).check();
+    new Dependencies(entry, config.lifecycle(), others).check();
     try {
       var unused = new JavaOptions(config);
     } catch (IllegalArgumentException wrong) {
@@ -204,21 +210,17 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
 
   @Override
   public List<MetricInfo> metrics() {
-    return Stream.concat(JvmReports.METRICS.stream(), JvmCosts.METRICS.stream()).toList();
+    return Stream.concat(JvmProcess.METRICS.stream(), JvmCosts.METRICS.stream()).toList();
   }
 
   @Override
   public List<EventInfo> events() {
-    return JvmReports.EVENTS;
+    return JvmProcess.EVENTS;
   }
 
   @Override
   public Optional<BiPredicate<HostInfo, World>> readiness() {
-    return Optional.of(
-        (host, world) ->
-            world
-                .byProcess(JvmProcess.Ready.class)
-                .containsKey(Address.of(host.name(), host.entry())));
+    return Optional.of(Supervisor::isReady);
   }
 
   @Override

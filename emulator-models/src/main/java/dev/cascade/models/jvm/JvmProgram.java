@@ -2,6 +2,7 @@ package dev.cascade.models.jvm;
 
 import dev.cascade.jvm.classes.JarContents;
 import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.models.program.RestartAction;
 import dev.cascade.node.Action;
 import dev.cascade.node.Cost;
 import dev.cascade.node.DiskSpace;
@@ -32,7 +33,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JvmProgram {
   /** Restarts one host after the other by SIGTERM; see {@link #upgradeTo}. */
-  public static final Action<JvmConfig, RollingRestart.Keys> ROLLING_RESTART = new RestartAction();
+  public static final Action<JvmConfig, RollingRestart.Keys> ROLLING_RESTART =
+      new RestartAction<>(
+          "Sends SIGTERM to one JVM after the other, and starts it again, with the jars of upgradeTo if there are any.");
 
   /** Starts the program on one more host. */
   public static final Action<JvmConfig, JoinHost.Keys> JOIN = new JoinHost<>(JvmModel.TEMPLATE);

@@ -2,50 +2,39 @@ package dev.cascade.models.jvm;
 
 import dev.cascade.jvm.classes.Adapter;
 import dev.cascade.jvm.process.GuestJvm;
-import dev.cascade.node.Env;
+import dev.cascade.models.program.Lifecycle;
+import dev.cascade.models.program.LifecycleRules;
+import dev.cascade.models.program.ProgramConfig;
+import dev.cascade.models.program.Supervisor;
 import org.jspecify.annotations.Nullable;
 
 /** The part that another model adds to the JVMs of a host; no API. Its defaults add nothing. */
-public interface ProgramAdapter {
-  ProgramAdapter NONE = new ProgramAdapter() {};
-
+public interface ProgramAdapter extends LifecycleRules {
   /** Creates the adapter at each boot of a host. */
   interface Factory {
-    ProgramAdapter create(Host host);
+    Factory NONE = any -> new ProgramAdapter() {};
+
+    ProgramAdapter create(Supervisor supervisor);
   }
 
   /** The settings of such a model. */
-  interface Config {
+  interface Config extends ProgramConfig {
     @Nullable JvmConfig jvm();
-  }
 
-  /** The process around the JVMs. */
-  interface Host {
-    Env<Object> env();
-
-    /** Says what is missing until {@link #booted}. */
-    void awaitsBoot(String words);
-
-    /** Gives the sign of readiness for a program that has no other. */
-    void booted();
-
-    /** Lets a rolling restart go on, if program and adapter are ready. */
-    void passOrderOn();
-
-    /** Sends SIGTERM, if a JVM runs. */
-    void terminate();
-
-    void printed(String line);
-
-    /** Notes that the program has stopped to serve, unless SIGTERM has asked for that. */
-    void gaveUp(String reason);
-
-    /** Returns a failure that is no find, with the program's last lines. */
-    RuntimeException refusal(String reason);
+    @Override
+    default @Nullable Lifecycle lifecycle() {
+      JvmConfig jvm = jvm();
+      return jvm == null ? null : jvm.lifecycle();
+    }
   }
 
   default @Nullable Adapter classes() {
     return null;
+  }
+
+  @Override
+  default boolean hasOwnReadiness() {
+    return classes() != null;
   }
 
   default boolean hasCosts() {
@@ -62,32 +51,4 @@ public interface ProgramAdapter {
 
   /** A future keeps an AssertionError, which the program may still collect. */
   default void swallowed(Throwable assertion) {}
-
-  /** The program has given its sign of readiness. */
-  default void serves() {}
-
-  /** A driver has taken back all states of the process. */
-  default void withdrawn() {}
-
-  default boolean isReady() {
-    return true;
-  }
-
-  /** Learns of a JVM's end, and returns whether that is part of its work, whatever the status. */
-  default boolean exited(int status) {
-    return false;
-  }
-
-  /** Whether a JVM that has ended by itself may be followed by another. */
-  default boolean restarts() {
-    return true;
-  }
-
-  /** Whether none may start any more. */
-  default boolean staysDown() {
-    return false;
-  }
-
-  /** Learns that no start is planned, for one of these two reasons. */
-  default void retired() {}
 }

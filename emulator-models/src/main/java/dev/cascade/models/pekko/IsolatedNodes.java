@@ -161,7 +161,7 @@ final class IsolatedNodes {
         placement,
         programOf(placement.config()),
         others,
-        host -> new NodeAdapter(host, deployment));
+        supervisor -> new NodeAdapter(supervisor, deployment));
   }
 
   String fingerprint(PekkoConfig config) {

@@ -14,6 +14,7 @@ import dev.cascade.models.pekko.adapter.IsolatedHooks;
 import dev.cascade.models.pekko.adapter.StoreHooks;
 import dev.cascade.models.pekko.adapter.SystemHooks;
 import dev.cascade.models.pekko.link.ProgramLink;
+import dev.cascade.models.program.Supervisor;
 import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
 import dev.cascade.os.Timers;
@@ -40,7 +41,7 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
   /** Pekko's reasons for an end that is no failure of the node. */
   private static final List<String> REMOVALS = List.of("ClusterDowning", "ClusterLeaving");
 
-  private final ProgramAdapter.Host host;
+  private final Supervisor supervisor;
   private final Env<Object> env;
   private final Deployment deployment;
   private final Timers timers;
@@ -51,9 +52,9 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
   private boolean isRemoved;
   private boolean isUp;
 
-  NodeAdapter(ProgramAdapter.Host host, Deployment deployment) {
-    this.host = host;
-    this.env = host.env();
+  NodeAdapter(Supervisor supervisor, Deployment deployment) {
+    this.supervisor = supervisor;
+    this.env = supervisor.env();
     this.deployment = deployment;
     this.timers = new Timers(env);
     this.isFirstStart = env.monotonicNanos() == 0;
@@ -97,14 +98,14 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
     started.part(ProcessSockets.class).decodeWith(link.frames()::decoder);
     HostNetwork.countUnconfirmed(
         env, env.metrics().counter(NodeObserver.UNCONFIRMED, "node", env.host().name()));
-    host.awaitsBoot("It has created no ActorSystem.");
+    supervisor.awaitsBoot("It has created no ActorSystem.");
   }
 
   @Override
   public boolean handle(Object message) {
     if (message instanceof NodeProcess.Leave) {
       env.disk(Disk.Lifetime.MACHINE).write(NodeProcess.HAS_LEFT, true);
-      host.terminate();
+      supervisor.terminate();
       return true;
     }
     return observer != null && observer.handle(message);
@@ -134,7 +135,7 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
   @Override
   public boolean exited(int status) {
     if (status == 0 && !hasSystem) {
-      throw host.refusal("The node has no ActorSystem. Its main method must create one.");
+      throw supervisor.refusal("The node has no ActorSystem. Its main method must create one.");
     }
     timers.cancelAll();
     Objects.requireNonNull(observer).exited();
@@ -162,13 +163,13 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
   @Override
   public void booted() {
     hasSystem = true;
-    host.booted();
+    supervisor.booted();
   }
 
   @Override
   public void ready() {
     isUp = true;
-    host.passOrderOn();
+    supervisor.passOrderOn();
   }
 
   @Override
@@ -176,10 +177,10 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
     String reason = Objects.requireNonNull(observer).exitReason();
     isRemoved = REMOVALS.contains(reason);
     if (!isRemoved) {
-      host.gaveUp("Its ActorSystem has ended (%s).".formatted(reason));
+      supervisor.gaveUp("Its ActorSystem has ended (%s).".formatted(reason));
     }
     if (!reason.equals("JvmExit")) {
-      timers.after(0, host::terminate);
+      timers.after(0, supervisor::terminate);
     }
   }
 
@@ -195,7 +196,7 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
 
   @Override
   public boolean record(Supplier<String> line) {
-    line.get().lines().forEach(host::printed);
+    line.get().lines().forEach(supervisor::printed);
     return true;
   }
 }

@@ -1,4 +1,4 @@
-package dev.cascade.models.jvm;
+package dev.cascade.models.program;
 
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.node.Address;

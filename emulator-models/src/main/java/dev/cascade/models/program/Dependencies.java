@@ -1,4 +1,4 @@
-package dev.cascade.models.jvm;
+package dev.cascade.models.program;
 
 import dev.cascade.node.Address;
 import dev.cascade.node.Suggestion;
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * Finds the programs for which one entry waits: those that it names, and those of an earlier rank.
  * A program moves up to the rank of any that depends on it, so ranks never close a cycle.
  */
-final class Dependencies {
+public final class Dependencies {
   private enum Rank {
     INFRASTRUCTURE,
     SERVER,
@@ -25,28 +25,27 @@ final class Dependencies {
 
   private final String entry;
   private final Surroundings others;
-  private final Map<String, JvmConfig> programs;
+  private final Map<String, Lifecycle> programs = new TreeMap<>();
 
-  Dependencies(String entry, JvmConfig config, Surroundings others) {
+  public Dependencies(String entry, Lifecycle own, Surroundings others) {
     this.entry = entry;
     this.others = others;
-    this.programs = new TreeMap<>(others.configs(JvmConfig.class));
     others
-        .configs(ProgramAdapter.Config.class)
+        .configs(ProgramConfig.class)
         .forEach(
-            (name, other) -> {
-              JvmConfig own = other.jvm();
-              if (own != null) {
-                programs.put(name, own);
+            (name, config) -> {
+              Lifecycle other = config.lifecycle();
+              if (other != null) {
+                programs.put(name, other);
               }
             });
-    programs.put(entry, config);
+    programs.put(entry, own);
   }
 
   /** Reports each name for which the entry would wait forever. */
-  void check() {
+  public void check() {
     for (String name : namedBy(entry)) {
-      JvmConfig other = programs.get(name);
+      Lifecycle other = programs.get(name);
       List<String> back = path(name, entry, new TreeSet<>());
       if (other == null && others.model(name).isPresent()) {
         problem(
@@ -99,14 +98,14 @@ final class Dependencies {
         .orElseThrow();
   }
 
-  private static Rank rankBySign(JvmConfig config) {
-    JvmConfig.ReadyWhen sign = config.sign();
+  private static Rank rankBySign(Lifecycle program) {
+    Lifecycle.Sign sign = program.sign();
     return sign == null ? Rank.CLIENT : sign.infrastructure() ? Rank.INFRASTRUCTURE : Rank.SERVER;
   }
 
   private List<String> namedBy(String name) {
-    JvmConfig config = programs.get(name);
-    return config == null ? List.of() : config.extras().dependsOn();
+    Lifecycle program = programs.get(name);
+    return program == null ? List.of() : program.dependsOn();
   }
 
   /** Returns a chain of dependencies with both its ends; empty if there is none. */

@@ -1,0 +1,104 @@
+package dev.cascade.models.program;
+
+import dev.cascade.engine.LowLevel;
+import dev.cascade.engine.PrintedLines;
+import dev.cascade.engine.check.Mishap;
+import dev.cascade.node.Env;
+import dev.cascade.node.Metrics;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The events, metrics and log lines of a host's program. */
+final class ProgramReports {
+  /** Lines in a failure's message, and the characters of each. */
+  private static final int LAST_LINES = 8;
+
+  private static final int LAST_LENGTH = 300;
+
+  /** Characters that the log takes of a host in an emulated second. */
+  private static final int LOGGED_MAX = 4 << 20;
+
+  /** The memory of a logged line beside its text, in bytes; a guess. */
+  private static final int LINE_OVERHEAD = 100;
+
+  private final Env<Object> env;
+  private final ProgramKind kind;
+  private final @Nullable Consumer<String> consumer;
+  private final Metrics.Counter starts;
+  private final Metrics.Counter failures;
+  private Deque<String> last = new ArrayDeque<>();
+  private long second;
+  private long logged;
+
+  ProgramReports(Env<Object> env, ProgramKind kind, @Nullable Consumer<String> consumer) {
+    this.env = env;
+    this.kind = kind;
+    this.consumer = consumer;
+    this.starts = env.metrics().counter(kind.starts(), "node", env.host().name());
+    this.failures = env.metrics().counter(kind.failures(), "node", env.host().name());
+  }
+
+  void started(String name, boolean isUpgraded) {
+    last = new ArrayDeque<>();
+    note("starts " + name + (isUpgraded ? ", upgraded" : ""));
+    starts.increment();
+    env.event(kind.started(), "upgraded", String.valueOf(isUpgraded));
+  }
+
+  void exited(int status, boolean hasFailed) {
+    note("exits with status " + status);
+    failures.add(hasFailed ? 1 : 0);
+    env.event(kind.exited(), "status", String.valueOf(status));
+  }
+
+  /** Counts a failure that a pass must mention. */
+  void mishap(Mishap.Kind type, String words) {
+    ((LowLevel) env).life().add(mishapNow(type, words));
+  }
+
+  Mishap mishapNow(Mishap.Kind type, String words) {
+    return Mishap.of(type, env.self(), env.monotonicNanos(), shortened(words));
+  }
+
+  private static String shortened(String line) {
+    return line.length() > LAST_LENGTH ? line.substring(0, LAST_LENGTH) + "..." : line;
+  }
+
+  /** Logs a line of Cascade's own. */
+  void note(String text) {
+    ((LowLevel) env).print(PrintedLines.MARK + " " + text);
+  }
+
+  void printed(String line, boolean isNoise) {
+    if (consumer != null) {
+      consumer.accept(PrintedLines.stamped(env.monotonicNanos(), env.host().name(), line));
+    }
+    if (!line.isBlank() && !isNoise) {
+      last.add(shortened(line));
+      if (last.size() > LAST_LINES) {
+        last.remove();
+      }
+    }
+    long now = TimeUnit.NANOSECONDS.toSeconds(env.monotonicNanos());
+    logged = now == second ? logged : 0;
+    second = now;
+    if (logged < LOGGED_MAX) {
+      ((LowLevel) env).print(line);
+      logged += line.length() + LINE_OVERHEAD;
+      if (logged >= LOGGED_MAX) {
+        note("further lines of this second are left out");
+      }
+    }
+  }
+
+  /** Adds the last lines of the present start to a text, with those that it has yet to print. */
+  Supplier<String> withLastLines(String text) {
+    Deque<String> lines = last;
+    return () ->
+        lines.isEmpty() ? text : text + "\nIts last lines:\n  " + String.join("\n  ", lines);
+  }
+}

@@ -1,0 +1,467 @@
+package dev.cascade.models.program;
+
+import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.engine.LowLevel;
+import dev.cascade.engine.check.LastCheck;
+import dev.cascade.engine.check.Mishap;
+import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.models.discovery.ProgramStart;
+import dev.cascade.node.Address;
+import dev.cascade.node.Disk;
+import dev.cascade.node.Env;
+import dev.cascade.node.HostInfo;
+import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Surroundings;
+import dev.cascade.node.WireRequest;
+import dev.cascade.node.World;
+import dev.cascade.os.RestartOrder;
+import dev.cascade.os.Step;
+import dev.cascade.os.Timers;
+import dev.cascade.random.DurationText;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The actor around a host's program: it decides when the program starts, is ready and restarts, and
+ * keeps its log. A {@link Guest} runs it.
+ */
+public final class Supervisor {
+  /** Programs start at a random time within this, so that their timers have different phases. */
+  static final long SPREAD_NANOS = 1_000_000_000;
+
+  /** The default of readyAfter without a sign; a guess at an election and a short catch-up. */
+  private static final Duration CATCH_UP = Duration.ofSeconds(5);
+
+  /** The status after SIGKILL, as a shell reports it. */
+  private static final int KILLED = 137;
+
+  /** The state of a host that counts as recovered. */
+  record Ready() {}
+
+  /** A program passes these in order, but may skip some. Each exit leads to WAITING or DONE. */
+  private enum Phase {
+    /** A start is planned. */
+    WAITING,
+    /** The set-up runs. */
+    SETTING_UP,
+    /** The program runs, but has not given its sign of readiness. */
+    STARTING,
+    /** It has, but readyAfter has not passed. */
+    CATCHING_UP,
+    /** It counts as recovered. */
+    READY,
+    /** It has had SIGTERM. */
+    TERMINATING,
+    /** It has ended by itself without an error, or is a last check that has failed. */
+    DONE
+  }
+
+  private final Env<Object> env;
+  private final ProgramKind kind;
+  private final Lifecycle config;
+  private final ProgramReports reports;
+  private final ProgramLife life;
+  private final Timers timers;
+  private final StartOrder startOrder;
+  private final boolean isFirstBoot;
+
+  /** Without a sign, only its exit then shows that it is ready. */
+  private final boolean isAwaitedJob;
+
+  private final Guest guest;
+  private final LifecycleRules rules;
+  private Phase phase = Phase.WAITING;
+  private @Nullable RestartOrder order;
+
+  /** Whether the present start has opened a port. */
+  private boolean isServer;
+
+  private Supervisor(
+      Env<Object> env,
+      ProgramKind kind,
+      Lifecycle config,
+      StartOrder.Place place,
+      @Nullable Consumer<String> lines,
+      Guest.Factory guests) {
+    this.env = env;
+    this.kind = kind;
+    this.config = config;
+    this.reports = new ProgramReports(env, kind, lines);
+    this.life = ((LowLevel) env).life();
+    this.guest = guests.create(this);
+    this.rules = guest.rules();
+    this.timers = new Timers(env);
+    this.startOrder = new StartOrder(env, timers, place.awaited());
+    this.isAwaitedJob = place.isNamed() && config.readyAfter() == null;
+    this.isFirstBoot = env.monotonicNanos() == 0;
+  }
+
+  /**
+   * Returns the process for each host of an entry, which must start it under the entry's name.
+   *
+   * @param others null to wait for no other program
+   * @param lines the user's consumer of printed lines
+   */
+  public static ProcessSpec<Object> spec(
+      ProgramKind kind,
+      String entry,
+      Lifecycle config,
+      @Nullable Surroundings others,
+      @Nullable Consumer<String> lines,
+      Guest.Factory guests) {
+    StartOrder.Place place =
+        others == null ? StartOrder.Place.ALONE : new Dependencies(entry, config, others).place();
+    return ProcessSpec.of(
+        env -> {
+          Supervisor supervisor = new Supervisor(env, kind, config, place, lines, guests);
+          supervisor.boot();
+          return Behaviors.receive(
+              (context, message) -> {
+                supervisor.handle(message);
+                return Behaviors.same();
+              },
+              (context, signal) -> {
+                if (signal instanceof PostStop) {
+                  supervisor.guest.kill();
+                }
+                return Behaviors.same();
+              });
+        });
+  }
+
+  /** Whether a host counts as recovered; the readiness of a model with supervised programs. */
+  public static boolean isReady(HostInfo host, World world) {
+    return world.byProcess(Ready.class).containsKey(Address.of(host.name(), host.entry()));
+  }
+
+  private void boot() {
+    if (config.lastCheck()) {
+      noteLastCheck("It has not ended. Maybe it hangs, or needs a longer progressWithin?");
+      env.publish(new Ready());
+      long delay = ((LowLevel) env).quietNanos() - env.monotonicNanos();
+      if (delay >= 0) { // a second start would report effects again
+        timers.after(delay, this::start);
+      }
+    } else if (isFirstBoot || (life.awaitsFirstStart() && !config.dependsOn().isEmpty())) {
+      awaitSign();
+      startOrder.await(
+          life,
+          () -> {
+            life.mayStart(env.monotonicNanos());
+            down(kind.subject() + " starts within a second. Maybe the run is too short?");
+            startAfter(Duration.ZERO);
+          });
+    } else {
+      startAfter(Duration.ZERO);
+    }
+  }
+
+  private void noteLastCheck(@Nullable String problem) {
+    env.publish(new LastCheck(env.host().name(), problem, false));
+  }
+
+  private void awaitSign() {
+    Lifecycle.Sign sign = config.sign();
+    if (sign != null) {
+      life.awaitsSign(
+          reports.withLastLines(
+              (sign.port() == null
+                      ? "It has not printed \"%s\".".formatted(sign.line())
+                      : "It does not listen on port %d.".formatted(sign.port()))
+                  + (life.wasReady()
+                      ? ""
+                      : " If it needs another program, name that in dependsOn.")));
+    }
+  }
+
+  private void signGivenIf(Predicate<Lifecycle.Sign> test) {
+    Lifecycle.Sign sign = config.sign();
+    if (phase == Phase.STARTING && sign != null && test.test(sign)) {
+      life.awaitsSign(() -> "Its readyAfter has not passed.");
+      catchUp(Duration.ZERO);
+    }
+  }
+
+  private void catchUpWithoutSign() {
+    if (isAwaitedJob && !life.wasReady()) {
+      phase = Phase.CATCHING_UP;
+      life.awaitsSign(
+          reports.withLastLines(
+              "Another program depends on it, and it has not exited. If it is no job, give it a sign of readiness or a readyAfter."));
+    } else {
+      catchUp(CATCH_UP);
+    }
+  }
+
+  private void catchUp(Duration byDefault) {
+    phase = Phase.CATCHING_UP;
+    timers.after(
+        Objects.requireNonNullElse(config.readyAfter(), byDefault).toNanos(), this::becomeReady);
+  }
+
+  private void becomeReady() {
+    Lifecycle.Sign sign = config.sign();
+    if (sign != null) {
+      reports.note("is ready");
+      if (sign.infrastructure() && !life.wasReady()) {
+        guest.syncFiles();
+      }
+    }
+    life.ready();
+    rules.serves();
+    recovered(Phase.READY);
+  }
+
+  private void handle(Object message) {
+    if (message instanceof Step step) {
+      step.work().run();
+    } else if (message instanceof StartOrder.Probe probe) {
+      startOrder.handle(probe, life);
+    } else if (message instanceof ProgramStart.Probe probe) {
+      env.send(
+          probe.from(), new ProgramStart.Probe(env.self(), isFirstBoot && life.isStartingUp()));
+    } else if (message instanceof RestartOrder restart) {
+      restart(restart);
+    } else if (message instanceof WireRequest request) {
+      env.refuse(request, "closed");
+    } else if (!guest.handle(message)) {
+      env.dropped(message, "closed");
+    }
+  }
+
+  private void startAfter(Duration delay) {
+    phase = Phase.WAITING;
+    timers.after(delay.toNanos() + env.random("start").nextLong(SPREAD_NANOS), this::start);
+  }
+
+  private void start() {
+    isServer = false;
+    if (rules.staysDown()) {
+      retire();
+    } else if (guest.setUp().isEmpty() || isSetUp()) {
+      phase = Phase.STARTING;
+      life.started(env.monotonicNanos());
+      reports.started(guest.name(), guest.isUpgraded());
+      guest.launch();
+      awaitSign();
+      if (config.sign() == null && !rules.hasOwnReadiness()) {
+        catchUpWithoutSign();
+      }
+    } else {
+      phase = Phase.SETTING_UP;
+      reports.note("starts its set-up");
+      ((LowLevel) env).storage().erase(); // a fault may have cut an earlier one short
+      down("Its set-up has not ended.");
+      guest.launchSetUp();
+    }
+  }
+
+  private boolean isSetUp() {
+    return env.disk(Disk.Lifetime.MACHINE).read(kind.setUpMark(), Boolean.class).isPresent();
+  }
+
+  private void recovered(Phase next) {
+    phase = next;
+    publishReady();
+    passOrderOn();
+  }
+
+  /** Lets a rolling restart go on, if the program is ready and its rules agree. */
+  public void passOrderOn() {
+    if (order != null && (phase == Phase.DONE || (phase == Phase.READY && rules.isReady()))) {
+      order.passOn(env, RestartAction.Restart::new);
+      order = null;
+    }
+  }
+
+  /** The program stays down on purpose, so nothing waits for it. */
+  private void retire() {
+    if (life.wasReady() || rules.staysDown()) {
+      life.started(env.monotonicNanos());
+      life.ready();
+    }
+    rules.retired();
+    recovered(Phase.DONE);
+  }
+
+  /** The environment of the actor, which runs each {@link Step} that it gets. */
+  public Env<Object> env() {
+    return env;
+  }
+
+  /** Says what is missing until {@link #booted}. */
+  public void awaitsBoot(String words) {
+    if (config.sign() == null) {
+      life.awaitsSign(reports.withLastLines(words));
+    }
+  }
+
+  /** Gives the sign of readiness for a program that has no other. */
+  public void booted() {
+    if (config.sign() == null && phase == Phase.STARTING) {
+      catchUp(Duration.ZERO);
+    }
+  }
+
+  /** Takes back the states that the program has published. */
+  public void withdraw() {
+    env.withdraw();
+    rules.withdrawn();
+    if (phase == Phase.READY) {
+      publishReady();
+    }
+  }
+
+  private void publishReady() {
+    if (!rules.hasOwnReadiness()) {
+      env.publish(new Ready());
+    }
+  }
+
+  private void restart(RestartOrder given) {
+    if (env.monotonicNanos() > given.untilNanos() || config.lastCheck()) {
+      return;
+    }
+    order = given;
+    guest.upgrade();
+    if (phase == Phase.DONE && rules.staysDown()) {
+      passOrderOn();
+    } else if (phase == Phase.DONE) {
+      env.withdraw();
+      startAfter(config.restartAfter());
+    } else {
+      terminate();
+    }
+  }
+
+  /** Sends SIGTERM, if the program runs. */
+  public void terminate() {
+    if (phase != Phase.STARTING && phase != Phase.CATCHING_UP && phase != Phase.READY) {
+      return;
+    }
+    phase = Phase.TERMINATING;
+    reports.note("gets SIGTERM");
+    timers.cancelAll();
+    timers.after(
+        config.grace().toNanos(),
+        () -> {
+          reports.mishap(
+              Mishap.Kind.HUNG_SHUTDOWN,
+              "It still ran %s after SIGTERM.".formatted(DurationText.format(config.grace())));
+          guest.kill();
+          exited(KILLED);
+        });
+    guest.terminate();
+  }
+
+  /** Notes that the program has stopped to serve, unless SIGTERM has asked for that. */
+  public void gaveUp(String reason) {
+    if (phase != Phase.TERMINATING) {
+      down(reason);
+    }
+  }
+
+  private void down(String reason) {
+    life.down(env.monotonicNanos(), true, reports.withLastLines(reason));
+  }
+
+  /** Takes a line of the program's output, without its end. */
+  public void printed(String line) {
+    reports.printed(line, guest.isNoise(line));
+    signGivenIf(sign -> sign.line() != null && line.contains(sign.line()));
+  }
+
+  /** Notes that the program has opened a port for connections. */
+  public void listens(int port) {
+    isServer = true;
+    signGivenIf(sign -> Objects.equals(sign.port(), port));
+  }
+
+  /** Whether the running program has had SIGTERM. */
+  public boolean isTerminating() {
+    return phase == Phase.TERMINATING;
+  }
+
+  /** Gives a last check its final result, whatever its exit will be. */
+  public void failLastCheck(String problem, boolean isAssertion) {
+    phase = Phase.DONE;
+    timers.cancelAll();
+    env.publish(new LastCheck(env.host().name(), problem, isAssertion));
+  }
+
+  /** Counts a failure that the program has survived, and that a pass must mention. */
+  public void mishap(Mishap.Kind type, Class<?> cause, String words) {
+    life.add(reports.mishapNow(type, words).causedBy(cause));
+  }
+
+  /** Adds the program's last lines to a text. */
+  public String withLastLines(String text) {
+    return reports.withLastLines(text).get();
+  }
+
+  /** Returns a failure that is no find, with the program's last lines. */
+  public RuntimeException refusal(String reason) {
+    return new CannotEmulateException(new IllegalStateException(withLastLines(reason)));
+  }
+
+  /** Notes that the program or its set-up has ended, other than by {@link Guest#kill}. */
+  public void exited(int status) {
+    timers.cancelAll();
+    if (phase == Phase.SETTING_UP) {
+      guest.syncFiles();
+      finishSetUp(status);
+      return;
+    }
+    boolean isPlanned = rules.exited(status) || phase == Phase.TERMINATING;
+    boolean hasFailed = status != 0 && !isPlanned;
+    reports.exited(status, hasFailed);
+    if (config.lastCheck()) { // its states stay, for the invariants at the end
+      guest.takeAssertion().ifPresent(words -> failLastCheck(words, true));
+      if (phase != Phase.DONE) {
+        noteLastCheck(
+            hasFailed ? withLastLines("It exited with status %d.".formatted(status)) : null);
+      }
+      return;
+    } else if (phase == Phase.CATCHING_UP && !hasFailed) { // a job, such as a migration
+      life.ready();
+    }
+    env.withdraw();
+    if (hasFailed) {
+      reports.mishap(Mishap.Kind.EXIT, "Its status was %d.".formatted(status));
+      down(
+          "It exited with status %d at %s."
+              .formatted(status, DurationText.instant(Duration.ofNanos(env.monotonicNanos()))));
+    }
+    if (rules.staysDown() || (order == null && !rules.restarts())) {
+      retire();
+    } else if (hasFailed || isPlanned) {
+      startAfter(config.restartAfter());
+    } else {
+      if (isServer && !env.isEnding()) {
+        reports.mishap(Mishap.Kind.EXIT, "Its status was 0, but it had opened a port.");
+        life.down(
+            env.monotonicNanos(),
+            false,
+            reports.withLastLines(
+                "It had opened a port, but exited with status 0, which no start follows."));
+      }
+      recovered(Phase.DONE);
+    }
+  }
+
+  private void finishSetUp(int status) {
+    if (status != 0) {
+      throw refusal(
+          "The set-up (%s) exited with status %d. Maybe check its arguments and files?"
+              .formatted(guest.setUp().orElseThrow(), status));
+    }
+    env.disk(Disk.Lifetime.MACHINE).write(kind.setUpMark(), true);
+    phase = Phase.WAITING;
+    timers.after(0, this::start);
+  }
+}
