@@ -3,6 +3,9 @@ package dev.cascade.models.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.ConfigFactory;
+import dev.cascade.models.pekko.PekkoNodes;
+import dev.cascade.models.program.FakeModel;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.DrawnSteps;
@@ -11,6 +14,8 @@ import dev.cascade.scenario.Settings;
 import dev.cascade.testkit.EmulationAssertions;
 import java.time.Duration;
 import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 @OnLinux
@@ -138,6 +143,65 @@ class DependsOnScenarioTest {
                 .failure()
                 .actor())
         .startsWith("index-");
+  }
+
+  @Test
+  void programsOfTwoKindsWaitForEachOther() {
+    var scenario =
+        Scenario.named("order")
+            .duration(Duration.ofSeconds(40))
+            .entry("db", FakeModel.INSTANCE, FakeModel.infrastructure(), 1)
+            .entry(server("api").entry())
+            .entry("proxy", FakeModel.INSTANCE, FakeModel.server("api"), 1)
+            .entry(server("web").dependsOn("proxy").entry());
+
+    assertThat(Emulation.of(scenario).run().recording().log())
+        .filteredOn(line -> line.matches(".*=== (is ready|starts (?!fake).*)"))
+        .map(line -> line.split("s ", 2)[1].replaceFirst("-\\d === (starts|is ready).*", " $1"))
+        .containsExactly(
+            "db starts",
+            "db is ready",
+            "api starts",
+            "api starts",
+            "api is ready",
+            "api is ready",
+            "proxy starts",
+            "proxy is ready",
+            "web starts",
+            "web starts",
+            "web is ready",
+            "web is ready");
+  }
+
+  static final class Node {
+    public static void main(String[] arguments) {
+      var unused =
+          ActorSystem.create(
+              Behaviors.empty(),
+              "node",
+              ConfigFactory.parseString("pekko.actor.typed.library-extensions = []"));
+      System.out.println("up");
+    }
+  }
+
+  @Test
+  void pekkoNodeAndProgramOfAnotherKindWaitForEachOther() {
+    var scenario =
+        Scenario.named("order")
+            .duration(Duration.ofSeconds(15))
+            .entry("db", FakeModel.INSTANCE, FakeModel.infrastructure(), 1)
+            .entry(
+                PekkoNodes.of(JvmProgram.of("node", 1).main(Node.class).waitingForLine("up"))
+                    .entry())
+            .entry("proxy", FakeModel.INSTANCE, FakeModel.server("node"), 1);
+
+    assertThat(Emulation.of(scenario).run().recording().log())
+        .map(line -> line.replaceFirst(".*?s ", ""))
+        .containsSubsequence(
+            "db-1 === is ready",
+            "node-1 === starts DependsOnScenarioTest$Node",
+            "node-1 === is ready",
+            "proxy-1 === starts its set-up");
   }
 
   @Test
