@@ -223,9 +223,9 @@ public final class AttributeHooks {
   @Hook(at = INSTEAD, of = UNIX + "statvfs0")
   public static void statDisk(long path, Object into) {
     access(path, 0);
-    long freeBlocks = UnixCalls.call(files -> files.freeBytes(0)) / BLOCK_BYTES;
+    long freeBlocks = UnixCalls.call(files -> files.disk.freeBytes(0)) / BLOCK_BYTES;
     setLong(into, "f_frsize", BLOCK_BYTES);
-    setLong(into, "f_blocks", UnixCalls.call(ProcessFiles::sizeBytes) / BLOCK_BYTES);
+    setLong(into, "f_blocks", UnixCalls.call(files -> files.disk.sizeBytes()) / BLOCK_BYTES);
     setLong(into, "f_bfree", freeBlocks);
     setLong(into, "f_bavail", freeBlocks);
   }

@@ -108,7 +108,7 @@ public final class FileHooks {
                 switch (node.kind) {
                   case FILE -> EXISTS | REGULAR;
                   case FOLDER -> EXISTS | DIRECTORY;
-                  case LINK, DEVICE -> EXISTS;
+                  case LINK, SOCKET, DEVICE -> EXISTS;
                 })
         .orElse(0);
   }
@@ -185,7 +185,8 @@ public final class FileHooks {
   public static long space(Object system, File file, int which) {
     return kind(system, file) == 0
         ? 0
-        : ProcessFiles.call(files -> which == TOTAL_SPACE ? files.sizeBytes() : files.freeBytes(0));
+        : ProcessFiles.call(
+            files -> which == TOTAL_SPACE ? files.disk.sizeBytes() : files.disk.freeBytes(0));
   }
 
   @Hook(at = INSTEAD, of = UNIX + "getNameMax0")

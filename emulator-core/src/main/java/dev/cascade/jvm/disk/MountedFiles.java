@@ -1,18 +1,14 @@
 package dev.cascade.jvm.disk;
 
-import static dev.cascade.os.Errno.EISDIR;
-import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
-
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.os.fs.FileTree;
+import dev.cascade.os.fs.HostDisk;
 import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.RealFile;
 import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
 import java.io.File;
-import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
@@ -21,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,66 +85,14 @@ final class MountedFiles implements FileTree.Mounts {
       return new Device(path);
     }
     File real = Objects.requireNonNullElse(shownFile(path), new File(path));
-    return real.isFile() || real.isDirectory() ? new RealFile(real) : null;
-  }
-
-  private static final class RealFile extends Inode {
-    private final File real;
-    private final long size;
-    private @Nullable RandomAccessFile opened;
-
-    RealFile(File real) {
-      super(
-          real.isFile() ? Kind.FILE : Kind.FOLDER,
-          real.getPath(),
-          Hash64.of(real.getPath()) >>> 1,
-          real.isFile() ? 0644 : 0755,
-          ProcessFiles.START_NANOS);
-      this.real = real;
-      this.size = kind == Kind.FILE ? real.length() : BLOCK_BYTES;
-    }
-
-    @Override
-    public long size() {
-      return size;
-    }
-
-    @Override
-    public int read(long at, byte[] into) {
-      EISDIR.failIf(kind == Kind.FOLDER);
-      try {
-        if (opened == null) {
-          opened = new RandomAccessFile(real, "r");
-        }
-        opened.seek(at);
-        return Math.max(0, opened.read(into));
-      } catch (IOException unreadable) {
-        throw new UncheckedIOException(unreadable);
-      }
-    }
-
-    @Override
-    public List<String> names() {
-      String[] names = real.list();
-      return names == null ? super.names() : Stream.of(names).sorted().toList();
-    }
-
-    @Override
-    protected void closed() {
-      try {
-        if (opened != null) {
-          opened.close();
-          opened = null;
-        }
-      } catch (IOException failed) {
-        throw new UncheckedIOException(failed);
-      }
-    }
+    return real.isFile() || real.isDirectory()
+        ? new RealFile(real, Hash64.of(real.getPath()) >>> 1, real.isFile() ? 0644 : 0755)
+        : null;
   }
 
   private final class Device extends Inode {
     Device(String path) {
-      super(Kind.DEVICE, path, DEVICES.indexOf(path), 0666, ProcessFiles.START_NANOS);
+      super(Kind.DEVICE, path, DEVICES.indexOf(path), 0666, HostDisk.START_NANOS);
     }
 
     @Override

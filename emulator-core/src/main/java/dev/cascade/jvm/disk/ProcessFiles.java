@@ -3,15 +3,13 @@ package dev.cascade.jvm.disk;
 import static dev.cascade.os.Errno.EIO;
 import static dev.cascade.os.Errno.EMFILE;
 
-import dev.cascade.engine.LowLevel;
-import dev.cascade.engine.agent.Sentry;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.node.Alarm;
-import dev.cascade.node.DiskAccount;
 import dev.cascade.os.Errno;
 import dev.cascade.os.Step;
 import dev.cascade.os.fs.FileTree;
+import dev.cascade.os.fs.HostDisk;
 import dev.cascade.os.fs.Mappings;
 import dev.cascade.os.fs.OpenFile;
 import dev.cascade.os.fs.OpenFile.Flag;
@@ -27,21 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Joins one process, the files of its host, and the engine's disk. */
-public final class ProcessFiles implements FileTree.Host {
-  static final long START_NANOS = TimeUnit.SECONDS.toNanos(Sentry.Emulator.START.getEpochSecond());
-
-  /** The name of all files in the host's {@link DiskAccount}. */
-  private static final String ACCOUNT = "/jvm";
-
-  /** The size that a disk without a limit shows; a guess that alarms no program. */
-  private static final long SHOWN_BYTES = 1L << 40;
-
+public final class ProcessFiles {
   private static final List<String> SYSTEM_FOLDERS = List.of("/etc", "/var/log", "/var/tmp");
 
   /** Other hosts are left to the name server, as they come and go. */
@@ -50,58 +39,33 @@ public final class ProcessFiles implements FileTree.Host {
           Map.entry("/etc/hosts", "127.0.0.1 localhost\n"),
           Map.entry("/etc/resolv.conf", "nameserver 127.0.0.53\n"));
 
-  /** Changes that are no effects, and always have room. */
-  private static final FileTree.Host INSTALLER =
-      new FileTree.Host() {
-        @Override
-        public void change(String path, Runnable change) {
-          change.run();
-        }
-
-        @Override
-        public long freeBytes(long neededBytes) {
-          return Long.MAX_VALUE;
-        }
-      };
-
   final FileTree tree;
   final Mappings mappings;
+  final HostDisk disk;
   private final GuestJvm jvm;
-  private final LowLevel.Storage storage;
-  private final DiskAccount account;
   private final Volume volume;
   private final MountedFiles mounts;
   private final FileTree installer;
   private final Set<OpenFile> open = new LinkedHashSet<>();
   private final Alarm round;
-  private long settledBytes;
   private boolean hasRound;
-  private boolean isFirstBoot;
 
   /** Mounts the host's files, or creates them. */
   public ProcessFiles(GuestJvm jvm, Collection<Path> classPath) {
     this.jvm = jvm;
-    this.storage = ((LowLevel) jvm.env()).storage();
-    this.account = jvm.env().diskAccount();
-    this.volume =
-        (Volume)
-            storage.files(
-                () -> {
-                  isFirstBoot = true;
-                  return new Volume(
-                      START_NANOS + jvm.env().nowNanos(), jvm.env().random("folders").nextLong());
-                });
+    this.disk = new HostDisk(jvm.env());
+    this.volume = disk.volume;
     this.mounts = new MountedFiles(jvm, classPath);
-    this.tree = new FileTree(volume, this, mounts);
-    this.installer = new FileTree(volume, INSTALLER, mounts);
+    this.tree = new FileTree(volume, disk, mounts);
+    this.installer = new FileTree(volume, FileTree.INSTALLER, mounts);
     this.mappings = new Mappings(volume, NativeRegion::new);
     this.round = jvm.env().alarm(new Step(this::endRound));
-    advance();
-    if (isFirstBoot) {
+    disk.advance();
+    if (disk.isNew()) {
       List.of("/tmp", "/root", "/dev").forEach(installer::makeFolders);
       volume.sync();
     }
-    claimSpace();
+    disk.claimSpace();
     jvm.onEnd(this::end);
   }
 
@@ -112,11 +76,11 @@ public final class ProcessFiles implements FileTree.Host {
    * @throws IllegalArgumentException if a path cannot be written
    */
   public void install(Map<String, String> texts) {
-    if (isFirstBoot) {
+    if (disk.isNew()) {
       texts.forEach((path, text) -> install(FileTree.normal(path), text));
       volume.withoutCharge(this::installSystem);
       volume.sync();
-      claimSpace();
+      disk.claimSpace();
     }
   }
 
@@ -193,7 +157,7 @@ public final class ProcessFiles implements FileTree.Host {
 
   private <T> T accounted(Function<ProcessFiles, T> call) {
     try {
-      advance();
+      disk.advance();
       return call.apply(this);
     } catch (Errno.Failure failure) {
       if (failure.errno == Errno.EROFS && mounts.showsRealFiles) {
@@ -211,23 +175,8 @@ public final class ProcessFiles implements FileTree.Host {
     }
   }
 
-  private void advance() {
-    volume.advance(jvm.nowNanos(), START_NANOS + jvm.env().nowNanos());
-  }
-
-  /** Takes the space of the files that a new process finds, as far as a fault has left it. */
-  private void claimSpace() {
-    settledBytes = volume.usedBytes();
-    account.resize(ACCOUNT, Math.min(settledBytes, roomBytes()));
-  }
-
   private void settle() {
-    long used = volume.usedBytes();
-    if (used != settledBytes && !account.resize(ACCOUNT, used) && used > settledBytes) {
-      volume.refuse(
-          "The program has stored into a new block of a mapped file, and the disk is full. Linux sends SIGBUS for that, which is not emulated. Maybe leave some space free?");
-    }
-    settledBytes = used;
+    disk.settle();
     if (!hasRound && !mappings.isEmpty()) {
       hasRound = true;
       round.ringAt((jvm.nowNanos() / Volume.WRITEBACK_NANOS + 1) * Volume.WRITEBACK_NANOS);
@@ -238,7 +187,7 @@ public final class ProcessFiles implements FileTree.Host {
   private void endRound() {
     if (!jvm.isDead()) {
       hasRound = false;
-      advance();
+      disk.advance();
       settle();
       String refusal = volume.refusal();
       if (refusal != null) {
@@ -261,31 +210,12 @@ public final class ProcessFiles implements FileTree.Host {
         callIo(
             files -> {
               Optional<Volume.Sync> sync = begin.apply(files);
-              sync.ifPresent(one -> files.storage.sync(one.path(), () -> files.finish(one), end));
+              sync.ifPresent(one -> files.disk.sync(one, end));
               return sync.isPresent();
             });
     while (hasBegun && !isOver.get()) {
       thread.await(GuestThread.NEVER, Thread.State.RUNNABLE);
     }
-  }
-
-  @Override
-  public void change(String path, Runnable change) {
-    EIO.failIf(!storage.write(path, change));
-  }
-
-  @Override
-  public long freeBytes(long neededBytes) {
-    return account.hasReserve(neededBytes) ? Math.max(0, roomBytes() - volume.usedBytes()) : 0;
-  }
-
-  /** The space that the files may take together. */
-  private long roomBytes() {
-    return account.isLimited() ? account.freeBytes() + account.bytesOf(ACCOUNT) : SHOWN_BYTES;
-  }
-
-  long sizeBytes() {
-    return account.isLimited() ? account.sizeBytes() : SHOWN_BYTES;
   }
 
   /** Gives an open file its descriptor. */
@@ -304,13 +234,8 @@ public final class ProcessFiles implements FileTree.Host {
     file.close();
   }
 
-  private void finish(Volume.Sync sync) {
-    advance();
-    sync.finish().run();
-  }
-
   private void end() {
-    advance();
+    disk.advance();
     mappings.close();
     List.copyOf(open).forEach(this::close);
   }

@@ -18,6 +18,9 @@ final class Blocks {
   private long size;
   private long arrays;
 
+  /** The blocks of its {@link Image}, which other hosts have too. */
+  private Map<Long, byte[]> shared = Map.of();
+
   /** The number of blocks that hold this many bytes. */
   static long covering(long bytes) {
     return Math.floorDiv(bytes - 1, BLOCK_BYTES) + 1;
@@ -70,7 +73,7 @@ final class Blocks {
     if (block != ZEROS || !isZero(data)) {
       byte[] twin = other.get(index);
       arrays += block == ZEROS ? 1 : 0;
-      block = block == ZEROS || block == twin ? block.clone() : block;
+      block = block == ZEROS || block == twin || block == shared.get(index) ? block.clone() : block;
       System.arraycopy(data, 0, block, (int) (at % BLOCK_BYTES), data.length);
       block = twin != ZEROS && Arrays.equals(block, twin) ? twin : block;
     }
@@ -86,6 +89,12 @@ final class Blocks {
       write(newSize, new byte[BLOCK_BYTES - (int) (newSize % BLOCK_BYTES)], other);
     }
     size = newSize;
+  }
+
+  /** Takes a content that nobody changes any more. */
+  void share(Blocks frozen) {
+    resetTo(frozen);
+    shared = frozen.byIndex;
   }
 
   void resetTo(Blocks other) {

@@ -16,6 +16,7 @@ import static dev.cascade.os.Errno.EROFS;
 import static dev.cascade.os.Errno.EXDEV;
 import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.cascade.os.fs.Inode.Folder;
 import dev.cascade.os.fs.OpenFile.Flag;
 import java.nio.charset.StandardCharsets;
@@ -28,14 +29,31 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of one process that take a path. It runs as root, in the folder {@code /}. */
+/** The calls of one process that take a path. Relative paths start in the folder {@code /}. */
 public final class FileTree {
   /** Linux's NAME_MAX, PATH_MAX and MAXSYMLINKS. */
   public static final int NAME_BYTES_MAX = 255;
 
   private static final int PATH_BYTES_MAX = 4095;
   private static final int LINKS_MAX = 40;
-  private static final int UMASK = 022;
+  // The rights of access(2)
+  private static final int READ = 4;
+  private static final int WRITE = 2;
+  private static final int EXECUTE = 1;
+
+  /** Changes that are no effects, and always have room. */
+  public static final Host INSTALLER =
+      new Host() {
+        @Override
+        public void change(String path, Runnable change) {
+          change.run();
+        }
+
+        @Override
+        public long freeBytes(long neededBytes) {
+          return Long.MAX_VALUE;
+        }
+      };
 
   /** The surroundings of a process's calls. */
   public interface Host {
@@ -89,11 +107,30 @@ public final class FileTree {
   final Volume volume;
   final Host host;
   private final Mounts mounts;
+  private final int user;
+  private int umask = 022;
 
+  /** Creates one for root. */
   public FileTree(Volume volume, Host host, Mounts mounts) {
+    this(volume, host, mounts, 0);
+  }
+
+  /** Creates one for a user, whose group has the same number. */
+  public FileTree(Volume volume, Host host, Mounts mounts, int user) {
+    this.user = user;
     this.volume = volume;
     this.host = host;
     this.mounts = mounts;
+  }
+
+  /** Sets the rights that new files do not get. */
+  public void setUmask(int mask) {
+    umask = mask;
+  }
+
+  private void requireRights(Inode node, int rights) {
+    int mode = node.attributes.mode() >> (node.attributes.user() == user ? 6 : 0);
+    EACCES.failIf(user != 0 && (mode & rights) != rights);
   }
 
   /** Makes a path absolute and removes its dots, without a look at any file. */
@@ -141,11 +178,12 @@ public final class FileTree {
     return place;
   }
 
-  private static Place step(Inode from, String name) {
+  private Place step(Inode from, String name) {
     if (!(from instanceof Folder folder)) {
       throw ENOTDIR.failure();
     }
 
+    requireRights(folder, EXECUTE);
     return switch (name) {
       case "." -> new Place(folder, name, folder);
       case ".." -> new Place(folder, name, folder.parent == null ? folder : folder.parent);
@@ -172,13 +210,15 @@ public final class FileTree {
     EROFS.failIf((bits & 2) != 0 && node.isMounted() && node.kind != Inode.Kind.DEVICE);
     EACCES.failIf(
         (bits & 1) != 0 && node.kind != Inode.Kind.FOLDER && (node.attributes.mode() & 0111) == 0);
+    requireRights(node, bits);
   }
 
   public OpenFile open(String path, Set<Flag> flags, int mode) {
     boolean mustBeNew = flags.contains(Flag.CREAT) && flags.contains(Flag.EXCL);
     Place place = place(path, !mustBeNew && !flags.contains(Flag.NOFOLLOW));
     if (mustBeNew || (place.node == null && flags.contains(Flag.CREAT))) {
-      Inode created = new RegularFile(volume, mode & ~UMASK);
+      Inode created = new RegularFile(volume, mode & ~umask);
+      own(created);
       add(place, created);
       return new OpenFile(this, created, flags);
     }
@@ -188,6 +228,8 @@ public final class FileTree {
       EISDIR.failIf(node.kind == Inode.Kind.FOLDER);
       EROFS.failIf(node.isMounted() && node.kind == Inode.Kind.FILE);
     }
+    requireRights(
+        node, (OpenFile.writes(flags) ? WRITE : 0) | (flags.contains(Flag.WRONLY) ? 0 : READ));
     if (flags.contains(Flag.TRUNC) && node instanceof RegularFile file) {
       host.change(place.path(), () -> file.resize(0));
     }
@@ -197,7 +239,7 @@ public final class FileTree {
   public void makeFolder(String path, int mode) {
     Place place = place(path, false);
     ENOSPC.failIf(place.node == null && host.freeBytes(BLOCK_BYTES) < BLOCK_BYTES);
-    add(place, new Folder(volume, mode & ~UMASK));
+    add(place, own(new Folder(volume, mode & ~umask)));
   }
 
   /** Creates a folder and its parents, as far as they are missing. */
@@ -213,7 +255,20 @@ public final class FileTree {
 
   public void symbolicLink(String target, String path) {
     ENOENT.failIf(target.isEmpty());
-    add(place(path, false), new Inode.Link(volume, target));
+    add(place(path, false), own(new Inode.Link(volume, target)));
+  }
+
+  /** Creates the name of a Unix socket. */
+  public Inode makeSocket(String path) {
+    Inode made = own(new Inode.Socket(volume, 0777 & ~umask));
+    add(place(path, false), made);
+    return made;
+  }
+
+  @CanIgnoreReturnValue
+  private Inode own(Inode made) {
+    made.attributes = made.attributes.withOwner(user, user);
+    return made;
   }
 
   public String readLink(String path) {
@@ -235,6 +290,7 @@ public final class FileTree {
 
   private void add(Place place, Inode node) {
     EEXIST.failIf(place.node != null);
+    requireRights(place.writable(), WRITE);
     change(place.writable().pathOf(place.name), node, () -> bind(place, node));
   }
 
@@ -244,6 +300,7 @@ public final class FileTree {
     EINVAL.failIf(asFolder && place.name.equals("."));
     EROFS.failIf(place.folder == null && place.node != null);
     requireRemovable(place.existing(), asFolder);
+    requireRights(place.writable(), WRITE);
     change(place.path(), place.existing(), () -> bind(place, null));
   }
 
@@ -264,6 +321,8 @@ public final class FileTree {
     } else if (to.node != null) {
       requireRemovable(to.node, node.kind == Inode.Kind.FOLDER);
     }
+    requireRights(from.writable(), WRITE);
+    requireRights(to.writable(), WRITE);
     change(
         to.path(),
         node,
@@ -308,21 +367,7 @@ public final class FileTree {
   private Runnable bind(Place place, @Nullable Inode node) {
     Folder folder = place.writable();
     folder.modified(volume.wallNanos);
-    put(folder, place.name, node);
-    return () -> put(folder, place.name, place.node);
-  }
-
-  private void put(Folder folder, String name, @Nullable Inode node) {
-    Inode old = node == null ? folder.entries.remove(name) : folder.entries.put(name, node);
-    if (old != null) {
-      old.links--;
-      volume.count(old);
-    }
-    if (node != null) {
-      node.parent = folder;
-      node.name = name;
-      node.links++;
-      volume.count(node);
-    }
+    folder.put(place.name, node, volume);
+    return () -> folder.put(place.name, place.node, volume);
   }
 }

@@ -16,6 +16,7 @@ public abstract class Inode {
     FILE(0100000),
     FOLDER(0040000),
     LINK(0120000),
+    SOCKET(0140000),
     DEVICE(0020000);
 
     public final int bits;
@@ -85,7 +86,10 @@ public abstract class Inode {
 
   /** Whether it lies outside the host's disk. */
   public final boolean isMounted() {
-    return !(this instanceof RegularFile || this instanceof Folder || this instanceof Link);
+    return !(this instanceof RegularFile
+        || this instanceof Folder
+        || this instanceof Link
+        || this instanceof Socket);
   }
 
   public final String path() {
@@ -132,6 +136,11 @@ public abstract class Inode {
     return 0;
   }
 
+  /** The space that it takes, without its holes. */
+  public final long usedBytes() {
+    return isMounted() ? Region.wholeBlocks(size()) : blocks() * Volume.BLOCK_BYTES;
+  }
+
   long contentBytes() {
     return 0;
   }
@@ -149,6 +158,21 @@ public abstract class Inode {
     Folder(Volume volume, int mode) {
       super(Kind.FOLDER, volume, mode);
       this.hashSeed = volume.hashSeed;
+    }
+
+    /** Gives a name to a file, or to none. */
+    void put(String entry, @Nullable Inode node, Volume volume) {
+      Inode old = node == null ? entries.remove(entry) : entries.put(entry, node);
+      if (old != null) {
+        old.links--;
+        volume.count(old);
+      }
+      if (node != null) {
+        node.parent = this;
+        node.name = entry;
+        node.links++;
+        volume.count(node);
+      }
     }
 
     String pathOf(String entry) {
@@ -181,6 +205,18 @@ public abstract class Inode {
     @Override
     long blocks() {
       return 1;
+    }
+  }
+
+  /** The name of a Unix socket. */
+  static final class Socket extends Inode {
+    Socket(Volume volume, int mode) {
+      super(Kind.SOCKET, volume, mode);
+    }
+
+    @Override
+    public long size() {
+      return 0;
     }
   }
 

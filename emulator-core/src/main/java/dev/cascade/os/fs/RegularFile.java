@@ -100,6 +100,12 @@ final class RegularFile extends Inode {
     return cached.read(at, into);
   }
 
+  /** Gives a new file a content that is safe, and that nobody changes any more. */
+  void share(Blocks frozen) {
+    cached.share(frozen);
+    stored.share(frozen);
+  }
+
   /** The bytes of a write that fit, if the disk has this many free blocks. */
   int fitting(long at, int length, long freeBlocks) {
     long left = freeBlocks;

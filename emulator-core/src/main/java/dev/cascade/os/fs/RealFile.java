@@ -1,0 +1,67 @@
+package dev.cascade.os.fs;
+
+import static dev.cascade.os.Errno.EISDIR;
+import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A file or folder of the real machine. It is only read, and shows no real time, owner or link. */
+public final class RealFile extends Inode {
+  private final File real;
+  private final long size;
+  private @Nullable RandomAccessFile opened;
+
+  public RealFile(File real, long number, int mode) {
+    super(
+        real.isFile() ? Kind.FILE : Kind.FOLDER,
+        real.getPath(),
+        number,
+        mode,
+        HostDisk.START_NANOS);
+    this.real = real;
+    this.size = kind == Kind.FILE ? real.length() : BLOCK_BYTES;
+  }
+
+  @Override
+  public long size() {
+    return size;
+  }
+
+  @Override
+  public int read(long at, byte[] into) {
+    EISDIR.failIf(kind == Kind.FOLDER);
+    try {
+      if (opened == null) {
+        opened = new RandomAccessFile(real, "r");
+      }
+      opened.seek(at);
+      return Math.max(0, opened.read(into));
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  @Override
+  public List<String> names() {
+    String[] names = real.list();
+    return names == null ? super.names() : Stream.of(names).sorted().toList();
+  }
+
+  @Override
+  protected void closed() {
+    try {
+      if (opened != null) {
+        opened.close();
+        opened = null;
+      }
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+}
