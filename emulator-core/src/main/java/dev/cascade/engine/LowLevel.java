@@ -22,6 +22,12 @@ public interface LowLevel {
   /** Sets a check of the real JVM, whose words refuse the run at its end. The first one stays. */
   void checkJvmAtEnd(Supplier<Optional<String>> check);
 
+  /**
+   * Adds an action for the end of the run, also of a failed one, whose actors get no signal. It
+   * must not use the engine. Returns what takes it back.
+   */
+  Runnable onRunEnd(Runnable action);
+
   /** Returns the record of this address's program, which this process runs from now on. */
   ProgramLife life();
 

@@ -766,6 +766,12 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   }
 
   @Override
+  public Runnable onRunEnd(Runnable action) {
+    shard.endings.add(action);
+    return () -> shard.endings.remove(action);
+  }
+
+  @Override
   public ProgramLife life() {
     ProgramLife life =
         shard.inspection().programs().computeIfAbsent(self, any -> new ProgramLife());

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * model. Schedule exploration uses an {@link ExploringShard} instead.
  */
 public class Shard {
+  /** What its processes hold outside this JVM's heap, and free when the run ends. */
+  final List<Runnable> endings = new ArrayList<>();
+
   private final int index;
   private final long seed;
   private final ShardLayout layout;
@@ -721,6 +724,8 @@ public class Shard {
       inspection.close();
       machines.close();
     } finally {
+      List.copyOf(endings).forEach(Runnable::run);
+      endings.clear();
       leave();
     }
   }

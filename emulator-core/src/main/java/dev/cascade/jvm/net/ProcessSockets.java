@@ -80,11 +80,6 @@ public final class ProcessSockets implements OpenSockets.Caller {
     open.decodeWith(decoder);
   }
 
-  /** Whether it has ever opened a port for connections. */
-  public boolean isServer() {
-    return open.isServer();
-  }
-
   /** Returns its TCP connections, the oldest first. */
   public List<ConnectionState> connections() {
     return open.connections();

@@ -32,7 +32,6 @@ public final class OpenSockets {
   final List<Supplier<Decoder>> decoders = new ArrayList<>();
 
   private final Set<IpSocket> open = new LinkedHashSet<>();
-  private boolean hasListened;
   private IntConsumer observer = port -> {};
 
   public OpenSockets(Env<Object> env, Caller caller) {
@@ -64,18 +63,12 @@ public final class OpenSockets {
   }
 
   void listens(int port) {
-    hasListened = true;
     observer.accept(port);
   }
 
   /** Adds a decoder, which is asked before the built-in ones. */
   public void decodeWith(Supplier<Decoder> decoder) {
     decoders.add(decoder);
-  }
-
-  /** Whether it has ever opened a port for connections. */
-  public boolean isServer() {
-    return hasListened;
   }
 
   /** Returns its TCP connections, the oldest first. */

@@ -1,0 +1,157 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EACCES;
+import static dev.cascade.os.Errno.ELOOP;
+import static dev.cascade.os.Errno.ENOEXEC;
+
+import dev.cascade.linux.ptrace.Exec;
+import dev.cascade.linux.ptrace.Register;
+import dev.cascade.os.Errno;
+import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.OpenFile;
+import dev.cascade.os.fs.RealFile;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the binary or the interpreter of a program, and starts it in a process. */
+final class Binaries {
+  /** Linux's BINPRM_BUF_SIZE, MAX_ARG_STRLEN, and its limit for scripts that name scripts. */
+  private static final int HEAD_BYTES = 256;
+
+  private static final int TEXT_BYTES_MAX = 128 << 10;
+  private static final int INTERPRETERS_MAX = 4;
+
+  /** Linux's TASK_COMM_LEN, without the closing zero. */
+  static final int NAME_LENGTH_MAX = 15;
+
+  private static final Pattern INTERPRETER = Pattern.compile("#![ \t]*(\\S+)[ \t]*(.*?)[ \t]*\n");
+
+  /**
+   * No trap catches the instructions RDRAND and RDSEED, so OpenSSL must not learn of them; see
+   * OPENSSL_ia32cap(3).
+   */
+  private static final String WITHOUT_REAL_CHANCE = "OPENSSL_ia32cap=~0x4000000000000000:~0x40000";
+
+  private final Machine machine;
+
+  Binaries(Machine machine) {
+    this.machine = machine;
+  }
+
+  void start(Task task, Command command) {
+    Map<String, String> variables = new TreeMap<>();
+    variables.put("HOME", Disk.HOME);
+    variables.put("PATH", "/usr/bin:/bin");
+    variables.putAll(command.environment());
+    String path = command.arguments().get(0);
+    try {
+      run(
+          task,
+          path,
+          bytesOf(command.arguments().stream()),
+          bytesOf(
+              Stream.concat(
+                  variables.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()),
+                  Stream.of(WITHOUT_REAL_CHANCE))));
+      task.real.set(Register.RAX, 0);
+    } catch (Errno.Failure | UnsupportedCall failure) {
+      throw Machine.refusal(
+          "The program (%s) cannot start: %s. Maybe it is not installed?"
+              .formatted(path, failure.getMessage()));
+    }
+  }
+
+  private static List<byte[]> bytesOf(Stream<String> texts) {
+    return texts.map(text -> text.getBytes(StandardCharsets.UTF_8)).toList();
+  }
+
+  /** Handles execve(2). */
+  void replace(Task task) {
+    UnsupportedCall.refuseIf(task.process.threads.size() > 1, "an exec beside other threads");
+    run(
+        task,
+        Disk.textAt(task, task.argument(0)),
+        textsAt(task, task.argument(1)),
+        textsAt(task, task.argument(2)));
+  }
+
+  private static List<byte[]> textsAt(Task task, long list) {
+    List<byte[]> texts = new ArrayList<>();
+    long bytes = 0;
+    for (long at = list; list != 0 && task.memory.getLong(at) != 0; at += Long.BYTES) {
+      byte[] text = task.memory.getText(task.memory.getLong(at), TEXT_BYTES_MAX);
+      texts.add(text);
+      bytes += text.length + Long.BYTES;
+      UnsupportedCall.refuseIf(bytes > Exec.STACK_BYTES / 8, "arguments of over 1 MiB");
+    }
+    return texts;
+  }
+
+  private void run(Task task, String given, List<byte[]> arguments, List<byte[]> environment) {
+    List<byte[]> all = new ArrayList<>(arguments);
+    String path = given;
+    Inode file = executable(task, path);
+    for (int level = 0; !headOf(file).startsWith("\177ELF"); level++) {
+      Matcher line = INTERPRETER.matcher(headOf(file));
+      ENOEXEC.failIf(!line.lookingAt());
+      ELOOP.failIf(level == INTERPRETERS_MAX);
+      all.subList(0, Math.min(1, all.size())).clear();
+      all.addAll(
+          0, bytesOf(Stream.of(line.group(1), line.group(2), path).filter(one -> !one.isEmpty())));
+      path = line.group(1);
+      file = executable(task, path);
+    }
+    UnsupportedCall.refuseIf(!(file instanceof RealFile), "a binary on its host's own disk");
+    long result =
+        Exec.run(
+            task.real,
+            new Exec.Start(file.path(), all, environment, Machine.USER, machine.randomBytes(16)));
+    if (result < 0) {
+      throw new UnsupportedCall(
+          "a binary (%s) that the real Linux refuses with errno %d".formatted(path, -result));
+    }
+    String name = given.substring(given.lastIndexOf('/') + 1);
+    task.name = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX));
+    task.process.binary = Software.realPathOf(file.path());
+    reset(task);
+  }
+
+  private Inode executable(Task task, String path) {
+    String absolute = machine.disk.absolute(task, Disk.CURRENT_FOLDER, path);
+    Inode file = machine.disk.tree.find(absolute);
+    EACCES.failIf(file.kind != Inode.Kind.FILE);
+    machine.disk.tree.access(absolute, 1);
+    return file;
+  }
+
+  private String headOf(Inode file) {
+    OpenFile open = machine.disk.tree.open(file.path(), EnumSet.noneOf(OpenFile.Flag.class), 0);
+    try {
+      return new String(open.read(0, HEAD_BYTES), StandardCharsets.UTF_8) + "\n";
+    } finally {
+      open.close();
+    }
+  }
+
+  private static void reset(Task task) {
+    Group process = task.process;
+    process.space = new AddressSpace();
+    process.descriptors.closeForExec();
+    Arrays.setAll(
+        process.actions,
+        signal ->
+            process.actions[signal].ignores() ? Signals.Action.IGNORE : Signals.Action.DEFAULT);
+    task.signalStack = 0;
+    task.signalStackBytes = 0;
+    task.idAddress = 0;
+    task.robustList = 0;
+  }
+}

@@ -1,0 +1,231 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EINTR;
+import static dev.cascade.os.Errno.EINVAL;
+
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Register;
+import dev.cascade.linux.ptrace.Struct;
+import dev.cascade.linux.ptrace.Tracee;
+import dev.cascade.os.Errno;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+
+/** The calls that read the time, sleep, and set alarms. */
+final class Clocks {
+  /** The units of the fractions in a timespec and a timeval. */
+  static final int NANOS = 1;
+
+  static final int MICROS = 1000;
+
+  /** Linux's default timer slack, by which each sleep is longer. */
+  static final long SLACK_NANOS = 50_000;
+
+  static final int REALTIME = 0;
+  static final int MONOTONIC = 1;
+
+  private static final long SECOND = 1_000_000_000;
+
+  /** The monotonic clock at the start of a run. Some programs take 0 for "never". */
+  private static final long UPTIME_NANOS = 100 * SECOND;
+
+  /** Longer times are cut, so that sums do not overflow. */
+  private static final long SECONDS_MAX = 1L << 32;
+
+  /** The unit of times(2). */
+  private static final long TICK_NANOS = 10_000_000;
+
+  /** CLOCK_REALTIME, CLOCK_REALTIME_COARSE and CLOCK_TAI. */
+  private static final List<Integer> WALL = List.of(REALTIME, 5, 11);
+
+  /** CLOCK_MONOTONIC, its raw and coarse forms, and CLOCK_BOOTTIME. */
+  private static final List<Integer> STEADY = List.of(MONOTONIC, 4, 6, 7);
+
+  /** CLOCK_PROCESS_CPUTIME_ID and CLOCK_THREAD_CPUTIME_ID. */
+  private static final List<Integer> CPU = List.of(2, 3);
+
+  private static final int RUSAGE_BYTES = 144;
+  private static final int RDTSC = 0x310f;
+  private static final int RDTSCP = 0xf9010f;
+
+  private final Machine machine;
+
+  Clocks(Machine machine) {
+    this.machine = machine;
+  }
+
+  void register(Calls calls) {
+    calls.onDone(
+        Call.CLOCK_GETTIME,
+        task -> task.memory.put(task.argument(1), bytesOf(read(task, task.intArgument(0)), NANOS)));
+    calls.onDone(
+        Call.GETTIMEOFDAY,
+        task -> {
+          task.memory.putIfWanted(task.argument(0), bytesOf(read(task, REALTIME), MICROS));
+          task.memory.putIfWanted(task.argument(1), new byte[Long.BYTES]);
+        });
+    calls.on(
+        Call.TIME,
+        task -> {
+          long seconds = read(task, REALTIME) / SECOND;
+          task.memory.putIfWanted(task.argument(0), Struct.ofLongs(seconds));
+          return seconds;
+        });
+    calls.onDone(
+        Call.CLOCK_GETRES, task -> task.memory.putIfWanted(task.argument(1), bytesOf(1, NANOS)));
+    calls.onDone(
+        Call.GETRUSAGE,
+        task ->
+            task.memory.put(
+                task.argument(1),
+                Arrays.copyOf(bytesOf(task.process.cpuNanos, MICROS), RUSAGE_BYTES)));
+    calls.on(
+        Call.TIMES,
+        task -> {
+          task.memory.putIfWanted(
+              task.argument(0), Struct.ofLongs(task.process.cpuNanos / TICK_NANOS, 0, 0, 0));
+          return read(task, MONOTONIC) / TICK_NANOS;
+        });
+    calls.on(
+        Call.NANOSLEEP,
+        task -> sleep(task, after(task, task.argument(0), NANOS), task.argument(1)));
+    calls.on(Call.CLOCK_NANOSLEEP, this::sleepOnClock);
+    calls.onDone(Call.GETITIMER, task -> swapAlarm(task, 0, task.argument(1)));
+    calls.onDone(Call.SETITIMER, task -> swapAlarm(task, task.argument(1), task.argument(2)));
+    calls.on(Call.ALARM, this::alarm);
+  }
+
+  static byte[] bytesOf(long nanos, int unit) {
+    return Struct.ofLongs(Math.floorDiv(nanos, SECOND), Math.floorMod(nanos, SECOND) / unit);
+  }
+
+  static long nanosAt(Task task, long at, int unit) {
+    ByteBuffer time = task.memory.getStruct(at, 2 * Long.BYTES);
+    long seconds = time.getLong();
+    long fraction = time.getLong();
+    EINVAL.failIf(seconds < 0 || fraction < 0 || fraction >= SECOND / unit);
+    return Math.min(seconds, SECONDS_MAX) * SECOND + fraction * unit;
+  }
+
+  /** The deadline of a relative time; none for a null pointer. */
+  long after(Task task, long at, int unit) {
+    return at == 0 ? Wait.NEVER : after(nanosAt(task, at, unit));
+  }
+
+  long after(long nanos) {
+    return machine.nowNanos + nanos + (nanos == 0 ? 0 : SLACK_NANOS);
+  }
+
+  /** The deadline of a time on a clock. */
+  long deadlineOn(int clock, long nanos) {
+    return nanos - offsetOf(clock) + SLACK_NANOS;
+  }
+
+  private long offsetOf(int clock) {
+    if (WALL.contains(clock)) {
+      return machine.host.wallNanos() - machine.host.monotonicNanos();
+    } else if (!STEADY.contains(clock)) {
+      throw new UnsupportedCall("the clock " + clock);
+    }
+    return UPTIME_NANOS;
+  }
+
+  long read(Task task, int clock) {
+    machine.idle(task);
+    return CPU.contains(clock) ? task.process.cpuNanos : machine.nowNanos + offsetOf(clock);
+  }
+
+  private long sleepOnClock(Task task) {
+    long absolute = deadlineOn(task.intArgument(0), nanosAt(task, task.argument(2), NANOS));
+    return (task.intArgument(1) & 1) != 0
+        ? sleep(task, absolute, 0)
+        : sleep(task, after(task, task.argument(2), NANOS), task.argument(3));
+  }
+
+  private long sleep(Task task, long untilNanos, long restAt) {
+    return machine.await(
+        task,
+        new Wait(
+            () -> Wait.GOES_ON,
+            untilNanos,
+            () -> 0,
+            () -> {
+              task.memory.putIfWanted(restAt, bytesOf(untilNanos - machine.nowNanos, NANOS));
+              return -EINTR.number;
+            }));
+  }
+
+  private void swapAlarm(Task task, long newAt, long oldAt) {
+    UnsupportedCall.refuseIf(task.intArgument(0) != 0, "a timer of CPU time");
+    Group process = task.process;
+    byte[] old =
+        Struct.ofSize(4 * Long.BYTES)
+            .put(bytesOf(process.alarmIntervalNanos, MICROS))
+            .put(bytesOf(leftNanos(process), MICROS))
+            .array();
+    if (newAt != 0) {
+      setAlarm(
+          process, nanosAt(task, newAt + 2 * Long.BYTES, MICROS), nanosAt(task, newAt, MICROS));
+    }
+    task.memory.putIfWanted(oldAt, old);
+  }
+
+  private long alarm(Task task) {
+    long left = leftNanos(task.process);
+    setAlarm(task.process, Integer.toUnsignedLong(task.intArgument(0)) * SECOND, 0);
+    return left == 0 ? 0 : Math.max(1, (left + SECOND / 2) / SECOND);
+  }
+
+  private long leftNanos(Group process) {
+    return process.alarmNanos == Wait.NEVER
+        ? 0
+        : Math.max(MICROS, process.alarmNanos - machine.nowNanos);
+  }
+
+  private void setAlarm(Group process, long nanos, long intervalNanos) {
+    process.alarmNanos = nanos == 0 ? Wait.NEVER : machine.nowNanos + nanos;
+    process.alarmIntervalNanos = nanos == 0 ? 0 : intervalNanos;
+  }
+
+  /** Sends the alarms that are due, and returns the time of the next. */
+  long ringAlarms() {
+    long next = Wait.NEVER;
+    for (Task task : machine.tasks) {
+      Group process = task.process;
+      if (process.alarmNanos <= machine.nowNanos) {
+        long interval = process.alarmIntervalNanos;
+        process.alarmNanos =
+            interval == 0
+                ? Wait.NEVER
+                : machine.nowNanos + interval - (machine.nowNanos - process.alarmNanos) % interval;
+        machine.signals.send(process, Signals.info(Signals.SIGALRM, Signals.SI_KERNEL, 0, 0));
+      }
+      next = Math.min(next, process.alarmNanos);
+    }
+    return next;
+  }
+
+  /**
+   * Answers a trapped instruction that reads the CPU's counter, at 1 GHz; false for other faults.
+   */
+  boolean answersCounter(Task task) {
+    Tracee real = task.real;
+    int code;
+    try {
+      code = task.memory.getInt(real.get(Register.RIP));
+    } catch (Errno.Failure unmapped) {
+      return false;
+    }
+    boolean readsCore = (code & 0xffffff) == RDTSCP;
+    if (!readsCore && (code & 0xffff) != RDTSC) {
+      return false;
+    }
+    long nanos = read(task, MONOTONIC);
+    real.set(Register.RAX, nanos & 0xffffffffL);
+    real.set(Register.RDX, nanos >>> Integer.SIZE);
+    real.set(Register.RCX, readsCore ? 0 : real.get(Register.RCX));
+    real.set(Register.RIP, real.get(Register.RIP) + (readsCore ? 3 : 2));
+    return true;
+  }
+}

@@ -1,0 +1,86 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.ENOTTY;
+
+import dev.cascade.os.net.IpSocket;
+import org.jspecify.annotations.Nullable;
+
+/** An open file, pipe, socket or the like, to which several descriptors may refer. */
+abstract class Description {
+  // Flags of open(2)
+  static final int READ_ONLY = 0;
+  static final int WRITE_ONLY = 1;
+  static final int READ_WRITE = 2;
+  static final int ACCESS = 3;
+  static final int CREATE = 0x40;
+  static final int EXCLUSIVE = 0x80;
+  static final int TRUNCATE = 0x200;
+  static final int APPEND = 0x400;
+  static final int NON_BLOCKING = 0x800;
+  static final int CLOSE_ON_EXEC = 0x80000;
+
+  final Machine machine;
+  int flags;
+
+  /** The descriptors that refer to it, in all processes. */
+  int references;
+
+  /** Grows whenever an event may have begun, for waits that report only edges. */
+  long changes;
+
+  /** The limits of blocking calls; 0 for none. */
+  long readTimeoutNanos;
+
+  long writeTimeoutNanos;
+
+  Description(Machine machine, int flags) {
+    this.machine = machine;
+    this.flags = flags & ~(CREATE | EXCLUSIVE | TRUNCATE | CLOSE_ON_EXEC);
+  }
+
+  final boolean has(int flag) {
+    return (flags & flag) != 0;
+  }
+
+  final boolean mayRead() {
+    return (flags & ACCESS) != WRITE_ONLY;
+  }
+
+  final boolean mayWrite() {
+    return (flags & ACCESS) != READ_ONLY;
+  }
+
+  final void changed() {
+    changes++;
+    machine.changed();
+  }
+
+  /** The pending events of poll(2). */
+  int events(Task task) {
+    return IpSocket.IN | IpSocket.OUT;
+  }
+
+  /** Returns at most this many bytes: none at the end, and null if the caller must wait. */
+  byte @Nullable [] read(Task task, int length, boolean peeks) {
+    throw EINVAL.failure();
+  }
+
+  /** Returns the number of bytes that it has taken; 0 if the caller must wait. */
+  int write(Task task, byte[] bytes) {
+    throw EINVAL.failure();
+  }
+
+  /** The answer to FIONREAD. */
+  int available() {
+    throw ENOTTY.failure();
+  }
+
+  /** The answer to fstat(2). */
+  byte[] status() {
+    return Status.ofNameless(0);
+  }
+
+  /** Follows the close of its last descriptor. */
+  void close() {}
+}

@@ -1,0 +1,144 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EBADF;
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.ENOTTY;
+import static dev.cascade.os.Errno.EOPNOTSUPP;
+
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Struct;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** The calls that make, copy, change and close descriptors of any kind. */
+final class DescriptorCalls {
+  // Commands of fcntl(2)
+  private static final int DUPLICATE = 0;
+  private static final int GET_CLOSING = 1;
+  private static final int SET_CLOSING = 2;
+  private static final int GET_FLAGS = 3;
+  private static final int SET_FLAGS = 4;
+  private static final int DUPLICATE_CLOSING = 1030;
+
+  /** O_ASYNC and O_DIRECT. */
+  private static final int NOT_SETTABLE = 0x2000 | 0x4000;
+
+  // Requests of ioctl(2)
+  private static final int FIONREAD = 0x541b;
+  private static final int FIONBIO = 0x5421;
+  private static final int FIONCLEX = 0x5450;
+  private static final int FIOCLEX = 0x5451;
+  private static final int FIOASYNC = 0x5452;
+
+  /** The groups of requests for terminals, and for sharing blocks, which ext4 cannot. */
+  private static final int OF_TERMINAL = 0x54;
+
+  private static final int OF_CLONING = 0x94;
+
+  private static final int NEW_FLAGS = Description.NON_BLOCKING | Description.CLOSE_ON_EXEC;
+
+  private final Machine machine;
+
+  DescriptorCalls(Machine machine) {
+    this.machine = machine;
+  }
+
+  void register(Calls calls) {
+    calls.onDone(Call.CLOSE, task -> task.process.descriptors.close(task.intArgument(0)));
+    calls.on(Call.DUP, task -> task.process.descriptors.addFrom(0, first(task), false));
+    calls.on(Call.DUP2, task -> replace(task, false));
+    calls.on(
+        Call.DUP3,
+        task -> {
+          EINVAL.failIf(task.intArgument(0) == task.intArgument(1));
+          return replace(task, task.intArgument(2) != 0);
+        });
+    calls.on(Call.FCNTL, DescriptorCalls::control);
+    calls.onDone(Call.IOCTL, DescriptorCalls::request);
+    calls.onDone(Call.FSTAT, task -> task.memory.put(task.argument(1), first(task).status()));
+    calls.onDone(Call.PIPE, task -> openPipe(task, 0));
+    calls.onDone(Call.PIPE2, task -> openPipe(task, task.intArgument(1)));
+    calls.on(
+        Call.EVENTFD2,
+        task ->
+            task.process.descriptors.add(
+                new EventCounter(
+                    machine,
+                    Integer.toUnsignedLong(task.intArgument(0)),
+                    (task.intArgument(1) & 1) != 0),
+                task.intArgument(1)));
+  }
+
+  private static Description first(Task task) {
+    return task.process.descriptors.get(task.intArgument(0));
+  }
+
+  private static long replace(Task task, boolean closesOnExec) {
+    Description source = first(task);
+    int target = task.intArgument(1);
+    EBADF.failIf(target < 0 || target >= task.process.descriptors.limit);
+    if (target != task.intArgument(0)) {
+      task.process.descriptors.set(target, source, closesOnExec);
+    }
+    return target;
+  }
+
+  private void openPipe(Task task, int flags) {
+    UnsupportedCall.requireFlags(flags, NEW_FLAGS);
+    PipeEnd reader = new PipeEnd(machine);
+    addPair(task, task.argument(0), List.of(reader, reader.other), flags);
+  }
+
+  static void addPair(Task task, long at, List<Description> ends, int flags) {
+    task.process.descriptors.requireRoom(2);
+    ByteBuffer numbers = Struct.ofSize(2 * Integer.BYTES);
+    ends.forEach(end -> numbers.putInt(task.process.descriptors.add(end, flags)));
+    task.memory.put(at, numbers.array());
+  }
+
+  private static long control(Task task) {
+    Descriptors descriptors = task.process.descriptors;
+    Description open = first(task);
+    int command = task.intArgument(1);
+    int value = task.intArgument(2);
+    return switch (command) {
+      case DUPLICATE, DUPLICATE_CLOSING -> {
+        EINVAL.failIf(value < 0 || value >= descriptors.limit);
+        yield descriptors.addFrom(value, open, command == DUPLICATE_CLOSING);
+      }
+      case GET_CLOSING -> descriptors.closesOnExec.get(task.intArgument(0)) ? 1 : 0;
+      case SET_CLOSING -> {
+        descriptors.closesOnExec.set(task.intArgument(0), (value & 1) != 0);
+        yield 0;
+      }
+      case GET_FLAGS -> open.flags;
+      case SET_FLAGS -> {
+        UnsupportedCall.requireFlags(value & NOT_SETTABLE, 0);
+        int settable = Description.APPEND | Description.NON_BLOCKING;
+        open.flags = (open.flags & ~settable) | (value & settable);
+        yield 0;
+      }
+      default -> throw new UnsupportedCall("the command " + command);
+    };
+  }
+
+  private static void request(Task task) {
+    Description open = first(task);
+    int request = task.intArgument(1);
+    int group = (request >> Byte.SIZE) & 0xff;
+    switch (request) {
+      case FIONREAD -> task.memory.putInt(task.argument(2), open.available());
+      case FIONBIO ->
+          open.flags =
+              (open.flags & ~Description.NON_BLOCKING)
+                  | (task.memory.getInt(task.argument(2)) == 0 ? 0 : Description.NON_BLOCKING);
+      case FIONCLEX, FIOCLEX ->
+          task.process.descriptors.closesOnExec.set(task.intArgument(0), request == FIOCLEX);
+      default -> {
+        ENOTTY.failIf(group == OF_TERMINAL && request != FIOASYNC);
+        EOPNOTSUPP.failIf(group == OF_CLONING);
+        throw new UnsupportedCall("the request 0x%x".formatted(request));
+      }
+    }
+  }
+}

@@ -1,0 +1,108 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EBADF;
+import static dev.cascade.os.Errno.EMFILE;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.cascade.os.Errno;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The descriptors of a process. The real process has none. */
+final class Descriptors {
+  /** The usual soft limit, and the hard one of systemd. */
+  int limit = 1024;
+
+  int hardLimit = 524_288;
+
+  private final Map<Integer, Description> open = new TreeMap<>();
+  private final BitSet used = new BitSet();
+  final BitSet closesOnExec = new BitSet();
+
+  Descriptors copy() {
+    Descriptors copy = new Descriptors();
+    copy.limit = limit;
+    copy.hardLimit = hardLimit;
+    open.forEach((number, one) -> copy.set(number, one, closesOnExec.get(number)));
+    return copy;
+  }
+
+  @Nullable Description find(int number) {
+    return open.get(number);
+  }
+
+  Description get(int number) {
+    Description found = open.get(number);
+    if (found == null) {
+      throw EBADF.failure();
+    }
+    return found;
+  }
+
+  <T> T get(int number, Class<T> kind, Errno ofOtherKinds) {
+    Description found = get(number);
+    ofOtherKinds.failIf(!kind.isInstance(found));
+    return kind.cast(found);
+  }
+
+  /** Fails unless a call can add this many. */
+  void requireRoom(int count) {
+    int number = -1;
+    for (int i = 0; i < count; i++) {
+      number = used.nextClearBit(number + 1);
+    }
+    EMFILE.failIf(number >= limit);
+  }
+
+  /** Takes O_NONBLOCK and O_CLOEXEC among the flags. */
+  @CanIgnoreReturnValue
+  int add(Description description, int flags) {
+    description.flags |= flags & Description.NON_BLOCKING;
+    return addFrom(0, description, (flags & Description.CLOSE_ON_EXEC) != 0);
+  }
+
+  int addFrom(int least, Description description, boolean closes) {
+    int number = used.nextClearBit(least);
+    EMFILE.failIf(number >= limit);
+    set(number, description, closes);
+    return number;
+  }
+
+  void set(int number, Description description, boolean closes) {
+    description.references++;
+    if (used.get(number)) {
+      close(number);
+    }
+    open.put(number, description);
+    used.set(number);
+    closesOnExec.set(number, closes);
+  }
+
+  void close(int number) {
+    Description closed = get(number);
+    open.remove(number);
+    used.clear(number);
+    closesOnExec.clear(number);
+    if (--closed.references == 0) {
+      closed.close();
+    }
+  }
+
+  void closeForExec() {
+    IntStream.of(closesOnExec.stream().toArray()).forEach(this::close);
+  }
+
+  void closeAll() {
+    List.copyOf(open.keySet()).forEach(this::close);
+  }
+
+  /** The same at the program's end, when its host closes the sockets, if it still has power. */
+  void abandon() {
+    open.values().removeIf(InternetSocket.class::isInstance);
+    closeAll();
+  }
+}

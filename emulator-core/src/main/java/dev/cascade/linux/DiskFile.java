@@ -1,0 +1,69 @@
+package dev.cascade.linux;
+
+import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.OpenFile;
+import dev.cascade.os.fs.OpenFile.Flag;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** An open file, folder or device. */
+final class DiskFile extends Description {
+  final OpenFile open;
+
+  /** The names of a folder when its listing began; null before that. */
+  @Nullable List<String> listing;
+
+  /** The flags that {@link #open} reads. */
+  private final Set<Flag> named;
+
+  DiskFile(Machine machine, OpenFile open, Set<Flag> named, int flags) {
+    super(machine, flags);
+    this.open = open;
+    this.named = named;
+  }
+
+  Inode node() {
+    return open.node;
+  }
+
+  long readAt(long at, Buffers buffers) {
+    return machine.host.withDisk(() -> buffers.fill(open.read(at, buffers.size())));
+  }
+
+  long writeAt(Task task, long at, Buffers buffers) {
+    if (has(APPEND)) { // fcntl can change it
+      named.add(Flag.APPEND);
+    } else {
+      named.remove(Flag.APPEND);
+    }
+    return machine.host.withDisk(
+        () -> {
+          int count = open.write(at, buffers.gather());
+          return count > 0 && open.has(Flag.DSYNC)
+              ? machine.disk.await(task, open.syncOfWrite(at, count), count)
+              : count;
+        });
+  }
+
+  @Override
+  int available() {
+    return (int) Math.min(Integer.MAX_VALUE, node().size() - open.position());
+  }
+
+  @Override
+  byte[] status() {
+    return Status.of(node());
+  }
+
+  @Override
+  void close() {
+    machine.disk.locks.remove(this);
+    var unused =
+        machine.host.withDisk(
+            () -> {
+              open.close();
+              return 0;
+            });
+  }
+}

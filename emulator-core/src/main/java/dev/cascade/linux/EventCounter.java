@@ -1,0 +1,45 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EINVAL;
+
+import dev.cascade.linux.ptrace.Struct;
+import dev.cascade.os.net.IpSocket;
+import org.jspecify.annotations.Nullable;
+
+/** An eventfd. */
+final class EventCounter extends Description {
+  private final boolean isSemaphore;
+  private long count;
+
+  EventCounter(Machine machine, long count, boolean isSemaphore) {
+    super(machine, READ_WRITE);
+    this.count = count;
+    this.isSemaphore = isSemaphore;
+  }
+
+  @Override
+  int events(Task task) {
+    return IpSocket.OUT | (count > 0 ? IpSocket.IN : 0);
+  }
+
+  @Override
+  byte @Nullable [] read(Task task, int length, boolean peeks) {
+    EINVAL.failIf(length < Long.BYTES);
+    if (count == 0) {
+      return null;
+    }
+    long taken = isSemaphore ? 1 : count;
+    count -= taken;
+    return Struct.ofLongs(taken);
+  }
+
+  @Override
+  int write(Task task, byte[] bytes) {
+    EINVAL.failIf(bytes.length < Long.BYTES);
+    long added = Struct.of(bytes).getLong();
+    UnsupportedCall.refuseIf(added < 0 || count + added < 0, "a full event counter");
+    count += added;
+    changed();
+    return Long.BYTES;
+  }
+}

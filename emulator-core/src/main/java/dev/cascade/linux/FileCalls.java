@@ -1,0 +1,187 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.ENXIO;
+import static dev.cascade.os.Errno.EOPNOTSUPP;
+
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Struct;
+import dev.cascade.os.Errno;
+import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.Volume;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The calls that only an open file or folder has. */
+final class FileCalls {
+  // Operations of flock(2)
+  private static final int EXCLUSIVE = 2;
+  private static final int NO_WAIT = 4;
+  private static final int UNLOCK = 8;
+
+  /** The bytes of a linux_dirent64 before its name. */
+  private static final int ENTRY_BYTES = 19;
+
+  private final Machine machine;
+
+  FileCalls(Machine machine) {
+    this.machine = machine;
+  }
+
+  void register(Calls calls) {
+    calls.on(Call.PREAD64, task -> seekable(task).readAt(offsetOf(task), Buffers.single(task)));
+    calls.on(Call.PREADV, task -> seekable(task).readAt(offsetOf(task), Buffers.vector(task)));
+    calls.on(
+        Call.PWRITE64, task -> seekable(task).writeAt(task, offsetOf(task), Buffers.single(task)));
+    calls.on(
+        Call.PWRITEV, task -> seekable(task).writeAt(task, offsetOf(task), Buffers.vector(task)));
+    calls.on(Call.LSEEK, FileCalls::seek);
+    calls.on(Call.FTRUNCATE, this::resize);
+    calls.onDone(Call.FALLOCATE, FileCalls::allocate);
+    calls.on(Call.FSYNC, task -> sync(task, true));
+    calls.on(Call.FDATASYNC, task -> sync(task, false));
+    calls.on(
+        task ->
+            machine.disk.await(
+                task, Optional.of(new Volume.Sync("/", machine.host.volume()::sync)), 0),
+        Call.SYNC,
+        Call.SYNCFS);
+    // Hints. Even sync_file_range makes nothing safe, as it flushes neither journal nor disk.
+    calls.on(task -> 0, Call.FADVISE64, Call.READAHEAD, Call.SYNC_FILE_RANGE);
+    calls.on(Call.GETDENTS64, this::list);
+    calls.on(Call.FLOCK, this::lock);
+  }
+
+  private static Description first(Task task) {
+    return task.process.descriptors.get(task.intArgument(0));
+  }
+
+  private static DiskFile file(Task task, Errno ofOtherKinds) {
+    UnsupportedCall.refuseIf(first(task) instanceof SharedFiles.Open, "a file in /dev/shm");
+    return task.process.descriptors.get(task.intArgument(0), DiskFile.class, ofOtherKinds);
+  }
+
+  private static DiskFile seekable(Task task) {
+    return file(task, Errno.ESPIPE);
+  }
+
+  private static long offsetOf(Task task) {
+    EINVAL.failIf(task.argument(3) < 0);
+    return task.argument(3);
+  }
+
+  /** A file system may show no holes. */
+  private static long seek(Task task) {
+    DiskFile file = seekable(task);
+    long offset = task.argument(1);
+    long size = file.node().size();
+    int whence = task.intArgument(2);
+    ENXIO.failIf((whence == 3 || whence == 4) && offset >= size);
+    long target =
+        switch (whence) {
+          case 0, 3 -> offset;
+          case 1 -> file.open.position() + offset;
+          case 2 -> size + offset;
+          case 4 -> size;
+          default -> throw EINVAL.failure();
+        };
+    file.open.seek(target);
+    file.listing = target == 0 ? null : file.listing;
+    return target;
+  }
+
+  private long resize(Task task) {
+    if (first(task) instanceof SharedFiles.Open shared) {
+      EINVAL.failIf(!shared.mayWrite());
+      shared.file.resize(task.argument(1));
+      return 0;
+    }
+    return machine.host.withDisk(
+        () -> {
+          file(task, Errno.EINVAL).open.resize(task.argument(1));
+          return 0;
+        });
+  }
+
+  /** The disk answers as a file system without it, and libc then writes the blocks. */
+  private static void allocate(Task task) {
+    if (!(first(task) instanceof SharedFiles.Open shared) || task.intArgument(1) != 0) {
+      throw EOPNOTSUPP.failure();
+    }
+    shared.file.resize(Math.max(shared.file.size(), task.argument(2) + task.argument(3)));
+  }
+
+  private long sync(Task task, boolean withAttributes) {
+    return first(task) instanceof SharedFiles.Open
+        ? 0
+        : machine.host.withDisk(
+            () -> machine.disk.await(task, file(task, Errno.EINVAL).open.sync(withAttributes), 0));
+  }
+
+  /** The position of a folder counts its names. */
+  private long list(Task task) {
+    DiskFile folder = file(task, Errno.ENOTDIR);
+    List<String> names = folder.listing;
+    if (names == null) {
+      names = Stream.concat(Stream.of(".", ".."), folder.node().names().stream()).toList();
+      folder.listing = names;
+    }
+    ByteBuffer entries = Struct.ofSize(task.intArgument(2));
+    long next = folder.open.position();
+    for (; next < names.size(); next++) {
+      byte[] name = Struct.ofText(names.get((int) next));
+      int bytes = (ENTRY_BYTES + name.length + 7) & -8;
+      if (bytes > entries.remaining()) {
+        EINVAL.failIf(entries.position() == 0);
+        break;
+      }
+      Inode node = entryOf(folder.node(), names.get((int) next));
+      if (node != null) {
+        entries.putLong(Status.numberOf(node)).putLong(next + 1).putShort((short) bytes);
+        entries.put((byte) (node.kind.bits >> 12)).put(Arrays.copyOf(name, bytes - ENTRY_BYTES));
+      }
+    }
+    folder.open.seek(next);
+    task.memory.put(task.argument(1), Arrays.copyOf(entries.array(), entries.position()));
+    return entries.position();
+  }
+
+  private @Nullable Inode entryOf(Inode folder, String name) {
+    try {
+      return machine.disk.tree.find(folder.path() + "/" + name, false);
+    } catch (Errno.Failure gone) {
+      return null;
+    }
+  }
+
+  private long lock(Task task) {
+    if (!(first(task) instanceof DiskFile file) || file.node().isMounted()) {
+      throw new UnsupportedCall("a lock on something that is not on its host's disk");
+    }
+    int operation = task.intArgument(1);
+    Map<DiskFile, Boolean> locks = machine.disk.locks;
+    locks.remove(file);
+    if ((operation & UNLOCK) != 0) {
+      return 0;
+    }
+    boolean excludes = (operation & EXCLUSIVE) != 0;
+    LongSupplier attempt =
+        () -> {
+          if (locks.entrySet().stream()
+              .anyMatch(
+                  one -> one.getKey().node().equals(file.node()) && (excludes || one.getValue()))) {
+            return Wait.GOES_ON;
+          }
+          locks.put(file, excludes);
+          return 0;
+        };
+    return machine.transfers.await(
+        task, attempt, (operation & NO_WAIT) != 0 ? 0 : Wait.NEVER, () -> 0);
+  }
+}

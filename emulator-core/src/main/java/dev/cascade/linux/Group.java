@@ -1,0 +1,85 @@
+package dev.cascade.linux;
+
+import dev.cascade.os.fs.Inode;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A process, which Linux calls a thread group. The real one is a child of the JVM. */
+final class Group {
+  static final int RUNNING = -1;
+
+  final int id;
+
+  /** The first one stays here after its end. */
+  final List<Task> threads = new ArrayList<>();
+
+  final Descriptors descriptors;
+  final Signals.Action[] actions;
+
+  /** The signals that any of its threads may take, with their siginfo. */
+  final Map<Integer, byte[]> pending = new TreeMap<>();
+
+  /** Null for the first process, and after its parent's end. */
+  @Nullable Group parent;
+
+  int group;
+  int session;
+
+  /** As wait(2) reports it. */
+  int status = RUNNING;
+
+  int parentDeathSignal;
+  int umask = 022;
+  Inode folder;
+
+  /** The real path of its binary. */
+  String binary = "";
+
+  AddressSpace space = new AddressSpace();
+
+  /** When its SIGALRM is due. */
+  long alarmNanos = Wait.NEVER;
+
+  long alarmIntervalNanos;
+
+  /** The time that its calls have taken. Computing takes none. */
+  long cpuNanos;
+
+  /** Creates the first process. */
+  Group(int id, Inode folder) {
+    this.id = id;
+    this.group = id;
+    this.session = id;
+    this.folder = folder;
+    this.descriptors = new Descriptors();
+    this.actions = new Signals.Action[Signals.COUNT + 1];
+    Arrays.fill(actions, Signals.Action.DEFAULT);
+  }
+
+  /** Creates a child. */
+  Group(int id, Group parent, boolean sharesMemory) {
+    this.id = id;
+    this.parent = parent;
+    this.group = parent.group;
+    this.session = parent.session;
+    this.umask = parent.umask;
+    this.folder = parent.folder;
+    this.binary = parent.binary;
+    this.space = sharesMemory ? parent.space : parent.space.copy();
+    this.descriptors = parent.descriptors.copy();
+    this.actions = parent.actions.clone();
+  }
+
+  boolean hasEnded() {
+    return status != RUNNING;
+  }
+
+  /** Whether an argument of kill(2) or wait4(2) names it. */
+  boolean isNamedBy(int pid, Group caller) {
+    return pid == -1 || (pid > 0 ? id == pid : group == (pid == 0 ? caller.group : -pid));
+  }
+}

@@ -1,0 +1,38 @@
+package dev.cascade.linux;
+
+import dev.cascade.os.fs.FileTree;
+import dev.cascade.os.fs.Volume;
+import dev.cascade.os.net.IpSocket;
+import java.util.function.LongSupplier;
+
+/** What a {@link Machine} needs of the host that it runs on. */
+interface Host {
+  String name();
+
+  long monotonicNanos();
+
+  /** Counts from 1970. */
+  long wallNanos();
+
+  /** Whether a crash has fallen inside this turn. */
+  boolean isHalted();
+
+  /** Asks for a turn soon. */
+  void wake();
+
+  void printed(String line);
+
+  Volume volume();
+
+  FileTree.Host disk();
+
+  long diskBytes();
+
+  /** Surrounds each call on files. */
+  long withDisk(LongSupplier call);
+
+  /** Gives a sync its time, and then runs an action. */
+  void sync(Volume.Sync sync, Runnable whenSafe);
+
+  IpSocket openSocket(boolean isStream);
+}

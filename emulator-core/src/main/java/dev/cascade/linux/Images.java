@@ -1,0 +1,235 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EAFNOSUPPORT;
+
+import dev.cascade.linux.ptrace.Tracer;
+import dev.cascade.os.fs.FileTree;
+import dev.cascade.os.fs.HostDisk;
+import dev.cascade.os.fs.Image;
+import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.OpenFile;
+import dev.cascade.os.fs.OpenFile.Flag;
+import dev.cascade.os.fs.Volume;
+import dev.cascade.os.net.IpSocket;
+import dev.cascade.random.RandomStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the files with which hosts begin, by a command that runs once in a JVM. It has a fixed seed
+ * and no network, and its clock stands an hour before the start of a run.
+ */
+public final class Images {
+  /** Images that are kept; one of PostgreSQL takes some 30 MB. */
+  private static final int KEPT_MAX = 8;
+
+  /** The emulated time after which a set-up counts as hanging; a guess. */
+  private static final Duration TIME_MAX = Duration.ofMinutes(30);
+
+  private static final long START_NANOS = HostDisk.START_NANOS - TimeUnit.HOURS.toNanos(1);
+  private static final int LAST_LINES = 12;
+
+  private static final List<String> FOLDERS =
+      List.of(Disk.HOME, "/tmp", "/var/tmp", "/run", "/dev", "/etc");
+
+  /** Other hosts are left to the name server. */
+  private static final List<Map.Entry<String, String>> SYSTEM_FILES =
+      List.of(
+          Map.entry("/etc/passwd", "root:x:0:0::/root:/bin/sh\napp:x:1000:1000::/data:/bin/sh\n"),
+          Map.entry("/etc/group", "root:x:0:\napp:x:1000:\n"),
+          Map.entry("/etc/nsswitch.conf", "passwd: files\ngroup: files\nhosts: files dns\n"),
+          Map.entry("/etc/hosts", "127.0.0.1 localhost\n"),
+          Map.entry("/etc/resolv.conf", "nameserver 127.0.0.53\n"));
+
+  private static final Map<Recipe, FutureTask<Image>> KEPT = new LinkedHashMap<>(KEPT_MAX, 1, true);
+
+  /**
+   * The way to an image.
+   *
+   * @param base null to begin with only the system's files
+   * @param files texts by their absolute paths, which are written before the command runs
+   */
+  public record Recipe(@Nullable Recipe base, Map<String, String> files, Command command) {
+    public Recipe {
+      files = Collections.unmodifiableMap(new TreeMap<>(files));
+    }
+  }
+
+  private Images() {}
+
+  /**
+   * Returns an image, and makes it unless another run has done so or is doing that.
+   *
+   * @param progress runs now and then meanwhile
+   */
+  public static Image of(Recipe recipe, Runnable progress) {
+    FutureTask<Image> task;
+    synchronized (KEPT) {
+      task = KEPT.computeIfAbsent(recipe, any -> new FutureTask<>(() -> make(recipe, progress)));
+      if (KEPT.size() > KEPT_MAX) {
+        KEPT.remove(KEPT.keySet().iterator().next());
+      }
+    }
+    task.run();
+    while (true) {
+      try {
+        return task.get(1, TimeUnit.SECONDS);
+      } catch (TimeoutException busy) {
+        progress.run();
+      } catch (ExecutionException | InterruptedException failed) {
+        synchronized (KEPT) {
+          KEPT.remove(recipe, task); // the cause may pass
+        }
+        throw failed.getCause() instanceof RuntimeException known
+            ? known
+            : new IllegalStateException(failed);
+      }
+    }
+  }
+
+  private static Image make(Recipe recipe, Runnable progress) {
+    Workshop host = new Workshop();
+    if (recipe.base != null) {
+      of(recipe.base, progress).installOn(host.volume);
+    }
+    Tracer tracer = new Tracer();
+    Machine machine =
+        new Machine(host, tracer, recipe.command, RandomStream.of(recipe.base == null ? 1 : 2));
+    try {
+      if (recipe.base == null) {
+        installSystem(host.volume, recipe.command.software());
+      }
+      recipe.files.forEach((path, text) -> write(machine.disk.tree, path, text));
+      tracer.run(machine.processes::start);
+      while (!machine.processes.hasEnded() && host.nowNanos < TIME_MAX.toNanos()) {
+        host.nowNanos = tracer.call(machine::turn);
+        progress.run();
+      }
+    } finally {
+      tracer.run(machine.processes::killAll);
+      tracer.close();
+    }
+    if (!machine.processes.hasEnded() || machine.processes.exitStatus() != 0) {
+      throw Machine.refusal(
+          "The set-up %s. Its last lines:\n  %s"
+              .formatted(
+                  machine.processes.hasEnded() ? "fails" : "does not end",
+                  String.join("\n  ", host.lines)));
+    }
+    return new Image(host.volume);
+  }
+
+  /** The user owns all, so that a program can put its files anywhere. */
+  private static void installSystem(Volume volume, List<String> software) {
+    FileTree.Mounts none =
+        new FileTree.Mounts() {
+          @Override
+          public boolean covers(String path) {
+            return false;
+          }
+
+          @Override
+          public @Nullable Inode find(String path) {
+            return null;
+          }
+        };
+    FileTree tree = new FileTree(volume, FileTree.INSTALLER, none, Machine.USER);
+    tree.setAttributes(tree.find("/"), old -> old.withOwner(Machine.USER, Machine.USER));
+    FOLDERS.forEach(tree::makeFolders);
+    software.forEach(tree::makeFolders);
+    SYSTEM_FILES.forEach(file -> write(tree, file.getKey(), file.getValue()));
+  }
+
+  private static void write(FileTree tree, String path, String text) {
+    tree.makeFolders(path.substring(0, path.lastIndexOf('/')));
+    OpenFile file = tree.open(path, EnumSet.of(Flag.WRONLY, Flag.CREAT, Flag.TRUNC), 0666);
+    file.write(0, text.getBytes(StandardCharsets.UTF_8));
+    file.close();
+  }
+
+  /** A host outside any run, whose syncs take no time. */
+  private static final class Workshop implements Host {
+    final Volume volume = new Volume(START_NANOS, 1);
+    final Deque<String> lines = new ArrayDeque<>();
+    long nowNanos;
+
+    @Override
+    public String name() {
+      return "set-up";
+    }
+
+    @Override
+    public long monotonicNanos() {
+      return nowNanos;
+    }
+
+    @Override
+    public long wallNanos() {
+      return START_NANOS + nowNanos;
+    }
+
+    @Override
+    public boolean isHalted() {
+      return false;
+    }
+
+    @Override
+    public void wake() {}
+
+    @Override
+    public void printed(String line) {
+      lines.add(line);
+      if (lines.size() > LAST_LINES) {
+        lines.remove();
+      }
+    }
+
+    @Override
+    public Volume volume() {
+      return volume;
+    }
+
+    @Override
+    public FileTree.Host disk() {
+      return FileTree.INSTALLER;
+    }
+
+    @Override
+    public long diskBytes() {
+      return HostDisk.SHOWN_BYTES;
+    }
+
+    @Override
+    public long withDisk(LongSupplier call) {
+      if (nowNanos != Wait.NEVER) {
+        volume.advance(nowNanos, wallNanos());
+      }
+      return call.getAsLong();
+    }
+
+    @Override
+    public void sync(Volume.Sync sync, Runnable whenSafe) {
+      sync.finish().run();
+      whenSafe.run();
+    }
+
+    @Override
+    public IpSocket openSocket(boolean isStream) {
+      throw EAFNOSUPPORT.failure();
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EAFNOSUPPORT;
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.ENOTCONN;
+import static dev.cascade.os.Errno.EOPNOTSUPP;
+
+import dev.cascade.os.Errno;
+import dev.cascade.os.net.IpSocket;
+import dev.cascade.os.net.TcpSocket;
+import dev.cascade.os.net.UdpSocket;
+import dev.cascade.os.tcp.IpPort;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A socket of TCP or UDP, on the network stack that JVM programs use too. */
+final class InternetSocket extends Socket {
+  private static final int ADDRESS_BYTES = 16;
+
+  final IpSocket socket;
+  private IpPort lastSource = IpPort.UNBOUND;
+
+  /** Whether no connect has yet reported the outcome of an earlier one. */
+  private boolean isConnecting;
+
+  InternetSocket(Machine machine, int type) {
+    super(machine, INTERNET, type);
+    this.socket = machine.host.openSocket(type == STREAM);
+    socket.onChange(this::changed);
+  }
+
+  private static IpPort parse(byte[] address) {
+    EINVAL.failIf(address.length < ADDRESS_BYTES);
+    EAFNOSUPPORT.failIf(address[0] != INTERNET);
+    ByteBuffer fields = ByteBuffer.wrap(address);
+    return new IpPort(fields.getInt(4), fields.getChar(2));
+  }
+
+  private static byte[] bytesOf(IpPort address) {
+    return ByteBuffer.allocate(ADDRESS_BYTES)
+        .put(0, (byte) INTERNET)
+        .putChar(2, (char) address.port())
+        .putInt(4, address.ip())
+        .array();
+  }
+
+  private TcpSocket tcp() {
+    if (socket instanceof TcpSocket stream) {
+      return stream;
+    }
+    throw EOPNOTSUPP.failure();
+  }
+
+  @Override
+  void bind(Task task, byte[] address) {
+    socket.bind(parse(address));
+  }
+
+  @Override
+  void listen(int length) {
+    tcp().listen(length);
+  }
+
+  @Override
+  @Nullable Socket accept() {
+    EINVAL.failIf(!tcp().isListening());
+    if (!tcp().canAccept()) {
+      return null;
+    }
+    InternetSocket accepted = new InternetSocket(machine, STREAM);
+    tcp().accept(accepted.tcp());
+    return accepted;
+  }
+
+  @Override
+  long connect(Task task, byte[] address) {
+    if (socket instanceof UdpSocket udp && address.length > 0 && address[0] == 0) {
+      udp.disconnect();
+      return 0;
+    }
+    Errno ifPending = isConnecting ? Errno.EALREADY : Errno.EINPROGRESS;
+    if (!isConnecting && socket.connect(parse(address))) {
+      return 0;
+    }
+    isConnecting = true;
+    return machine.await(
+        task,
+        new Wait(
+            this::finishConnect,
+            machine.transfers.deadlineOf(this, 0, writeTimeoutNanos),
+            () -> -ifPending.number,
+            () -> machine.signals.interrupt(task)));
+  }
+
+  private long finishConnect() {
+    if ((socket.events() & (IpSocket.OUT | Polls.ALWAYS)) == 0) {
+      return Wait.GOES_ON;
+    }
+    isConnecting = false;
+    return tcp().isConnected()
+        ? 0
+        : -Objects.requireNonNullElse(socket.takeError(), Errno.ECONNABORTED).number;
+  }
+
+  @Override
+  int events(Task task) {
+    return socket.events();
+  }
+
+  @Override
+  byte @Nullable [] read(Task task, int length, boolean peeks) {
+    if (!(socket instanceof UdpSocket udp)) {
+      return peeks ? tcp().peek(length) : tcp().read(length);
+    }
+    UdpSocket.Received next = peeks ? udp.peek() : udp.read();
+    if (next == null) {
+      return null;
+    }
+    lastSource = next.source();
+    return Arrays.copyOf(next.bytes(), Math.min(length, next.bytes().length));
+  }
+
+  @Override
+  int write(Task task, byte[] bytes) {
+    if (socket instanceof UdpSocket udp) {
+      udp.write(bytes);
+      return bytes.length;
+    }
+    return tcp().write(bytes);
+  }
+
+  /** Sends a datagram. */
+  int send(byte[] address, byte[] bytes) {
+    ((UdpSocket) socket).send(parse(address), bytes);
+    return bytes.length;
+  }
+
+  @Override
+  void shutdown(boolean input, boolean output) {
+    UnsupportedCall.refuseIf(type == DATAGRAM, "the shutdown of a UDP socket");
+    ENOTCONN.failIf(!tcp().shutdown(input, output));
+  }
+
+  @Override
+  int available() {
+    return socket.available();
+  }
+
+  @Override
+  byte[] localAddress() {
+    return bytesOf(socket.local());
+  }
+
+  @Override
+  byte[] remoteAddress() {
+    ENOTCONN.failIf(type == STREAM ? !tcp().isConnected() : socket.remote().port() == 0);
+    return clientAddress();
+  }
+
+  @Override
+  byte[] clientAddress() {
+    return bytesOf(socket.remote());
+  }
+
+  @Override
+  byte[] lastSource() {
+    return type == DATAGRAM ? bytesOf(lastSource) : super.lastSource();
+  }
+
+  @Override
+  @Nullable Errno takeError() {
+    return socket.takeError();
+  }
+
+  @Override
+  void close() {
+    socket.close();
+  }
+}

@@ -1,0 +1,210 @@
+package dev.cascade.linux;
+
+import dev.cascade.engine.LowLevel;
+import dev.cascade.engine.Watchdog;
+import dev.cascade.linux.ptrace.Tracer;
+import dev.cascade.node.Alarm;
+import dev.cascade.node.Env;
+import dev.cascade.os.Step;
+import dev.cascade.os.fs.FileTree;
+import dev.cascade.os.fs.HostDisk;
+import dev.cascade.os.fs.Image;
+import dev.cascade.os.fs.Volume;
+import dev.cascade.os.net.HostNetwork;
+import dev.cascade.os.net.IpSocket;
+import dev.cascade.os.net.NetworkNamespace;
+import dev.cascade.os.net.OpenSockets;
+import dev.cascade.random.RandomStream;
+import java.util.function.LongSupplier;
+
+/**
+ * One start of a Linux program in a process of the engine, whose actor must run each {@link Step}.
+ */
+public final class LinuxLaunch {
+  /** Learns what the program does, in its process's turns. */
+  public interface Observer {
+    void printed(String line);
+
+    void listens(int port);
+
+    /** Takes the status as a shell reports it. All its processes have ended then. */
+    void exited(int status);
+  }
+
+  private final Env<Object> env;
+  private final Observer observer;
+  private final HostDisk disk;
+  private final OpenSockets sockets;
+  private final Alarm alarm;
+  private final Tracer tracer = new Tracer();
+  private final Machine machine;
+  private final Runnable cancelCleanUp;
+  private boolean hasStarted;
+  private boolean isOver;
+
+  /** Starts it in a later turn. A host without files first gets those of an image. */
+  public LinuxLaunch(Env<Object> env, Images.Recipe image, Command command, Observer observer) {
+    this.env = env;
+    this.observer = observer;
+    Image files = Images.of(image, () -> Watchdog.noteProgress(env));
+    this.disk = new HostDisk(env);
+    disk.advance();
+    if (disk.isNew()) {
+      files.installOn(disk.volume);
+    }
+    disk.claimSpace();
+    OnEngine host = new OnEngine();
+    this.sockets = new OpenSockets(env, host);
+    sockets.onListen(observer::listens);
+    this.machine =
+        new Machine(host, tracer, command, RandomStream.of(env.random("linux").nextLong()));
+    this.cancelCleanUp = ((LowLevel) env).onRunEnd(this::killRealProcesses);
+    ((LowLevel) env).markProgramHost();
+    this.alarm = env.alarm(new Step(this::turn));
+    host.wake();
+  }
+
+  private void turn() {
+    if (isOver) {
+      return;
+    }
+    long nextNanos =
+        tracer.call(
+            () -> {
+              if (!hasStarted) {
+                hasStarted = true;
+                machine.processes.start();
+              }
+              return machine.turn();
+            });
+    if (machine.processes.hasEnded()) {
+      kill();
+      observer.exited(machine.processes.exitStatus());
+    } else {
+      alarm.ringAt(nextNanos);
+    }
+  }
+
+  /** Sends a signal, other than SIGKILL, to its first process. */
+  public void signal(int number) {
+    turn();
+    if (!isOver) {
+      machine.signals.send(machine.processes.first(), Signals.info(number, Signals.SI_USER, 0, 0));
+    }
+  }
+
+  /** Makes all files of the host safe at once. */
+  public void syncFiles() {
+    disk.volume.sync();
+  }
+
+  /** Ends all its processes as SIGKILL does, and reports nothing. */
+  public void kill() {
+    if (!isOver) {
+      cancelCleanUp.run();
+      killRealProcesses();
+      sockets.closeAll();
+    }
+  }
+
+  private void killRealProcesses() {
+    isOver = true;
+    try {
+      tracer.run(machine.processes::killAll);
+    } finally {
+      tracer.close();
+    }
+  }
+
+  private final class OnEngine implements Host, OpenSockets.Caller {
+    @Override
+    public String name() {
+      return env.host().name();
+    }
+
+    @Override
+    public long monotonicNanos() {
+      return env.monotonicNanos();
+    }
+
+    @Override
+    public long wallNanos() {
+      return HostDisk.START_NANOS + env.nowNanos();
+    }
+
+    @Override
+    public boolean isHalted() {
+      return ((LowLevel) env).isHalted();
+    }
+
+    @Override
+    public void wake() {
+      if (!isOver) {
+        alarm.ringAt(env.monotonicNanos());
+      }
+    }
+
+    @Override
+    public void printed(String line) {
+      if (!isOver) {
+        observer.printed(line);
+      }
+    }
+
+    @Override
+    public Volume volume() {
+      return disk.volume;
+    }
+
+    @Override
+    public FileTree.Host disk() {
+      return disk;
+    }
+
+    @Override
+    public long diskBytes() {
+      return disk.sizeBytes();
+    }
+
+    /** The next start settles the space of the files that a kill closes. */
+    @Override
+    public long withDisk(LongSupplier call) {
+      disk.advance();
+      if (isOver) {
+        return call.getAsLong();
+      }
+      long result;
+      try {
+        result = call.getAsLong();
+      } finally {
+        disk.settle();
+      }
+      String refusal = disk.volume.refusal();
+      if (refusal != null) {
+        throw Machine.refusal(refusal);
+      }
+      return result;
+    }
+
+    @Override
+    public void sync(Volume.Sync sync, Runnable whenSafe) {
+      disk.sync(sync, new Step(whenSafe));
+    }
+
+    @Override
+    public IpSocket openSocket(boolean isStream) {
+      NetworkNamespace namespace = HostNetwork.ofProcess(env).namespace();
+      return isStream ? sockets.openTcp(namespace) : sockets.openUdp(namespace);
+    }
+
+    @Override
+    public String threadName() {
+      return machine.caller == null ? "" : machine.caller.name;
+    }
+
+    @Override
+    public long threadId() {
+      return machine.caller == null ? 0 : machine.caller.id;
+    }
+  }
+}

@@ -1,0 +1,260 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EINTR;
+
+import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.linux.ptrace.Register;
+import dev.cascade.linux.ptrace.Tracee;
+import dev.cascade.linux.ptrace.Tracer;
+import dev.cascade.os.Errno;
+import dev.cascade.os.net.NotEmulatedException;
+import dev.cascade.random.RandomStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The processes of one start of a program. One thread runs at a time, and threads switch only at
+ * system calls, as the seed decides. Call all methods on the tracer's thread.
+ */
+final class Machine {
+  /** The user and group of all processes. PostgreSQL refuses to run as root. */
+  static final int USER = 1000;
+
+  /** The emulated time of a system call; a guess. */
+  static final long CALL_NANOS = 1000;
+
+  /** How far its clock may run ahead of the engine's. More would need fewer turns. */
+  private static final long LEAD_NANOS = 200_000;
+
+  /** The calls after which another thread may run; a guess. */
+  private static final int QUANTUM = 100;
+
+  /** The idle calls after which each further one takes longer; a guess. */
+  private static final int IDLE_CALLS = 20;
+
+  /** The first wait of a spinning thread, and the doublings of it; guesses. */
+  private static final long SPIN_NANOS = 500_000;
+
+  private static final int SPIN_DOUBLINGS = 10;
+
+  final Host host;
+  final Tracer tracer;
+  final Command command;
+  final RandomStream random;
+  final List<Task> tasks = new ArrayList<>();
+  final Calls calls = new Calls();
+  final Clocks clocks;
+  final Signals signals;
+  final Futexes futexes;
+  final Transfers transfers;
+  final SharedFiles sharedFiles;
+  final Disk disk;
+  final Processes processes;
+
+  /** The monotonic time of the run. */
+  long nowNanos;
+
+  /** The thread whose call is handled. */
+  @Nullable Task caller;
+
+  private final RandomStream order;
+  private final RandomStream spinPlaces;
+  private boolean isInTurn;
+  private boolean hasChanged;
+
+  Machine(Host host, Tracer tracer, Command command, RandomStream seed) {
+    this.host = host;
+    this.tracer = tracer;
+    this.command = command;
+    this.random = seed.fork("bytes");
+    this.order = seed.fork("order");
+    this.spinPlaces = seed.fork("spins");
+    this.nowNanos = host.monotonicNanos();
+    this.clocks = new Clocks(this);
+    this.signals = new Signals(this);
+    this.futexes = new Futexes(this);
+    this.transfers = new Transfers(this);
+    this.sharedFiles = new SharedFiles(this);
+    this.disk = new Disk(this);
+    this.processes = new Processes(this);
+    clocks.register(calls);
+    signals.register(calls);
+    futexes.register(calls);
+    transfers.register(calls);
+    sharedFiles.register(calls);
+    processes.register(calls);
+    new SystemCalls(this).register(calls);
+    new MemoryCalls(this).register(calls);
+    new DescriptorCalls(this).register(calls);
+    new PathCalls(this).register(calls);
+    new FileCalls(this).register(calls);
+    new Polls(this).register(calls);
+    new SocketCalls(this).register(calls);
+  }
+
+  byte[] randomBytes(int count) {
+    byte[] bytes = new byte[count];
+    random.nextBytes(bytes);
+    return bytes;
+  }
+
+  /** Notes that some wait may be over. */
+  void changed() {
+    hasChanged = true;
+    if (!isInTurn) {
+      host.wake();
+    }
+  }
+
+  /** Returns the result of a call that may block, or else lets its thread wait. */
+  long await(Task task, Wait wait) {
+    long result = wait.attempt().getAsLong();
+    if (result != Wait.GOES_ON) {
+      return result;
+    } else if (wait.deadlineNanos() <= nowNanos) {
+      idle(task);
+      return wait.onTimeout().getAsLong();
+    }
+    task.wait = wait;
+    return Wait.GOES_ON;
+  }
+
+  /** Counts a call without progress. Time passes ever faster for a thread that only polls. */
+  void idle(Task task) {
+    nowNanos += Math.min(LEAD_NANOS, Math.max(0, ++task.idleCalls - IDLE_CALLS) * CALL_NANOS);
+  }
+
+  /** Runs until all threads wait, or the lead is used up. Returns the time for the next turn. */
+  long turn() {
+    nowNanos = Math.max(nowNanos, host.monotonicNanos());
+    long limitNanos = host.monotonicNanos() + LEAD_NANOS;
+    isInTurn = true;
+    try {
+      while (!processes.hasEnded() && !host.isHalted()) {
+        if (nowNanos >= limitNanos) {
+          return nowNanos;
+        }
+        hasChanged = false;
+        long nextNanos = clocks.ringAlarms();
+        Task chosen = choose();
+        if (chosen != null) {
+          run(chosen, limitNanos);
+        } else if (!hasChanged) {
+          for (Task task : tasks) {
+            nextNanos = Math.min(nextNanos, Objects.requireNonNull(task.wait).deadlineNanos());
+          }
+          return nextNanos;
+        }
+      }
+      return Wait.NEVER;
+    } catch (UnsupportedCall unknown) {
+      Task task = Objects.requireNonNull(caller);
+      throw refusal(
+          "The program (%s) uses %s (%s), which is not emulated. Maybe a setting turns that off?"
+              .formatted(task.name, unknown.getMessage(), task.real.call()));
+    } catch (NotEmulatedException unknown) {
+      throw refusal(String.valueOf(unknown.getMessage()));
+    } finally {
+      isInTurn = false;
+    }
+  }
+
+  static CannotEmulateException refusal(String reason) {
+    return new CannotEmulateException(new IllegalStateException(reason));
+  }
+
+  private @Nullable Task choose() {
+    int first = order.nextInt(tasks.size());
+    for (int i = 0; i < tasks.size(); i++) {
+      Task task = tasks.get((first + i) % tasks.size());
+      if (task.wait == null || endsWait(task, task.wait)) {
+        return task;
+      }
+    }
+    return null;
+  }
+
+  private boolean endsWait(Task task, Wait wait) {
+    caller = task;
+    long result = resultOf(wait.attempt());
+    if (result == Wait.GOES_ON && wait.deadlineNanos() <= nowNanos) {
+      result = resultOf(wait.onTimeout());
+    }
+    LongSupplier onSignal = wait.onSignal();
+    if (result == Wait.GOES_ON && onSignal != null && signals.next(task) != 0) {
+      result = resultOf(onSignal);
+    }
+    if (result != Wait.GOES_ON) {
+      task.wait = null;
+      finish(task, result);
+    }
+    return task.wait == null;
+  }
+
+  private static long resultOf(LongSupplier call) {
+    try {
+      return call.getAsLong();
+    } catch (Errno.Failure failure) {
+      return -failure.errno.number;
+    }
+  }
+
+  private void finish(Task task, long result) {
+    if (result == Wait.RESTARTS) {
+      task.real.rewind();
+    } else {
+      task.real.set(Register.RAX, result);
+    }
+    if (result != -EINTR.number) {
+      task.restoreMask();
+    }
+  }
+
+  private void run(Task task, long limitNanos) {
+    caller = task;
+    for (int count = 0; count < QUANTUM && nowNanos < limitNanos && !host.isHalted(); count++) {
+      signals.deliver(task);
+      if (!task.hasEnded) {
+        handle(task, task.real.resume(spinPlaces));
+      }
+      if (task.hasEnded || task.wait != null) {
+        return;
+      }
+    }
+  }
+
+  private void handle(Task task, Tracee.Stop stop) {
+    nowNanos += CALL_NANOS;
+    task.process.cpuNanos += CALL_NANOS;
+    switch (stop) {
+      case CALL -> call(task);
+      case FAULT -> {
+        if (!clocks.answersCounter(task)) {
+          signals.fault(task, task.real.faultInfo());
+        }
+      }
+      case SPIN -> {
+        LongSupplier unchanged = () -> task.real.get(Register.RAX);
+        long nanos = SPIN_NANOS << Math.min(task.spins++, SPIN_DOUBLINGS);
+        task.wait = new Wait(() -> Wait.GOES_ON, nowNanos + nanos, unchanged, unchanged);
+      }
+      case OVERDUE ->
+          throw refusal(
+              "The program (%s) computes or spins for a long time without a system call, and so no time passes for it. Maybe give it less work?"
+                  .formatted(task.name));
+    }
+  }
+
+  private void call(Task task) {
+    int idleCalls = task.idleCalls;
+    task.spins = 0;
+    long result = resultOf(() -> calls.handle(task));
+    task.idleCalls = task.idleCalls == idleCalls ? 0 : task.idleCalls;
+    if (result != Wait.GOES_ON) {
+      finish(task, result);
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EACCES;
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.ENOMEM;
+
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Exec;
+import dev.cascade.linux.ptrace.Memory;
+import dev.cascade.linux.ptrace.Struct;
+import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.RealFile;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The calls that map memory. Those on private memory without a file do not even stop. */
+final class MemoryCalls {
+  private static final int KIND = 0xf;
+  private static final int HUGE_PAGES = 0x40000;
+  private static final int PROTECTION_WRITE = 2;
+
+  /** MAP_DENYWRITE, MAP_POPULATE and the others that change nothing for a program. */
+  private static final int HARMLESS = 0x800 | 0x8000 | Exec.MAP_NORESERVE | Exec.MAP_STACK;
+
+  // Advice of madvise(2)
+  private static final int DONT_NEED = 4;
+  private static final int FREE = 8;
+
+  /** From MADV_HUGEPAGE to MADV_DODUMP; like those before MADV_DONTNEED, they change no content. */
+  private static final List<Integer> HINTS = List.of(0, 1, 2, 3, 14, 15, 16, 17);
+
+  /** The first advice after Linux 4.4. */
+  private static final int WIPE_ON_FORK = 18;
+
+  /** A private copy of a host's file; a guess that bounds the heap. */
+  private static final long COPY_BYTES_MAX = 256 << 20;
+
+  private final Machine machine;
+
+  MemoryCalls(Machine machine) {
+    this.machine = machine;
+  }
+
+  void register(Calls calls) {
+    calls.on(Call.BRK, MemoryCalls::moveHeapEnd);
+    calls.on(Call.MMAP, this::map);
+    calls.on(
+        Call.MREMAP,
+        task -> {
+          UnsupportedCall.refuseIf(
+              task.process.space.isShared(task.argument(0)), "the move of a shared mapping");
+          return task.real.inject(
+              Call.MREMAP, IntStream.range(0, 5).mapToLong(task::argument).toArray());
+        });
+    calls.on(Call.MADVISE, MemoryCalls::advise);
+    // Nothing is swapped, and no shared mapping has a disk behind it.
+    calls.on(task -> 0, Call.MLOCK, Call.MUNLOCK, Call.MLOCKALL, Call.MUNLOCKALL, Call.MSYNC);
+  }
+
+  /** Linux's own heap lies at a random address. */
+  private static long moveHeapEnd(Task task) {
+    AddressSpace space = task.process.space;
+    long wanted = task.argument(0);
+    if (wanted < Exec.HEAP || wanted >= Exec.SHARED) {
+      return space.heapEnd;
+    }
+    long before = Memory.wholePages(space.heapEnd);
+    long after = Memory.wholePages(wanted);
+    int flags = Exec.MAP_PRIVATE | Exec.MAP_ANONYMOUS | Exec.MAP_FIXED;
+    if (after < before) {
+      task.real.require(Call.MUNMAP, after, before - after);
+    } else if (after > before
+        && task.real.inject(Call.MMAP, before, after - before, Exec.READ_WRITE, flags, -1) < 0) {
+      return space.heapEnd;
+    }
+    space.heapEnd = wanted;
+    return wanted;
+  }
+
+  private static long advise(Task task) {
+    int advice = task.intArgument(2);
+    EINVAL.failIf(advice == FREE || advice >= WIPE_ON_FORK);
+    if (advice == DONT_NEED) {
+      return task.real.inject(Call.MADVISE, task.argument(0), task.argument(1), advice);
+    }
+    UnsupportedCall.refuseIf(!HINTS.contains(advice), "the advice " + advice);
+    return 0;
+  }
+
+  private long map(Task task) {
+    ENOMEM.failIf((task.intArgument(3) & HUGE_PAGES) != 0); // none are reserved
+    int flags = task.intArgument(3) & ~HARMLESS;
+    UnsupportedCall.requireFlags(flags, KIND | Exec.MAP_FIXED | Exec.MAP_ANONYMOUS);
+    long bytes = task.argument(1);
+    long offset = task.argument(5);
+    EINVAL.failIf(bytes <= 0 || offset % Memory.PAGE_BYTES != 0);
+    boolean isShared = (flags & Exec.MAP_SHARED) != 0;
+    if ((flags & Exec.MAP_ANONYMOUS) != 0) {
+      long at = isShared ? placeShared(task, new Object()) : task.argument(0);
+      return task.real.inject(
+          Call.MMAP, at, bytes, task.argument(2), flags | (isShared ? Exec.MAP_FIXED : 0), -1);
+    }
+    Description open = task.process.descriptors.get(task.intArgument(4));
+    boolean stores = isShared && (task.argument(2) & PROTECTION_WRITE) != 0;
+    EACCES.failIf(!open.mayRead() || (stores && !open.mayWrite()));
+    if (open instanceof SharedFiles.Open shared) {
+      long at = isShared ? placeShared(task, shared.file) : task.argument(0);
+      Request request =
+          new Request(at, bytes, task.argument(2), flags | (isShared ? Exec.MAP_FIXED : 0), offset);
+      return request.mapReal(task, shared.file.memory.path(), open.mayWrite());
+    }
+    if (!(open instanceof DiskFile file) || file.node().kind != Inode.Kind.FILE) {
+      throw new UnsupportedCall("the mapping of something that is no file");
+    }
+    Request request = new Request(task.argument(0), bytes, task.argument(2), flags, offset);
+    if (file.node() instanceof RealFile) {
+      return request.mapReal(task, file.node().path(), false);
+    }
+    UnsupportedCall.refuseIf(isShared, "a shared mapping of a file on its host's disk");
+    UnsupportedCall.refuseIf(bytes > COPY_BYTES_MAX, "a private mapping of over 256 MiB");
+    return machine.host.withDisk(() -> request.mapCopy(task, file.open.read(offset, (int) bytes)));
+  }
+
+  private static long placeShared(Task task, Object owner) {
+    UnsupportedCall.refuseIf(
+        (task.intArgument(3) & Exec.MAP_FIXED) != 0, "a shared mapping at a fixed address");
+    return task.process.space.share(
+        task.argument(1), new AddressSpace.Place(owner, task.argument(5)));
+  }
+
+  /** The arguments of mmap(2), without the descriptor. */
+  record Request(long at, long bytes, long protection, int flags, long offset) {
+    /** The real process has a descriptor only during this call. */
+    long mapReal(Task task, String path, boolean mayWrite) {
+      task.memory.put(Exec.SCRATCH, Struct.ofText(path));
+      long descriptor =
+          task.real.require(Call.OPEN, Exec.SCRATCH, mayWrite ? Description.READ_WRITE : 0);
+      long result = task.real.inject(Call.MMAP, at, bytes, protection, flags, descriptor, offset);
+      task.real.require(Call.CLOSE, descriptor);
+      return result;
+    }
+
+    long mapCopy(Task task, byte[] content) {
+      long result =
+          task.real.inject(Call.MMAP, at, bytes, Exec.READ_WRITE, flags | Exec.MAP_ANONYMOUS, -1);
+      if (result > 0) {
+        task.memory.put(result, content);
+        task.real.require(Call.MPROTECT, result, bytes, protection);
+      }
+      return result;
+    }
+  }
+}

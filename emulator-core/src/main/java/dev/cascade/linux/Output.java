@@ -1,0 +1,52 @@
+package dev.cascade.linux;
+
+import dev.cascade.os.net.IpSocket;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+
+/** The standard output of a program, which goes to the log by lines. */
+final class Output extends Description {
+  /** A longer line is split, as Docker's log drivers do. */
+  private static final int LINE_BYTES_MAX = 16 << 10;
+
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
+  Output(Machine machine) {
+    super(machine, WRITE_ONLY);
+  }
+
+  @Override
+  int events(Task task) {
+    return IpSocket.OUT;
+  }
+
+  @Override
+  int write(Task task, byte[] bytes) {
+    for (byte next : bytes) {
+      if (next == '\n' || line.size() == LINE_BYTES_MAX) {
+        endLine();
+      }
+      if (next != '\n') {
+        line.write(next);
+      }
+    }
+    return bytes.length;
+  }
+
+  private void endLine() {
+    machine.host.printed(line.toString(StandardCharsets.UTF_8));
+    line.reset();
+  }
+
+  @Override
+  byte[] status() {
+    return Status.ofNameless(Status.PIPE);
+  }
+
+  @Override
+  void close() {
+    if (line.size() > 0) {
+      endLine();
+    }
+  }
+}

@@ -1,0 +1,291 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EEXIST;
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.ENOENT;
+import static dev.cascade.os.Errno.ENOTDIR;
+import static dev.cascade.os.Errno.EOPNOTSUPP;
+import static dev.cascade.os.Errno.EPERM;
+import static dev.cascade.os.Errno.ERANGE;
+
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Struct;
+import dev.cascade.os.fs.FileTree;
+import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.OpenFile;
+import dev.cascade.os.fs.OpenFile.Flag;
+import dev.cascade.os.fs.Volume;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.EnumSet;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** The calls that take a path. */
+final class PathCalls {
+  // Flags of the calls that end in "at"
+  private static final int NO_FOLLOW = 0x100;
+  private static final int REMOVE_FOLDER = 0x200;
+  private static final int FOLLOW = 0x400;
+  private static final int NO_AUTOMOUNT = 0x800;
+  private static final int EMPTY_PATH = 0x1000;
+  private static final int NO_REPLACE = 1;
+
+  // The fractions of utimensat(2) that are no times
+  private static final long NOW = (1 << 30) - 1;
+  private static final long OMIT = NOW - 1;
+
+  private final Machine machine;
+  private final Disk disk;
+  private final FileTree tree;
+
+  PathCalls(Machine machine) {
+    this.machine = machine;
+    this.disk = machine.disk;
+    this.tree = machine.disk.tree;
+  }
+
+  void register(Calls calls) {
+    int create = Description.CREATE | Description.TRUNCATE | Description.WRITE_ONLY;
+    on(Call.OPEN, task -> open(task, path(task, 0), task.intArgument(1), task.intArgument(2)));
+    on(Call.OPENAT, task -> open(task, pathAt(task, 0), task.intArgument(2), task.intArgument(3)));
+    on(Call.CREAT, task -> open(task, path(task, 0), create, task.intArgument(1)));
+    onDone(Call.ACCESS, task -> tree.access(path(task, 0), task.intArgument(1)));
+    onDone(Call.FACCESSAT, task -> tree.access(pathAt(task, 0), task.intArgument(2)));
+    onDone(
+        Call.STAT, task -> task.memory.put(task.argument(1), Status.of(tree.find(path(task, 0)))));
+    onDone(
+        Call.LSTAT,
+        task -> task.memory.put(task.argument(1), Status.of(tree.find(path(task, 0), false))));
+    onDone(Call.NEWFSTATAT, this::putStatus);
+    onDone(Call.MKDIR, task -> tree.makeFolder(path(task, 0), task.intArgument(1) & 01777));
+    onDone(Call.MKDIRAT, task -> tree.makeFolder(pathAt(task, 0), task.intArgument(2) & 01777));
+    onDone(Call.RMDIR, task -> remove(path(task, 0), true));
+    onDone(Call.UNLINK, task -> remove(path(task, 0), false));
+    onDone(Call.UNLINKAT, task -> remove(pathAt(task, 0), task.intArgument(2) == REMOVE_FOLDER));
+    onDone(Call.RENAME, task -> rename(path(task, 0), path(task, 1), 0));
+    onDone(Call.RENAMEAT, task -> rename(pathAt(task, 0), pathAt(task, 2), 0));
+    onDone(Call.RENAMEAT2, task -> rename(pathAt(task, 0), pathAt(task, 2), task.intArgument(4)));
+    onDone(Call.LINK, task -> tree.link(path(task, 0), path(task, 1)));
+    onDone(
+        Call.LINKAT,
+        task -> {
+          UnsupportedCall.requireFlags(task.intArgument(4), FOLLOW);
+          String source = pathAt(task, 0);
+          tree.link(task.intArgument(4) == 0 ? source : tree.realPath(source), pathAt(task, 2));
+        });
+    onDone(
+        Call.SYMLINK,
+        task -> tree.symbolicLink(Disk.textAt(task, task.argument(0)), path(task, 1)));
+    onDone(
+        Call.SYMLINKAT,
+        task -> tree.symbolicLink(Disk.textAt(task, task.argument(0)), pathAt(task, 1)));
+    on(Call.READLINK, task -> readLink(task, path(task, 0), 1));
+    on(Call.READLINKAT, task -> readLink(task, pathAt(task, 0), 2));
+    onDone(Call.CHDIR, task -> enter(task, tree.find(path(task, 0))));
+    onDone(Call.FCHDIR, task -> enter(task, opened(task)));
+    on(Call.GETCWD, PathCalls::putFolder);
+    onDone(
+        Call.TRUNCATE,
+        task -> {
+          OpenFile file = tree.open(path(task, 0), EnumSet.of(Flag.WRONLY), 0);
+          try {
+            file.resize(task.argument(1));
+          } finally {
+            file.close();
+          }
+        });
+    onDone(Call.STATFS, task -> putSpace(task, tree.find(path(task, 0))));
+    onDone(
+        Call.FSTATFS,
+        task -> {
+          Description open = task.process.descriptors.get(task.intArgument(0));
+          putSpace(task, open instanceof DiskFile file ? file.node() : tree.find("/"));
+        });
+    registerAttributes(calls);
+  }
+
+  private void registerAttributes(Calls calls) {
+    calls.on(
+        Call.UMASK,
+        task -> {
+          int old = task.process.umask;
+          task.process.umask = task.intArgument(0) & 0777;
+          return old;
+        });
+    onDone(Call.CHMOD, task -> setMode(tree.find(path(task, 0)), task.intArgument(1)));
+    onDone(Call.FCHMOD, task -> setMode(opened(task), task.intArgument(1)));
+    onDone(Call.FCHMODAT, task -> setMode(tree.find(pathAt(task, 0)), task.intArgument(2)));
+    onDone(Call.CHOWN, task -> setOwner(task, tree.find(path(task, 0)), 1));
+    onDone(Call.LCHOWN, task -> setOwner(task, tree.find(path(task, 0), false), 1));
+    onDone(Call.FCHOWN, task -> setOwner(task, opened(task), 1));
+    onDone(Call.FCHOWNAT, task -> setOwner(task, nodeAt(task, task.intArgument(4)), 2));
+    onDone(Call.UTIMENSAT, this::setTimes);
+    calls.on(
+        task -> -EOPNOTSUPP.number, // as on a file system without them
+        Call.GETXATTR,
+        Call.LGETXATTR,
+        Call.FGETXATTR,
+        Call.SETXATTR,
+        Call.LSETXATTR,
+        Call.FSETXATTR,
+        Call.LISTXATTR,
+        Call.LLISTXATTR,
+        Call.FLISTXATTR,
+        Call.REMOVEXATTR,
+        Call.LREMOVEXATTR,
+        Call.FREMOVEXATTR);
+  }
+
+  private void on(Call call, Calls.Handler handler) {
+    machine.calls.on(call, task -> machine.host.withDisk(() -> handler.handle(task)));
+  }
+
+  private void onDone(Call call, Consumer<Task> action) {
+    on(
+        call,
+        task -> {
+          action.accept(task);
+          return 0;
+        });
+  }
+
+  private String path(Task task, int index) {
+    return disk.absolute(task, Disk.CURRENT_FOLDER, Disk.textAt(task, task.argument(index)));
+  }
+
+  /** Takes the index of a folder's descriptor, which the path follows. */
+  private String pathAt(Task task, int index) {
+    return disk.absolute(
+        task, task.intArgument(index), Disk.textAt(task, task.argument(index + 1)));
+  }
+
+  private static Inode opened(Task task) {
+    if (task.process.descriptors.get(task.intArgument(0)) instanceof DiskFile file) {
+      return file.node();
+    }
+    throw new UnsupportedCall("a descriptor that is no file of the disk");
+  }
+
+  private Inode nodeAt(Task task, int flags) {
+    UnsupportedCall.requireFlags(flags, NO_FOLLOW | NO_AUTOMOUNT);
+    return tree.find(pathAt(task, 0), (flags & NO_FOLLOW) == 0);
+  }
+
+  private long open(Task task, String path, int flags, int mode) {
+    task.process.descriptors.requireRoom(1);
+    return task.process.descriptors.add(disk.open(task, path, flags, mode), flags);
+  }
+
+  private void putStatus(Task task) {
+    int flags = task.intArgument(3);
+    boolean isOfDescriptor =
+        (flags & EMPTY_PATH) != 0 && task.memory.get(task.argument(1), 1)[0] == 0;
+    task.memory.put(
+        task.argument(2),
+        isOfDescriptor
+            ? task.process.descriptors.get(task.intArgument(0)).status()
+            : Status.of(nodeAt(task, flags & ~EMPTY_PATH)));
+  }
+
+  private void remove(String path, boolean asFolder) {
+    if (!asFolder && SharedFiles.contains(FileTree.normal(path))) {
+      machine.sharedFiles.remove(FileTree.normal(path));
+    } else {
+      tree.remove(path, asFolder);
+    }
+  }
+
+  private void rename(String source, String target, int flags) {
+    EINVAL.failIf((flags & ~NO_REPLACE) != 0); // as on a file system without the others
+    UnsupportedCall.refuseIf(
+        SharedFiles.contains(source) || SharedFiles.contains(target), "a new name in /dev/shm");
+    EEXIST.failIf(flags == NO_REPLACE && disk.find(target).isPresent());
+    tree.rename(source, target);
+  }
+
+  /** Takes the index of the buffer, which its length follows. */
+  private long readLink(Task task, String path, int index) {
+    byte[] target =
+        (path.equals("/proc/self/exe") ? task.process.binary : tree.readLink(path))
+            .getBytes(StandardCharsets.UTF_8);
+    EINVAL.failIf(task.intArgument(index + 1) <= 0);
+    int count = Math.min(target.length, task.intArgument(index + 1));
+    task.memory.put(task.argument(index), Arrays.copyOf(target, count));
+    return count;
+  }
+
+  private void enter(Task task, Inode folder) {
+    ENOTDIR.failIf(folder.kind != Inode.Kind.FOLDER);
+    tree.access(folder.path(), 1);
+    task.process.folder = folder;
+  }
+
+  private static long putFolder(Task task) {
+    ENOENT.failIf(task.process.folder.linkCount() == 0);
+    byte[] path = Struct.ofText(task.process.folder.path());
+    ERANGE.failIf(path.length > task.argument(1));
+    task.memory.put(task.argument(0), path);
+    return path.length;
+  }
+
+  private void putSpace(Task task, Inode node) {
+    long ext4 = 0xef53;
+    long inodes = 1 << 24;
+    long block = Volume.BLOCK_BYTES;
+    long free = node.isMounted() ? 0 : machine.host.disk().freeBytes(0) / block;
+    long validFlags = 0x20 | (node.isMounted() ? 1 : 0);
+    task.memory.put(
+        task.argument(1),
+        Struct.ofLongs(
+            ext4,
+            block,
+            machine.host.diskBytes() / block,
+            free,
+            free,
+            inodes,
+            inodes,
+            0,
+            FileTree.NAME_BYTES_MAX,
+            block,
+            validFlags,
+            0,
+            0,
+            0,
+            0));
+  }
+
+  private void setAttributes(Inode node, UnaryOperator<Inode.Attributes> change) {
+    EPERM.failIf(node.attributes().user() != Machine.USER);
+    tree.setAttributes(node, change);
+  }
+
+  private void setMode(Inode node, int mode) {
+    setAttributes(node, old -> old.withMode(mode));
+  }
+
+  private void setOwner(Task task, Inode node, int index) {
+    EPERM.failIf(
+        IntStream.of(task.intArgument(index), task.intArgument(index + 1))
+            .anyMatch(id -> id != -1 && id != Machine.USER));
+    setAttributes(node, old -> old);
+  }
+
+  private void setTimes(Task task) {
+    Inode node = task.argument(1) == 0 ? opened(task) : nodeAt(task, task.intArgument(3));
+    long at = task.argument(2);
+    long accessed = timeAt(task, at, node.attributes().accessedNanos());
+    long modified =
+        timeAt(task, at == 0 ? 0 : at + 2 * Long.BYTES, node.attributes().modifiedNanos());
+    setAttributes(node, old -> old.withTimes(accessed, modified));
+  }
+
+  private long timeAt(Task task, long at, long oldNanos) {
+    long fraction = at == 0 ? NOW : task.memory.getLong(at + Long.BYTES);
+    if (fraction == NOW) {
+      return machine.host.wallNanos();
+    }
+    return fraction == OMIT ? oldNanos : Clocks.nanosAt(task, at, Clocks.NANOS);
+  }
+}

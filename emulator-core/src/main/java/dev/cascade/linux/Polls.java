@@ -1,0 +1,164 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EINTR;
+import static dev.cascade.os.Errno.EINVAL;
+
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.os.Errno;
+import dev.cascade.os.net.IpSocket;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+
+/** The calls that wait for any of several descriptors. */
+final class Polls {
+  /** The events that count, wanted or not. */
+  static final int ALWAYS = IpSocket.ERROR | IpSocket.HANG_UP;
+
+  private static final int INVALID = 0x20;
+  private static final int READ_NORMAL = 0x40;
+  private static final int WRITE_NORMAL = 0x100;
+  private static final int POLLFD_BYTES = 8;
+
+  /** The events that make a descriptor ready in each of the three sets of select(2). */
+  private static final List<Integer> OF_SETS =
+      List.of(IpSocket.IN | ALWAYS, IpSocket.OUT | IpSocket.ERROR, 0);
+
+  private final Machine machine;
+
+  Polls(Machine machine) {
+    this.machine = machine;
+  }
+
+  void register(Calls calls) {
+    calls.on(Call.POLL, task -> poll(task, afterMillis(task.intArgument(2))));
+    calls.on(
+        Call.PPOLL,
+        task -> {
+          long deadline = machine.clocks.after(task, task.argument(2), Clocks.NANOS);
+          task.maskDuringCall(task.argument(3));
+          return poll(task, deadline);
+        });
+    calls.on(Call.SELECT, task -> select(task, Clocks.MICROS));
+    calls.on(
+        Call.PSELECT6,
+        task -> {
+          task.maskDuringCall(task.argument(5) == 0 ? 0 : task.memory.getLong(task.argument(5)));
+          return select(task, Clocks.NANOS);
+        });
+    calls.on(Call.EPOLL_CREATE, task -> task.process.descriptors.add(new Epoll(machine), 0));
+    calls.on(
+        Call.EPOLL_CREATE1,
+        task -> task.process.descriptors.add(new Epoll(machine), task.intArgument(0)));
+    calls.onDone(Call.EPOLL_CTL, task -> epollOf(task).control(task));
+    calls.on(Call.EPOLL_WAIT, this::awaitEpoll);
+    calls.on(
+        Call.EPOLL_PWAIT,
+        task -> {
+          task.maskDuringCall(task.argument(4));
+          return awaitEpoll(task);
+        });
+  }
+
+  /** Adds the older names of two events. */
+  static int eventsOf(Description open, Task task) {
+    int events = open.events(task);
+    return events
+        | ((events & IpSocket.IN) != 0 ? READ_NORMAL : 0)
+        | ((events & IpSocket.OUT) != 0 ? WRITE_NORMAL : 0);
+  }
+
+  private long afterMillis(int millis) {
+    return millis < 0 ? Wait.NEVER : machine.clocks.after(TimeUnit.MILLISECONDS.toNanos(millis));
+  }
+
+  /** Waits until some are ready, and stores the results. These calls never restart. */
+  private long await(Task task, LongSupplier countReady, long deadlineNanos, Runnable store) {
+    LongSupplier attempt =
+        () -> {
+          long ready = countReady.getAsLong();
+          if (ready == 0) {
+            return Wait.GOES_ON;
+          }
+          store.run();
+          return ready;
+        };
+    LongSupplier onTimeout =
+        () -> {
+          store.run();
+          return 0;
+        };
+    return machine.await(task, new Wait(attempt, deadlineNanos, onTimeout, () -> -EINTR.number));
+  }
+
+  private long poll(Task task, long deadlineNanos) {
+    EINVAL.failIf(task.argument(1) < 0 || task.argument(1) > task.process.descriptors.limit);
+    ByteBuffer all = task.memory.getStruct(task.argument(0), task.intArgument(1) * POLLFD_BYTES);
+    LongSupplier countReady =
+        () -> {
+          int ready = 0;
+          for (int at = 0; at < all.limit(); at += POLLFD_BYTES) {
+            Description open = task.process.descriptors.find(all.getInt(at));
+            int missing = all.getInt(at) < 0 ? 0 : INVALID;
+            int events =
+                open == null ? missing : eventsOf(open, task) & (all.getShort(at + 4) | ALWAYS);
+            all.putShort(at + 6, (short) events);
+            ready += events == 0 ? 0 : 1;
+          }
+          return ready;
+        };
+    return await(
+        task, countReady, deadlineNanos, () -> task.memory.put(task.argument(0), all.array()));
+  }
+
+  private long select(Task task, int unit) {
+    int count = task.intArgument(0);
+    EINVAL.failIf(count < 0);
+    int bytes = (Math.min(count, task.process.descriptors.limit) + 63) / 64 * Long.BYTES;
+    List<BitSet> wanted =
+        IntStream.rangeClosed(1, OF_SETS.size())
+            .mapToLong(task::argument)
+            .mapToObj(at -> BitSet.valueOf(task.memory.get(at, at == 0 ? 0 : bytes)).get(0, count))
+            .toList();
+    long deadline = machine.clocks.after(task, task.argument(4), unit);
+    LongSupplier countReady =
+        () ->
+            IntStream.range(0, wanted.size())
+                .map(set -> readyIn(task, wanted, set).cardinality())
+                .sum();
+    Runnable store =
+        () -> {
+          for (int set = 0; set < wanted.size(); set++) {
+            task.memory.putIfWanted(
+                task.argument(set + 1),
+                Arrays.copyOf(readyIn(task, wanted, set).toByteArray(), bytes));
+          }
+          task.memory.putIfWanted(
+              task.argument(4), Clocks.bytesOf(Math.max(0, deadline - machine.nowNanos), unit));
+        };
+    return await(task, countReady, deadline, store);
+  }
+
+  private static BitSet readyIn(Task task, List<BitSet> wanted, int set) {
+    BitSet ready = new BitSet();
+    wanted.get(set).stream()
+        .filter(
+            number -> (task.process.descriptors.get(number).events(task) & OF_SETS.get(set)) != 0)
+        .forEach(ready::set);
+    return ready;
+  }
+
+  private static Epoll epollOf(Task task) {
+    return task.process.descriptors.get(task.intArgument(0), Epoll.class, Errno.EINVAL);
+  }
+
+  private long awaitEpoll(Task task) {
+    Epoll epoll = epollOf(task);
+    EINVAL.failIf(task.intArgument(2) <= 0);
+    return await(task, () -> epoll.report(task), afterMillis(task.intArgument(3)), () -> {});
+  }
+}

@@ -1,0 +1,334 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.ECHILD;
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.EPERM;
+import static dev.cascade.os.Errno.ESRCH;
+
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Register;
+import dev.cascade.linux.ptrace.Spawn;
+import dev.cascade.linux.ptrace.Struct;
+import dev.cascade.linux.ptrace.Tracee;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The starts and ends of processes and threads, and their family tree. */
+final class Processes {
+  // Flags of clone(2)
+  private static final long EXIT_SIGNAL = 0xff;
+  private static final long VM = 0x100;
+  private static final long VFORK = 0x4000;
+  private static final long PARENT = 0x8000;
+  private static final long THREAD = 0x10000;
+  private static final long SET_TLS = 0x80000;
+  private static final long PARENT_SET_ID = 0x100000;
+  private static final long CLEAR_ID = 0x200000;
+  private static final long CHILD_SET_ID = 0x1000000;
+  private static final long OPTIONAL = SET_TLS | PARENT_SET_ID | CLEAR_ID | CHILD_SET_ID;
+
+  /** With CLONE_FS, CLONE_FILES and CLONE_SIGHAND. */
+  private static final long OF_THREAD = THREAD | VM | 0xe00;
+
+  private static final long SHARES_SEMAPHORES = 0x40000;
+
+  // Options of wait4(2) and waitid(2)
+  private static final int NO_HANG = 1;
+  private static final int NO_REAPING = 0x1000000;
+
+  /** Those that only add stopped and continued children, which never exist; WEXITED and __WALL. */
+  private static final int WITHOUT_EFFECT = 0x2 | 0x8 | 0x4 | 0x40000000;
+
+  private static final int RUSAGE_BYTES = 144;
+  private static final int SIGINFO_BYTES = 128;
+  private static final int CLD_EXITED = 1;
+  private static final int CLD_KILLED = 2;
+
+  /** Leaves room below, as if a container's init had started it. */
+  private static final int FIRST_ID = 100;
+
+  /** Real threads of one program, so that none exhausts the machine; a guess. */
+  private static final int TASKS_MAX = 2000;
+
+  private final Machine machine;
+  private final Binaries binaries;
+
+  /** Also those that have ended, until their parents wait for them. */
+  private final Map<Integer, Group> byId = new TreeMap<>();
+
+  private @Nullable Group first;
+  private int nextId = FIRST_ID;
+
+  Processes(Machine machine) {
+    this.machine = machine;
+    this.binaries = new Binaries(machine);
+  }
+
+  void register(Calls calls) {
+    calls.on(Call.CLONE, task -> spawn(task, task.argument(0), task.argument(1)));
+    calls.on(Call.FORK, task -> spawn(task, Signals.SIGCHLD, 0));
+    calls.on(Call.VFORK, task -> spawn(task, VM | VFORK | Signals.SIGCHLD, 0));
+    calls.onDone(Call.EXECVE, binaries::replace);
+    calls.onDone(Call.EXIT, this::exitThread);
+    calls.onDone(Call.EXIT_GROUP, this::exit);
+    calls.on(Call.WAIT4, this::wait4);
+    calls.on(Call.WAITID, this::waitId);
+    calls.on(Call.GETPID, task -> task.process.id);
+    calls.on(Call.GETTID, task -> task.id);
+    calls.on(Call.GETPPID, task -> task.process.parent == null ? 1 : task.process.parent.id);
+    calls.on(
+        Call.SET_TID_ADDRESS,
+        task -> {
+          task.idAddress = task.argument(0);
+          return task.id;
+        });
+    calls.on(Call.GETPGRP, task -> task.process.group);
+    calls.on(Call.GETPGID, task -> namedBy(task).group);
+    calls.on(Call.GETSID, task -> namedBy(task).session);
+    calls.on(Call.SETSID, this::beginSession);
+    calls.onDone(Call.SETPGID, this::joinGroup);
+  }
+
+  List<Group> all() {
+    return List.copyOf(byId.values());
+  }
+
+  Group first() {
+    return Objects.requireNonNull(first);
+  }
+
+  /** As in a container, all ends with the first process. */
+  boolean hasEnded() {
+    return first == null || first.hasEnded();
+  }
+
+  /** The status of the first process, as a shell reports it. */
+  int exitStatus() {
+    int status = first().status;
+    return isKilled(status) ? 128 + status : status >> Byte.SIZE;
+  }
+
+  private static boolean isKilled(int status) {
+    return (status & 0x7f) != 0;
+  }
+
+  /** Starts the machine's command, with no input and with its output in the log. */
+  void start() {
+    Group process = new Group(nextId, machine.disk.tree.find(Disk.HOME));
+    process.group = 1; // so that it can begin a session
+    process.session = 1;
+    Task task = add(process, Spawn.process(machine.tracer));
+    first = process;
+    process.descriptors.add(machine.disk.open(task, "/dev/null", 0, 0), 0);
+    Description output = new Output(machine);
+    process.descriptors.add(output, 0);
+    process.descriptors.add(output, 0);
+    binaries.start(task, machine.command);
+  }
+
+  private Task add(Group process, Tracee real) {
+    Task task = new Task(nextId++, process, real);
+    byId.put(process.id, process);
+    process.threads.add(task);
+    machine.tasks.add(task);
+    return task;
+  }
+
+  private long spawn(Task task, long flags, long stack) {
+    boolean isThread = (flags & THREAD) != 0;
+    long kind = flags & ~OPTIONAL;
+    if (isThread ? (kind & ~SHARES_SEMAPHORES) != OF_THREAD : !isOfProcess(kind)) {
+      throw new UnsupportedCall("the flags 0x%x".formatted(flags));
+    }
+    UnsupportedCall.refuseIf(machine.tasks.size() == TASKS_MAX, "over " + TASKS_MAX + " threads");
+    Group parent = task.process;
+    Task child =
+        add(
+            isThread ? parent : new Group(nextId, parent, (flags & VM) != 0),
+            task.real.copy(isThread ? OF_THREAD : (flags & (VM | EXIT_SIGNAL)) | PARENT, isThread));
+    child.name = task.name;
+    child.mask = task.mask;
+    child.signalStack = isThread ? 0 : task.signalStack;
+    child.signalStackBytes = isThread ? 0 : task.signalStackBytes;
+    child.idAddress = (flags & CLEAR_ID) != 0 ? task.argument(3) : 0;
+    child.real.set(Register.RAX, 0);
+    if (stack != 0) {
+      child.real.set(Register.RSP, stack);
+    }
+    if ((flags & SET_TLS) != 0) {
+      child.real.set(Register.FS_BASE, task.argument(4));
+    }
+    if ((flags & PARENT_SET_ID) != 0) {
+      task.memory.putInt(task.argument(2), child.id);
+    }
+    if ((flags & CHILD_SET_ID) != 0) {
+      child.memory.putInt(task.argument(3), child.id);
+    }
+    return machine.await(
+        task,
+        Wait.until(
+            () ->
+                (flags & VFORK) != 0 && !child.hasEnded && child.process.space.equals(parent.space)
+                    ? Wait.GOES_ON
+                    : child.id));
+  }
+
+  private static boolean isOfProcess(long flags) {
+    return (flags & ~(VM | VFORK)) == Signals.SIGCHLD;
+  }
+
+  private void exit(Task task) {
+    end(task.process, (task.intArgument(0) & 0xff) << Byte.SIZE);
+  }
+
+  private void exitThread(Task task) {
+    List<Task> threads = task.process.threads;
+    if (threads.stream().allMatch(one -> one.equals(task) || one.hasEnded)) {
+      exit(task);
+      return;
+    }
+    retire(task);
+    task.real.exit();
+    threads.subList(1, threads.size()).remove(task);
+  }
+
+  private void retire(Task task) {
+    if (!task.hasEnded) {
+      machine.futexes.release(task);
+      task.hasEnded = true;
+      machine.tasks.remove(task);
+    }
+  }
+
+  /** Ends a process, with a status as wait(2) reports it. */
+  void end(Group process, int status) {
+    if (process.hasEnded()) {
+      return;
+    }
+    process.status = status;
+    process.threads.forEach(this::retire);
+    killReal(process);
+    process.descriptors.closeAll();
+    for (Group child : all()) {
+      if (process.equals(child.parent)) {
+        child.parent = null;
+        machine.signals.send(
+            child, Signals.info(child.parentDeathSignal, Signals.SI_USER, process.id, 0));
+      }
+    }
+    byId.values().removeIf(one -> one.hasEnded() && one.parent == null);
+    Group parent = process.parent;
+    if (parent != null) {
+      Signals.Action action = parent.actions[Signals.SIGCHLD];
+      if (action.ignores() || action.has(Signals.Action.NO_ZOMBIES)) {
+        byId.remove(process.id);
+      }
+      machine.signals.send(parent, infoOfEnd(process));
+    }
+  }
+
+  private static void killReal(Group process) {
+    Tracee.kill(process.threads.stream().map(thread -> thread.real).toList());
+  }
+
+  /** Ends the real processes, and frees what they have held. No thread of them runs any more. */
+  void killAll() {
+    List<Group> all = all();
+    all.forEach(Processes::killReal);
+    all.forEach(process -> process.descriptors.abandon());
+    machine.sharedFiles.close();
+    byId.clear();
+    machine.tasks.clear();
+  }
+
+  private static byte[] infoOfEnd(Group ended) {
+    return isKilled(ended.status)
+        ? Signals.info(Signals.SIGCHLD, CLD_KILLED, ended.id, ended.status)
+        : Signals.info(Signals.SIGCHLD, CLD_EXITED, ended.id, ended.status >> Byte.SIZE);
+  }
+
+  private long wait4(Task task) {
+    return awaitChild(
+        task,
+        task.intArgument(0),
+        task.intArgument(2),
+        child -> {
+          task.memory.putIfWanted(task.argument(1), Struct.ofSize(4).putInt(child.status).array());
+          task.memory.putIfWanted(task.argument(3), new byte[RUSAGE_BYTES]);
+          return child.id;
+        });
+  }
+
+  private long waitId(Task task) {
+    int pid =
+        switch (task.intArgument(0)) {
+          case 0 -> -1;
+          case 1 -> task.intArgument(1);
+          case 2 -> -task.intArgument(1);
+          default -> throw EINVAL.failure();
+        };
+    task.memory.putIfWanted(task.argument(2), new byte[SIGINFO_BYTES]);
+    return awaitChild(
+        task,
+        pid,
+        task.intArgument(3),
+        child -> {
+          task.memory.putIfWanted(task.argument(2), infoOfEnd(child));
+          return 0;
+        });
+  }
+
+  private long awaitChild(Task task, int pid, int options, ToLongFunction<Group> report) {
+    UnsupportedCall.requireFlags(options, NO_HANG | NO_REAPING | WITHOUT_EFFECT);
+    LongSupplier attempt =
+        () -> {
+          long result = -ECHILD.number;
+          for (Group child : byId.values()) {
+            if (!task.process.equals(child.parent) || !child.isNamedBy(pid, task.process)) {
+              continue;
+            } else if (child.hasEnded()) {
+              if ((options & NO_REAPING) == 0) {
+                byId.remove(child.id);
+              }
+              return report.applyAsLong(child);
+            }
+            result = (options & NO_HANG) != 0 ? 0 : Wait.GOES_ON;
+          }
+          return result;
+        };
+    return machine.await(task, Wait.until(attempt, () -> machine.signals.interrupt(task)));
+  }
+
+  private Group namedBy(Task task) {
+    Group named = task.intArgument(0) == 0 ? task.process : byId.get(task.intArgument(0));
+    if (named == null) {
+      throw ESRCH.failure();
+    }
+    return named;
+  }
+
+  private long beginSession(Task task) {
+    Group process = task.process;
+    EPERM.failIf(byId.values().stream().anyMatch(one -> one.group == process.id));
+    process.group = process.id;
+    process.session = process.id;
+    return process.id;
+  }
+
+  private void joinGroup(Task task) {
+    Group named = namedBy(task);
+    int group = task.intArgument(1) == 0 ? named.id : task.intArgument(1);
+    ESRCH.failIf(!named.equals(task.process) && !task.process.equals(named.parent));
+    EPERM.failIf(
+        named.session == named.id
+            || (group != named.id
+                && byId.values().stream()
+                    .noneMatch(one -> one.group == group && one.session == named.session)));
+    named.group = group;
+  }
+}

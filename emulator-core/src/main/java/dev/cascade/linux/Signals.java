@@ -1,0 +1,338 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EAGAIN;
+import static dev.cascade.os.Errno.EINTR;
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.ESRCH;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Struct;
+import dev.cascade.os.Errno;
+import dev.cascade.os.net.IpSocket;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Masks, handlers and pending signals. A thread takes its signals when it is about to run. */
+final class Signals {
+  static final int COUNT = 64;
+  static final int SIGKILL = 9;
+  static final int SIGSEGV = 11;
+  static final int SIGPIPE = 13;
+  static final int SIGALRM = 14;
+  static final int SIGCHLD = 17;
+  private static final int SIGSTOP = 19;
+
+  static final long BLOCKABLE = ~(bit(SIGKILL) | bit(SIGSTOP));
+
+  // The codes of siginfo
+  static final int SI_USER = 0;
+  static final int SI_KERNEL = 0x80;
+  private static final int SI_TKILL = -6;
+
+  /** SIGCHLD, SIGCONT, SIGURG and SIGWINCH. */
+  private static final long IGNORED_BY_DEFAULT = bit(SIGCHLD) | bit(18) | bit(23) | bit(28);
+
+  /** SIGSTOP, SIGTSTP, SIGTTIN and SIGTTOU. */
+  private static final long STOPPING = bit(SIGSTOP) | bit(20) | bit(21) | bit(22);
+
+  private static final int FIRST_QUEUED = 32;
+  private static final int INFO_BYTES = 128;
+
+  /** The struct sigaction of the kernel. */
+  record Action(long handler, long flags, long restorer, long mask) {
+    static final Action DEFAULT = new Action(0, 0, 0, 0);
+    static final Action IGNORE = new Action(1, 0, 0, 0);
+    static final long NO_ZOMBIES = 2;
+    static final long ON_STACK = 0x08000000;
+    static final long RESTARTS = 0x10000000;
+    static final long NO_DEFER = 0x40000000;
+    static final long RESETS = 0x80000000L;
+
+    boolean has(long flag) {
+      return (flags & flag) != 0;
+    }
+
+    boolean isDefault() {
+      return handler == DEFAULT.handler;
+    }
+
+    boolean ignores() {
+      return handler == IGNORE.handler;
+    }
+  }
+
+  private final Machine machine;
+
+  Signals(Machine machine) {
+    this.machine = machine;
+  }
+
+  void register(Calls calls) {
+    calls.onDone(Call.RT_SIGACTION, Signals::swapAction);
+    calls.onDone(Call.RT_SIGPROCMASK, Signals::swapMask);
+    calls.onDone(
+        Call.RT_SIGPENDING,
+        task -> task.memory.put(task.argument(0), Struct.ofLongs(pendingOf(task) & task.mask)));
+    calls.on(Call.RT_SIGRETURN, SignalFrames::pop);
+    calls.onDone(Call.SIGALTSTACK, SignalFrames::swapStack);
+    calls.onDone(Call.KILL, this::kill);
+    calls.onDone(Call.TKILL, task -> killThread(task, 0));
+    calls.onDone(Call.TGKILL, task -> killThread(task, 1));
+    calls.on(Call.PAUSE, this::pause);
+    calls.on(
+        Call.RT_SIGSUSPEND,
+        task -> {
+          task.maskDuringCall(task.argument(0));
+          return pause(task);
+        });
+    calls.on(Call.RT_SIGTIMEDWAIT, this::awaitSignal);
+    calls.on(Call.SIGNALFD4, this::openReader);
+  }
+
+  static long bit(int signal) {
+    return 1L << (signal - 1);
+  }
+
+  static byte[] info(int signal, int code, int sender, int status) {
+    return Struct.ofSize(INFO_BYTES)
+        .putInt(0, signal)
+        .putInt(8, code)
+        .putInt(16, sender)
+        .putInt(20, sender == 0 ? 0 : Machine.USER)
+        .putInt(24, status)
+        .array();
+  }
+
+  private static void swapAction(Task task) {
+    int signal = task.intArgument(0);
+    EINVAL.failIf(signal < 1 || signal > COUNT);
+    Group process = task.process;
+    Action old = process.actions[signal];
+    if (task.argument(1) != 0) {
+      EINVAL.failIf((bit(signal) & BLOCKABLE) == 0);
+      ByteBuffer given = task.memory.getStruct(task.argument(1), 4 * Long.BYTES);
+      process.actions[signal] =
+          new Action(
+              given.getLong(), given.getLong(), given.getLong(), given.getLong() & BLOCKABLE);
+      if (isIgnored(process, signal)) {
+        process.pending.remove(signal);
+        process.threads.forEach(thread -> thread.pending.remove(signal));
+      }
+    }
+    task.memory.putIfWanted(
+        task.argument(2), Struct.ofLongs(old.handler, old.flags, old.restorer, old.mask));
+  }
+
+  private static void swapMask(Task task) {
+    long old = task.mask;
+    if (task.argument(1) != 0) {
+      long given = task.memory.getLong(task.argument(1)) & BLOCKABLE;
+      task.mask =
+          switch (task.intArgument(0)) {
+            case 0 -> old | given;
+            case 1 -> old & ~given;
+            case 2 -> given;
+            default -> throw EINVAL.failure();
+          };
+    }
+    task.memory.putIfWanted(task.argument(2), Struct.ofLongs(old));
+  }
+
+  private void kill(Task task) {
+    int pid = task.intArgument(0);
+    byte[] info = infoFrom(task, task.intArgument(1), SI_USER);
+    List<Group> named =
+        machine.processes.all().stream()
+            .filter(one -> one.isNamedBy(pid, task.process))
+            .filter(one -> pid != -1 || !one.equals(task.process))
+            .toList();
+    ESRCH.failIf(named.isEmpty());
+    named.forEach(one -> send(one, info));
+  }
+
+  private void killThread(Task task, int first) {
+    byte[] info = infoFrom(task, task.intArgument(first + 1), SI_TKILL);
+    send(
+        machine.tasks.stream()
+            .filter(one -> one.id == task.intArgument(first))
+            .filter(one -> first == 0 || one.process.id == task.intArgument(0))
+            .findFirst()
+            .orElseThrow(() -> ESRCH.failure()),
+        info);
+  }
+
+  private static byte[] infoFrom(Task sender, int signal, int code) {
+    EINVAL.failIf(signal < 0 || signal > COUNT);
+    return info(signal, code, sender.process.id, 0);
+  }
+
+  void send(Group process, byte[] info) {
+    add(process, process.pending, info);
+  }
+
+  void send(Task thread, byte[] info) {
+    add(thread.process, thread.pending, info);
+  }
+
+  private void add(Group process, Map<Integer, byte[]> pending, byte[] info) {
+    int signal = info[0];
+    if (signal == SIGKILL) {
+      machine.processes.end(process, SIGKILL);
+    } else if (signal != 0 && !process.hasEnded()) {
+      boolean isMerged = pending.putIfAbsent(signal, info) != null;
+      UnsupportedCall.refuseIf(isMerged && signal >= FIRST_QUEUED, "a queue of real-time signals");
+      machine.changed();
+    }
+  }
+
+  private long pause(Task task) {
+    return machine.await(task, Wait.until(() -> Wait.GOES_ON, () -> -EINTR.number));
+  }
+
+  private long awaitSignal(Task task) {
+    long wanted = task.memory.getLong(task.argument(0));
+    LongSupplier attempt =
+        () -> {
+          int signal = lowest(pendingOf(task) & wanted);
+          if (signal == 0) {
+            return Wait.GOES_ON;
+          }
+          task.memory.putIfWanted(task.argument(1), take(task, signal));
+          return signal;
+        };
+    long deadline = machine.clocks.after(task, task.argument(2), Clocks.NANOS);
+    return machine.await(
+        task, new Wait(attempt, deadline, () -> -EAGAIN.number, () -> -EINTR.number));
+  }
+
+  private long openReader(Task task) {
+    int number = task.intArgument(0);
+    Reader reader =
+        number < 0
+            ? new Reader()
+            : task.process.descriptors.get(number, Reader.class, Errno.EINVAL);
+    reader.wanted = task.memory.getLong(task.argument(1)) & BLOCKABLE;
+    return number < 0 ? task.process.descriptors.add(reader, task.intArgument(3)) : number;
+  }
+
+  /** A signalfd. */
+  private final class Reader extends Description {
+    long wanted;
+
+    Reader() {
+      super(Signals.this.machine, READ_WRITE);
+    }
+
+    @Override
+    int events(Task task) {
+      return (pendingOf(task) & wanted) == 0 ? 0 : IpSocket.IN;
+    }
+
+    @Override
+    byte @Nullable [] read(Task task, int length, boolean peeks) {
+      EINVAL.failIf(length < INFO_BYTES);
+      int signal = lowest(pendingOf(task) & wanted);
+      if (signal == 0) {
+        return null;
+      }
+      changed();
+      byte[] info = take(task, signal);
+      return Struct.ofSize(INFO_BYTES)
+          .put(info, 0, 12)
+          .put(info, 16, 8)
+          .put(40, info, 24, 4)
+          .array();
+    }
+  }
+
+  private static boolean isIgnored(Group process, int signal) {
+    Action action = process.actions[signal];
+    return action.ignores() || (action.isDefault() && (IGNORED_BY_DEFAULT & bit(signal)) != 0);
+  }
+
+  private static long bitsOf(Map<Integer, byte[]> pending) {
+    long all = 0;
+    for (int signal : pending.keySet()) {
+      all |= bit(signal);
+    }
+    return all;
+  }
+
+  private static long pendingOf(Task task) {
+    return bitsOf(task.pending) | bitsOf(task.process.pending);
+  }
+
+  private static int lowest(long signals) {
+    return signals == 0 ? 0 : Long.numberOfTrailingZeros(signals) + 1;
+  }
+
+  @CanIgnoreReturnValue
+  private static byte[] take(Task task, int signal) {
+    return Objects.requireNonNull(
+        (task.pending.containsKey(signal) ? task.pending : task.process.pending).remove(signal));
+  }
+
+  /** The signal that a thread must take now, or 0. As in Linux, the first thread is preferred. */
+  int next(Task task) {
+    while (!task.pending.isEmpty() || !task.process.pending.isEmpty()) {
+      Task first = task.process.threads.get(0);
+      long left = first.equals(task) || first.hasEnded ? -1 : first.mask;
+      int signal =
+          lowest((bitsOf(task.pending) | (bitsOf(task.process.pending) & left)) & ~task.mask);
+      if (signal == 0 || !isIgnored(task.process, signal)) {
+        return signal;
+      }
+      take(task, signal);
+    }
+    return 0;
+  }
+
+  /** The result of a call that the next signal interrupts, if SA_RESTART applies to that call. */
+  long interrupt(Task task) {
+    return task.process.actions[next(task)].has(Action.RESTARTS) ? Wait.RESTARTS : -EINTR.number;
+  }
+
+  /** Lets a thread begin the handlers of its signals, or ends its process. */
+  void deliver(Task task) {
+    for (int signal = next(task); signal != 0 && !task.hasEnded; signal = next(task)) {
+      Action action = task.process.actions[signal];
+      byte[] info = take(task, signal);
+      if (!action.isDefault()) {
+        beginHandler(task, action, info);
+      } else if ((STOPPING & bit(signal)) != 0) {
+        throw new UnsupportedCall("a signal that stops a process");
+      } else {
+        machine.processes.end(task.process, signal);
+      }
+    }
+    task.restoreMask();
+  }
+
+  /** A fault cannot be blocked or ignored. */
+  void fault(Task task, byte[] info) {
+    Action action = task.process.actions[info[0]];
+    if (action.isDefault() || action.ignores() || (task.mask & bit(info[0])) != 0) {
+      machine.processes.end(task.process, info[0]);
+    } else {
+      beginHandler(task, action, info);
+    }
+  }
+
+  private void beginHandler(Task task, Action action, byte[] info) {
+    try {
+      SignalFrames.push(task, action, info);
+    } catch (Errno.Failure fullStack) {
+      machine.processes.end(task.process, SIGSEGV);
+    }
+    task.ownMask = null;
+    task.mask |= action.mask | (action.has(Action.NO_DEFER) ? 0 : bit(info[0]));
+    if (action.has(Action.RESETS)) {
+      task.process.actions[info[0]] = Action.DEFAULT;
+    }
+  }
+}

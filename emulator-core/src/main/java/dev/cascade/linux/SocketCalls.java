@@ -1,0 +1,214 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EAFNOSUPPORT;
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.EOPNOTSUPP;
+import static dev.cascade.os.Errno.EPROTONOSUPPORT;
+
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.os.Errno;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** The calls on sockets, as on a Linux with only Unix sockets and IPv4. */
+final class SocketCalls {
+  private static final int TYPE = 0xf;
+  private static final int TCP = 6;
+  private static final int UDP = 17;
+
+  /** Linux's somaxconn, and the size of a sockaddr_storage. */
+  private static final int BACKLOG_MAX = 4096;
+
+  private static final int ADDRESS_BYTES_MAX = 128;
+
+  // Offsets in a msghdr, and the size of an mmsghdr
+  private static final int NAME_LENGTH = 8;
+  private static final int PARTS = 16;
+  private static final int PART_COUNT = 24;
+  private static final int CONTROL_LENGTH = 40;
+  private static final int HEADER_BYTES = 56;
+  private static final int ENTRY_BYTES = 64;
+
+  /** MSG_MORE is a hint, and MSG_CMSG_CLOEXEC is for descriptors, of which none arrive. */
+  private static final int SEND_FLAGS = Transfers.DONT_WAIT | Transfers.NO_SIGNAL | 0x8000;
+
+  private static final int RECEIVE_FLAGS =
+      Transfers.DONT_WAIT | Transfers.NO_SIGNAL | Transfers.PEEK | Transfers.WAIT_ALL | 0x40000000;
+
+  private final Machine machine;
+  private final Map<Object, UnixSocket> names = new LinkedHashMap<>();
+
+  SocketCalls(Machine machine) {
+    this.machine = machine;
+  }
+
+  void register(Calls calls) {
+    calls.on(Call.SOCKET, task -> task.process.descriptors.add(open(task), task.intArgument(1)));
+    calls.onDone(
+        Call.SOCKETPAIR,
+        task -> {
+          EOPNOTSUPP.failIf(task.intArgument(0) != Socket.UNIX);
+          UnixSocket first = (UnixSocket) open(task);
+          DescriptorCalls.addPair(
+              task, task.argument(3), List.of(first, first.pair()), task.intArgument(1));
+        });
+    calls.onDone(Call.BIND, task -> socketOf(task).bind(task, addressAt(task, 1)));
+    calls.on(Call.CONNECT, task -> socketOf(task).connect(task, addressAt(task, 1)));
+    calls.onDone(
+        Call.LISTEN,
+        task ->
+            socketOf(task)
+                .listen((int) Math.min(BACKLOG_MAX, Integer.toUnsignedLong(task.intArgument(1)))));
+    calls.on(Call.ACCEPT, task -> accept(task, 0));
+    calls.on(Call.ACCEPT4, task -> accept(task, task.intArgument(3)));
+    calls.onDone(
+        Call.SHUTDOWN,
+        task -> {
+          int how = task.intArgument(1);
+          EINVAL.failIf(how < 0 || how > 2);
+          socketOf(task).shutdown(how != 1, how != 0);
+        });
+    calls.onDone(
+        Call.GETSOCKNAME,
+        task -> putSized(task, task.argument(1), task.argument(2), socketOf(task).localAddress()));
+    calls.onDone(
+        Call.GETPEERNAME,
+        task -> putSized(task, task.argument(1), task.argument(2), socketOf(task).remoteAddress()));
+    calls.onDone(Call.SETSOCKOPT, task -> new SocketOption(task, socketOf(task)).set());
+    calls.onDone(Call.GETSOCKOPT, task -> new SocketOption(task, socketOf(task)).get());
+    calls.on(
+        Call.SENDTO,
+        task -> send(task, Buffers.single(task), addressAt(task, 4), task.intArgument(3)));
+    calls.on(Call.SENDMSG, task -> sendMessage(task, task.argument(1), task.intArgument(2)));
+    calls.on(Call.SENDMMSG, this::sendMessages);
+    calls.on(
+        Call.RECVFROM,
+        task ->
+            receive(
+                task,
+                Buffers.single(task),
+                task.intArgument(3),
+                task.argument(4),
+                task.argument(5)));
+    calls.on(Call.RECVMSG, this::receiveMessage);
+  }
+
+  private Socket open(Task task) {
+    int family = task.intArgument(0);
+    int type = task.intArgument(1) & TYPE;
+    int protocol = task.intArgument(2);
+    EAFNOSUPPORT.failIf(family != Socket.UNIX && family != Socket.INTERNET);
+    UnsupportedCall.refuseIf(
+        type != Socket.STREAM && (type != Socket.DATAGRAM || family == Socket.UNIX),
+        "a socket of the type " + type);
+    EPROTONOSUPPORT.failIf(protocol != 0 && protocol != (type == Socket.STREAM ? TCP : UDP));
+    task.process.descriptors.requireRoom(1);
+    return family == Socket.UNIX
+        ? new UnixSocket(machine, names)
+        : new InternetSocket(machine, type);
+  }
+
+  private static Socket socketOf(Task task) {
+    return task.process.descriptors.get(task.intArgument(0), Socket.class, Errno.ENOTSOCK);
+  }
+
+  /** Takes the index of a pointer, which its length follows. */
+  private static byte[] addressAt(Task task, int index) {
+    return address(task, task.argument(index), task.intArgument(index + 1));
+  }
+
+  private static byte[] address(Task task, long at, int length) {
+    EINVAL.failIf(at != 0 && (length < 0 || length > ADDRESS_BYTES_MAX));
+    return task.memory.get(at, at == 0 ? 0 : length);
+  }
+
+  /** Stores as much of an address as there is room for, and its whole length. */
+  private static void putSized(Task task, long at, long lengthAt, byte[] value) {
+    if (at != 0) {
+      int room = task.memory.getInt(lengthAt);
+      EINVAL.failIf(room < 0);
+      task.memory.put(at, Arrays.copyOf(value, Math.min(room, value.length)));
+      task.memory.putInt(lengthAt, value.length);
+    }
+  }
+
+  private long accept(Task task, int flags) {
+    Socket listener = socketOf(task);
+    LongSupplier attempt =
+        () -> {
+          task.process.descriptors.requireRoom(1);
+          Socket accepted = listener.accept();
+          if (accepted == null) {
+            return Wait.GOES_ON;
+          }
+          int number = task.process.descriptors.add(accepted, flags);
+          putSized(task, task.argument(1), task.argument(2), accepted.clientAddress());
+          return number;
+        };
+    return machine.transfers.await(
+        task,
+        attempt,
+        machine.transfers.deadlineOf(listener, 0, listener.readTimeoutNanos),
+        () -> 0);
+  }
+
+  private long send(Task task, Buffers buffers, byte[] address, int flags) {
+    UnsupportedCall.requireFlags(flags, SEND_FLAGS);
+    return socketOf(task) instanceof InternetSocket udp
+            && udp.type == Socket.DATAGRAM
+            && address.length > 0
+        ? udp.send(address, buffers.gather())
+        : machine.transfers.write(task, buffers, flags);
+  }
+
+  private long sendMessage(Task task, long at, int flags) {
+    ByteBuffer header = task.memory.getStruct(at, HEADER_BYTES);
+    UnsupportedCall.refuseIf(header.getLong(CONTROL_LENGTH) != 0, "a control message");
+    return send(
+        task,
+        Buffers.vector(task, header.getLong(PARTS), header.getLong(PART_COUNT)),
+        address(task, header.getLong(0), header.getInt(NAME_LENGTH)),
+        flags);
+  }
+
+  /** The resolver of glibc sends its two queries in this way. */
+  private long sendMessages(Task task) {
+    UnsupportedCall.refuseIf(socketOf(task).type == Socket.STREAM, "several messages on a stream");
+    int count = task.intArgument(2);
+    for (int i = 0; i < count; i++) {
+      long at = task.argument(1) + (long) i * ENTRY_BYTES;
+      long sent = sendMessage(task, at, task.intArgument(3));
+      if (sent < 0) {
+        return i == 0 ? sent : i;
+      }
+      task.memory.putInt(at + HEADER_BYTES, (int) sent);
+    }
+    return count;
+  }
+
+  private long receive(Task task, Buffers buffers, int flags, long sourceAt, long lengthAt) {
+    UnsupportedCall.requireFlags(flags, RECEIVE_FLAGS);
+    Socket socket = socketOf(task);
+    return machine.transfers.read(
+        task,
+        buffers,
+        socket.type == Socket.STREAM ? flags : flags & ~Transfers.WAIT_ALL,
+        () -> putSized(task, sourceAt, lengthAt, socket.lastSource()));
+  }
+
+  private long receiveMessage(Task task) {
+    long at = task.argument(1);
+    ByteBuffer header = task.memory.getStruct(at, HEADER_BYTES);
+    task.memory.put(at + CONTROL_LENGTH, new byte[Long.BYTES + Integer.BYTES]); // and the flags
+    return receive(
+        task,
+        Buffers.vector(task, header.getLong(PARTS), header.getLong(PART_COUNT)),
+        task.intArgument(2),
+        header.getLong(0),
+        at + NAME_LENGTH);
+  }
+}

@@ -1,0 +1,53 @@
+package dev.cascade.linux;
+
+import dev.cascade.linux.ptrace.Struct;
+import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.Volume;
+
+/** The struct stat of x86-64. */
+final class Status {
+  static final int PIPE = 0010000;
+
+  private static final int BYTES = 144;
+  private static final int SECTOR_BYTES = 512;
+
+  private Status() {}
+
+  static byte[] of(Inode node) {
+    Inode.Attributes attributes = node.attributes();
+    boolean isOwn = node instanceof SharedFiles.Content;
+    return Struct.ofSize(BYTES)
+        .putLong(node.isMounted() ? 2 : 1)
+        .putLong(numberOf(node))
+        .putLong(node.linkCount())
+        .putInt(node.kind.bits | attributes.mode())
+        .putInt(isOwn ? Machine.USER : attributes.user())
+        .putInt(isOwn ? Machine.USER : attributes.group())
+        .position(48)
+        .putLong(node.size())
+        .putLong(Volume.BLOCK_BYTES)
+        .putLong(node.usedBytes() / SECTOR_BYTES)
+        .put(Clocks.bytesOf(attributes.accessedNanos(), Clocks.NANOS))
+        .put(Clocks.bytesOf(attributes.modifiedNanos(), Clocks.NANOS))
+        .put(Clocks.bytesOf(node.changedNanos(), Clocks.NANOS))
+        .array();
+  }
+
+  /** Listings leave out an entry with the number 0. */
+  static long numberOf(Inode node) {
+    return node.number + 1;
+  }
+
+  /** Takes the bits of its kind. */
+  static byte[] ofNameless(int kind) {
+    return Struct.ofSize(BYTES)
+        .putLong(3)
+        .putLong(1)
+        .putLong(1)
+        .putInt(kind | 0600)
+        .putInt(Machine.USER)
+        .putInt(Machine.USER)
+        .putLong(56, Volume.BLOCK_BYTES)
+        .array();
+  }
+}

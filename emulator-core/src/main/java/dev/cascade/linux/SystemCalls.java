@@ -1,0 +1,206 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.EPERM;
+
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Exec;
+import dev.cascade.linux.ptrace.Register;
+import dev.cascade.linux.ptrace.Struct;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/** The calls that describe the machine, the user and the limits. Nothing real shows through. */
+final class SystemCalls {
+  /** The size of its memory; a guess at a small server. */
+  private static final long MEMORY_BYTES = 4L << 30;
+
+  // Resources of getrlimit(2)
+  private static final int STACK = 3;
+  private static final int CORE = 4;
+  private static final int OPEN_FILES = 7;
+  private static final long UNLIMITED = -1;
+
+  // Options of prctl(2) and arch_prctl(2)
+  private static final int SET_PARENT_DEATH_SIGNAL = 1;
+  private static final int SET_NAME = 15;
+  private static final int GET_NAME = 16;
+  private static final int READ_CAPABILITY = 23;
+  private static final int GET_SECURE_BITS = 27;
+  private static final int GET_NO_NEW_PRIVILEGES = 39;
+  private static final int AMBIENT_CAPABILITY = 47;
+  private static final int SET_FS = 0x1002;
+  private static final int GET_FS = 0x1003;
+
+  /** The first option of arch_prctl(2) after Linux 4.4. */
+  private static final int GET_CPUID = 0x1011;
+
+  /**
+   * PR_SET_DUMPABLE and PR_SET_NO_NEW_PRIVS are harmless: no core is written, and no id changes.
+   */
+  private static final List<Integer> HARMLESS = List.of(4, 38);
+
+  /** Linux 4.4 has neither PR_SET_VMA nor PR_GET_AUXV. */
+  private static final List<Integer> LATER = List.of(0x53564d41, 0x41555856);
+
+  /** CAP_LAST_CAP of Linux 4.4. */
+  private static final int CAPABILITY_MAX = 37;
+
+  private static final int UNAME_FIELD_BYTES = 65;
+  private static final int RANDOM_BYTES_MAX = (32 << 20) - 1;
+
+  private final Machine machine;
+
+  SystemCalls(Machine machine) {
+    this.machine = machine;
+  }
+
+  void register(Calls calls) {
+    calls.on(task -> Machine.USER, Call.GETUID, Call.GETEUID, Call.GETGID, Call.GETEGID);
+    calls.onDone(Call.GETRESUID, SystemCalls::putIds);
+    calls.onDone(Call.GETRESGID, SystemCalls::putIds);
+    calls.on(Call.GETGROUPS, task -> 0);
+    calls.on(task -> setIds(task, 1), Call.SETUID, Call.SETGID);
+    calls.on(task -> setIds(task, 2), Call.SETREUID, Call.SETREGID);
+    calls.on(task -> setIds(task, 3), Call.SETRESUID, Call.SETRESGID);
+    calls.on(Call.SETGROUPS, task -> -EPERM.number);
+    calls.onDone(Call.UNAME, this::putNames);
+    calls.onDone(
+        Call.SYSINFO,
+        task ->
+            task.memory.put(
+                task.argument(0),
+                Struct.ofLongs(
+                    TimeUnit.NANOSECONDS.toSeconds(machine.clocks.read(task, Clocks.MONOTONIC)),
+                    0,
+                    0,
+                    0,
+                    MEMORY_BYTES,
+                    MEMORY_BYTES / 2,
+                    0,
+                    0,
+                    0,
+                    0,
+                    machine.tasks.size(),
+                    0,
+                    0,
+                    1)));
+    calls.on(Call.GETRANDOM, this::putRandom);
+    calls.on(Call.SCHED_GETAFFINITY, this::putCores);
+    calls.on(
+        Call.SCHED_YIELD,
+        task -> {
+          machine.idle(task);
+          long until = machine.nowNanos + Machine.CALL_NANOS;
+          return machine.await(task, new Wait(() -> Wait.GOES_ON, until, () -> 0, () -> 0));
+        });
+    calls.on(Call.GETPRIORITY, task -> 20);
+    calls.onDone(Call.GETRLIMIT, task -> swapLimit(task, task.intArgument(0), 0, task.argument(1)));
+    calls.onDone(Call.SETRLIMIT, task -> swapLimit(task, task.intArgument(0), task.argument(1), 0));
+    calls.onDone(
+        Call.PRLIMIT64,
+        task -> {
+          UnsupportedCall.refuseIf(task.intArgument(0) != 0, "the limits of another process");
+          swapLimit(task, task.intArgument(1), task.argument(2), task.argument(3));
+        });
+    calls.on(Call.PRCTL, SystemCalls::control);
+    calls.onDone(Call.ARCH_PRCTL, SystemCalls::controlCpu);
+  }
+
+  private static void putIds(Task task) {
+    IntStream.range(0, 3).forEach(i -> task.memory.putInt(task.argument(i), Machine.USER));
+  }
+
+  private static long setIds(Task task, int count) {
+    return IntStream.range(0, count)
+            .map(task::intArgument)
+            .allMatch(id -> id == -1 || id == Machine.USER)
+        ? 0
+        : -EPERM.number;
+  }
+
+  private void putNames(Task task) {
+    List<String> names = List.of("Linux", machine.host.name(), "4.4.0", "#1", "x86_64", "(none)");
+    ByteBuffer all = Struct.ofSize(names.size() * UNAME_FIELD_BYTES);
+    for (String name : names) {
+      all.put(Arrays.copyOf(Struct.ofText(name), UNAME_FIELD_BYTES - 1)).put((byte) 0);
+    }
+    task.memory.put(task.argument(0), all.array());
+  }
+
+  private long putRandom(Task task) {
+    int count = (int) Math.min(task.argument(1), RANDOM_BYTES_MAX);
+    task.memory.put(task.argument(0), machine.randomBytes(count));
+    return count;
+  }
+
+  private long putCores(Task task) {
+    BitSet cores = new BitSet();
+    cores.set(0, machine.command.cores());
+    byte[] mask = Struct.ofLongs(cores.toLongArray());
+    EINVAL.failIf(task.argument(1) < mask.length);
+    task.memory.put(task.argument(2), mask);
+    return mask.length;
+  }
+
+  /** A limit for cores is harmless, as none is written. */
+  private static void swapLimit(Task task, int resource, long newAt, long oldAt) {
+    Descriptors descriptors = task.process.descriptors;
+    byte[] old =
+        switch (resource) {
+          case STACK -> Struct.ofLongs(Exec.STACK_BYTES, Exec.STACK_BYTES);
+          case CORE -> Struct.ofLongs(0, UNLIMITED);
+          case OPEN_FILES -> Struct.ofLongs(descriptors.limit, descriptors.hardLimit);
+          default -> Struct.ofLongs(UNLIMITED, UNLIMITED);
+        };
+    ByteBuffer given = Struct.of(newAt == 0 ? old : task.memory.get(newAt, old.length));
+    long soft = given.getLong();
+    long hard = given.getLong();
+    EINVAL.failIf(Long.compareUnsigned(soft, hard) > 0);
+    EPERM.failIf(Long.compareUnsigned(hard, Struct.of(old).getLong(Long.BYTES)) > 0);
+    if (resource == OPEN_FILES) {
+      descriptors.limit = (int) soft;
+      descriptors.hardLimit = (int) hard;
+    } else if (resource != CORE && !Arrays.equals(given.array(), old)) {
+      throw new UnsupportedCall("a limit on the resource " + resource);
+    }
+    task.memory.putIfWanted(oldAt, old);
+  }
+
+  private static long control(Task task) {
+    int option = task.intArgument(0);
+    switch (option) {
+      case SET_PARENT_DEATH_SIGNAL -> {
+        EINVAL.failIf(task.argument(1) < 0 || task.argument(1) > Signals.COUNT);
+        task.process.parentDeathSignal = task.intArgument(1);
+      }
+      case SET_NAME -> {
+        String name = Disk.textAt(task, task.argument(1));
+        task.name = name.substring(0, Math.min(name.length(), Binaries.NAME_LENGTH_MAX));
+      }
+      case GET_NAME -> task.memory.put(task.argument(1), Struct.ofText(task.name));
+      case READ_CAPABILITY -> EINVAL.failIf(task.argument(1) > CAPABILITY_MAX);
+      case GET_SECURE_BITS, GET_NO_NEW_PRIVILEGES, AMBIENT_CAPABILITY -> {}
+      default -> {
+        EINVAL.failIf(LATER.contains(option));
+        UnsupportedCall.refuseIf(!HARMLESS.contains(option), "the option " + option);
+      }
+    }
+    return 0;
+  }
+
+  private static void controlCpu(Task task) {
+    int option = task.intArgument(0);
+    EINVAL.failIf(option >= GET_CPUID);
+    switch (option) {
+      case SET_FS -> task.real.set(Register.FS_BASE, task.argument(1));
+      case GET_FS ->
+          task.memory.put(task.argument(1), Struct.ofLongs(task.real.get(Register.FS_BASE)));
+      default -> throw new UnsupportedCall("the option " + option);
+    }
+  }
+}

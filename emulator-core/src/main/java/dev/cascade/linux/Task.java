@@ -1,0 +1,71 @@
+package dev.cascade.linux;
+
+import dev.cascade.linux.ptrace.Memory;
+import dev.cascade.linux.ptrace.Tracee;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A thread of a Linux program. */
+final class Task {
+  final int id;
+  final Group process;
+  final Tracee real;
+  final Memory memory;
+
+  /** The signals that were sent to this thread, with their siginfo. */
+  final Map<Integer, byte[]> pending = new TreeMap<>();
+
+  String name = "";
+
+  /** The signals that it blocks; the lowest bit is that of signal 1. */
+  long mask;
+
+  /** The mask that it gets back after a call which has replaced it. */
+  @Nullable Long ownMask;
+
+  long signalStack;
+  long signalStackBytes;
+
+  /** The word that is cleared at its end; see set_tid_address(2). */
+  long idAddress;
+
+  long robustList;
+  @Nullable Wait wait;
+  boolean hasEnded;
+
+  /** The calls in a row that have only read a clock, or found nothing. */
+  int idleCalls;
+
+  /** The spins since its last call. */
+  int spins;
+
+  Task(int id, Group process, Tracee real) {
+    this.id = id;
+    this.process = process;
+    this.real = real;
+    this.memory = real.memory;
+  }
+
+  long argument(int index) {
+    return real.argument(index);
+  }
+
+  int intArgument(int index) {
+    return (int) real.argument(index);
+  }
+
+  /** Replaces its mask for the present call, unless the pointer is null. */
+  void maskDuringCall(long at) {
+    if (at != 0) {
+      long given = memory.getLong(at);
+      ownMask = mask;
+      mask = given & Signals.BLOCKABLE;
+    }
+  }
+
+  void restoreMask() {
+    mask = ownMask == null ? mask : ownMask;
+    ownMask = null;
+  }
+}

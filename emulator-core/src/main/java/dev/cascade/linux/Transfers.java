@@ -1,0 +1,115 @@
+package dev.cascade.linux;
+
+import static dev.cascade.os.Errno.EAGAIN;
+import static dev.cascade.os.Errno.EBADF;
+import static dev.cascade.os.Errno.EINTR;
+
+import dev.cascade.linux.ptrace.Call;
+import dev.cascade.os.Errno;
+import dev.cascade.os.fs.OpenFile;
+import dev.cascade.os.net.IpSocket;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.LongSupplier;
+
+/** Reads and writes on any descriptor, with their waits. */
+final class Transfers {
+  // Flags of recv(2) and send(2)
+  static final int PEEK = 2;
+  static final int DONT_WAIT = 0x40;
+  static final int WAIT_ALL = 0x100;
+  static final int NO_SIGNAL = 0x4000;
+
+  private final Machine machine;
+
+  Transfers(Machine machine) {
+    this.machine = machine;
+  }
+
+  void register(Calls calls) {
+    calls.on(Call.READ, task -> read(task, Buffers.single(task), 0, () -> {}));
+    calls.on(Call.READV, task -> read(task, Buffers.vector(task), 0, () -> {}));
+    calls.on(Call.WRITE, task -> write(task, Buffers.single(task), 0));
+    calls.on(Call.WRITEV, task -> write(task, Buffers.vector(task), 0));
+  }
+
+  /** Reads from the descriptor in the first argument, and runs an action after each part. */
+  long read(Task task, Buffers buffers, int flags, Runnable afterPart) {
+    Description source = task.process.descriptors.get(task.intArgument(0));
+    EBADF.failIf(!source.mayRead());
+    if (source instanceof DiskFile file) {
+      return file.readAt(OpenFile.HERE, buffers);
+    }
+    int wanted = buffers.size();
+    LongSupplier done = () -> wanted - buffers.size();
+    LongSupplier attempt =
+        () -> {
+          byte[] bytes =
+              wanted == 0 ? new byte[0] : source.read(task, buffers.size(), (flags & PEEK) != 0);
+          if (bytes == null) {
+            return Wait.GOES_ON;
+          }
+          buffers.fill(bytes);
+          afterPart.run();
+          boolean wantsMore = (flags & (WAIT_ALL | PEEK)) == WAIT_ALL && buffers.size() > 0;
+          return wantsMore && bytes.length > 0 ? Wait.GOES_ON : done.getAsLong();
+        };
+    return await(task, attempt, deadlineOf(source, flags, source.readTimeoutNanos), done);
+  }
+
+  /** Writes to the descriptor in the first argument. */
+  long write(Task task, Buffers buffers, int flags) {
+    Description target = task.process.descriptors.get(task.intArgument(0));
+    EBADF.failIf(!target.mayWrite());
+    if (target instanceof DiskFile file) {
+      return file.writeAt(task, OpenFile.HERE, buffers);
+    }
+    ByteBuffer left = ByteBuffer.wrap(buffers.gather());
+    return await(
+        task,
+        () -> left.hasRemaining() ? writeSome(task, target, left, flags) : 0,
+        deadlineOf(target, flags, target.writeTimeoutNanos),
+        left::position);
+  }
+
+  private long writeSome(Task task, Description target, ByteBuffer left, int flags) {
+    boolean isFull =
+        left.position() > 0 && (target.events(task) & (IpSocket.OUT | IpSocket.ERROR)) == 0;
+    if (isFull) { // spares a copy of the rest
+      return Wait.GOES_ON;
+    }
+    try {
+      int from = left.position();
+      byte[] rest = from == 0 ? left.array() : Arrays.copyOfRange(left.array(), from, left.limit());
+      left.position(from + target.write(task, rest));
+      return left.hasRemaining() ? Wait.GOES_ON : left.position();
+    } catch (Errno.Failure failure) {
+      if (failure.errno == Errno.EPIPE && (flags & NO_SIGNAL) == 0) {
+        machine.signals.send(
+            task, Signals.info(Signals.SIGPIPE, Signals.SI_USER, task.process.id, 0));
+      }
+      return left.position() > 0 ? left.position() : -failure.errno.number;
+    }
+  }
+
+  /** The deadline of a call on a description that may be non-blocking. */
+  long deadlineOf(Description description, int flags, long timeoutNanos) {
+    if (description.has(Description.NON_BLOCKING) || (flags & DONT_WAIT) != 0) {
+      return 0;
+    }
+    return timeoutNanos == 0 ? Wait.NEVER : machine.clocks.after(timeoutNanos);
+  }
+
+  /** A call that has moved some bytes returns their number. One with a timeout never restarts. */
+  long await(Task task, LongSupplier attempt, long deadlineNanos, LongSupplier done) {
+    LongSupplier interrupt =
+        () -> deadlineNanos == Wait.NEVER ? machine.signals.interrupt(task) : -EINTR.number;
+    return machine.await(
+        task,
+        new Wait(
+            attempt,
+            deadlineNanos,
+            () -> done.getAsLong() > 0 ? done.getAsLong() : -EAGAIN.number,
+            () -> done.getAsLong() > 0 ? done.getAsLong() : interrupt.getAsLong()));
+  }
+}

@@ -1,0 +1,139 @@
+package dev.cascade.linux.ptrace;
+
+import static dev.cascade.linux.ptrace.Memory.PAGE_BYTES;
+
+import dev.cascade.os.Errno;
+import dev.cascade.random.Hash64;
+import dev.cascade.random.RandomStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.zip.CRC32C;
+
+/**
+ * Ends a loop without system calls, in a way that repeats. Real time decides only when to look. If
+ * single steps lead back to the same registers and memory, the number of rounds cannot matter.
+ * PostgreSQL has such a loop in WaitForParallelWorkersToAttach.
+ */
+final class Spins {
+  /** Results of a look that are no statuses. */
+  static final int COMPUTES = -2;
+
+  static final int SPINS = -3;
+
+  /** The instructions of one round; a guess. Each costs a stop, also in code that computes. */
+  private static final int STEPS_MAX = 1000;
+
+  private static final int SIGTRAP = 5;
+  private static final long ARITHMETIC_FLAGS = 0xcd5;
+
+  /** The x87 and SSE registers in the layout of XSAVE. */
+  private static final int VECTOR_BYTES = 416;
+
+  private final Tracee thread;
+  private final List<Long> round = new ArrayList<>();
+
+  private Spins(Tracee thread) {
+    this.thread = thread;
+  }
+
+  /** Returns one of the two results, or the status of a stop that has come in between. */
+  static int look(Tracee thread, RandomStream places) {
+    try {
+      return new Spins(thread).judge(places);
+    } catch (Errno.Failure unreadable) {
+      return COMPUTES;
+    }
+  }
+
+  private int judge(RandomStream places) {
+    int result = walkRound();
+    if (result != SPINS) {
+      return result;
+    }
+    long memory = memoryHash();
+    result = walkRound();
+    if (result != SPINS) {
+      return result;
+    } else if (memory != memoryHash()) {
+      return COMPUTES;
+    }
+    // The look has begun at any place. At a fixed one the thread might always hold a lock.
+    long origin =
+        Collections.min(
+            round.stream().filter(one -> Collections.frequency(round, one) == 1).toList());
+    for (int left = round.indexOf(origin) + places.nextInt(round.size()); left > 0; left--) {
+      step();
+    }
+    thread.load();
+    return SPINS;
+  }
+
+  private int walkRound() {
+    round.clear();
+    for (long state = stateHash(); round.isEmpty() || state != round.get(0); state = stateHash()) {
+      round.add(state);
+      if (round.size() > STEPS_MAX || revealsSteps()) {
+        return COMPUTES;
+      }
+      int status = step();
+      if (status != SIGTRAP) {
+        return status;
+      }
+    }
+    return SPINS;
+  }
+
+  /**
+   * The instructions syscall, pushf and popf copy the flag of single steps, and int3 looks like
+   * one.
+   */
+  private boolean revealsSteps() {
+    int code = thread.memory.getInt(thread.get(Register.RIP));
+    return (code & 0xffff) == 0x050f || (code & 0xfe) == 0x9c || (code & 0xff) == 0xcc;
+  }
+
+  private int step() {
+    int status;
+    do {
+      status = thread.go(Tracee.SINGLESTEP);
+    } while (status == Tracer.SIGURG);
+    return status;
+  }
+
+  private long stateHash() {
+    thread.load();
+    long hash = thread.get(Register.FLAGS) & ARITHMETIC_FLAGS;
+    for (Register register : Register.values()) {
+      if (register != Register.FLAGS && register != Register.CALL) {
+        hash = Hash64.combine(hash, thread.get(register));
+      }
+    }
+    return hash;
+  }
+
+  /** Covers the writable pages that the process has touched; see pagemap in proc(5). */
+  private long memoryHash() {
+    CRC32C hash = new CRC32C();
+    hash.update(thread.vectorState(), 0, VECTOR_BYTES);
+    try (RandomAccessFile pages = new RandomAccessFile("/proc/" + thread.id + "/pagemap", "r")) {
+      for (Mapping one : Mapping.of(thread).stream().filter(Mapping::isWritable).toList()) {
+        ByteBuffer entries = Struct.ofSize((int) (one.bytes() / PAGE_BYTES * Long.BYTES));
+        pages.seek(one.from() / PAGE_BYTES * Long.BYTES);
+        pages.readFully(entries.array());
+        for (long at = one.from(); at < one.to(); at += PAGE_BYTES) {
+          if (entries.getLong() < 0) {
+            hash.update(thread.memory.get(at, PAGE_BYTES));
+          }
+        }
+      }
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+    return hash.getValue();
+  }
+}
