@@ -82,6 +82,12 @@
       <version>33.6.0-jre</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.15</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Only its futures are used. -->
     <dependency>
       <groupId>io.vertx</groupId>

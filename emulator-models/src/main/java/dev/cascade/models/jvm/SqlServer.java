@@ -1,17 +1,10 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.models.program.SqlScripts;
 import dev.cascade.scenario.TopologyEntry;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.URL;
 import java.net.URLEncoder;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -51,7 +44,7 @@ public final class SqlServer {
    */
   public SqlServer schema(String script) {
     // The encoding keeps a {host} in the script as it is.
-    String text = URLEncoder.encode(read(script), StandardCharsets.UTF_8);
+    String text = URLEncoder.encode(SqlScripts.read(script), StandardCharsets.UTF_8);
     return new SqlServer(name, Stream.concat(setUp.stream(), Stream.of(script, text)).toList());
   }
 
@@ -81,31 +74,5 @@ public final class SqlServer {
   /** Returns an entry for {@code ScenarioBuilder.entry}. */
   public TopologyEntry<JvmConfig> entry() {
     return program().entry();
-  }
-
-  private static String read(String script) {
-    ClassLoader loader =
-        Objects.requireNonNullElse(
-            Thread.currentThread().getContextClassLoader(), SqlServer.class.getClassLoader());
-    URL resource = loader.getResource(script.replaceFirst("^(classpath:)?/?", ""));
-    try (InputStream in =
-        resource == null ? Files.newInputStream(Path.of(script)) : resource.openStream()) {
-      byte[] bytes = in.readAllBytes();
-      boolean hasUtf16Mark = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
-      return (hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-          .newDecoder()
-          .decode(ByteBuffer.wrap(bytes))
-          .toString()
-          .replaceFirst("^\uFEFF", "");
-    } catch (CharacterCodingException wrong) {
-      throw new IllegalArgumentException(
-          "The schema (%s) has an unknown encoding. Maybe save it as UTF-8?".formatted(script),
-          wrong);
-    } catch (IOException missing) {
-      throw new IllegalArgumentException(
-          "The schema (%s) is neither a resource nor a readable file. Maybe put it into src/test/resources?"
-              .formatted(script),
-          missing);
-    }
   }
 }

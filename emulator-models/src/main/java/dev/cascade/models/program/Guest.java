@@ -17,15 +17,22 @@ public interface Guest {
   String name();
 
   /** The name of the set-up, which prepares a new host before the first start; empty if none. */
-  Optional<String> setUp();
+  default Optional<String> setUp() {
+    return Optional.empty();
+  }
 
   /** Starts the set-up, on an empty disk. */
-  void launchSetUp();
+  default void launchSetUp() {}
 
   /** Starts the program. */
   void launch();
 
-  /** Sends SIGTERM to the running program. */
+  /** The name of the signal that asks the program to end. */
+  default String stopSignal() {
+    return "SIGTERM";
+  }
+
+  /** Sends that signal to the running program. */
   void terminate();
 
   /**

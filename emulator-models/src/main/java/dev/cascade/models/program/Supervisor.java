@@ -345,7 +345,7 @@ public final class Supervisor {
       return;
     }
     phase = Phase.TERMINATING;
-    reports.note("gets SIGTERM");
+    reports.note("gets " + guest.stopSignal());
     timers.cancelAll();
     timers.after(
         config.grace().toNanos(),

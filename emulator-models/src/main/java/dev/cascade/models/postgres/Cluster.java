@@ -1,0 +1,127 @@
+package dev.cascade.models.postgres;
+
+import dev.cascade.linux.Command;
+import dev.cascade.linux.Images;
+import dev.cascade.models.program.SqlScripts;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The commands that make and serve the files of one entry, which PostgreSQL calls a cluster. */
+record Cluster(String database, PostgresConfig config, Installation installation) {
+  static final String FOLDER = "/data/pg";
+  static final String SOCKETS = "/tmp";
+  static final String FIRST_ROLE = "postgres";
+
+  private static final String SCRIPTS = "/data/schema/";
+
+  /** After a crash, one syncfs replaces a sync of each of a thousand files. */
+  private static final String INITIALIZE =
+      """
+      set -e
+      initdb --username=postgres --auth=trust --no-sync
+      printf '%s\\n' 'host all all all trust' 'host replication all all trust' >> $PGDATA/pg_hba.conf
+      printf '%s\\n' "listen_addresses = '0.0.0.0'" "unix_socket_directories = '$PGHOST'" \\
+        'recovery_init_sync_method = syncfs' >> $PGDATA/postgresql.conf
+      """;
+
+  /** Each script has its own session, as the output of pg_dump changes the search path. */
+  private static final String FILL =
+      """
+      set -e
+      cat /data/settings.conf >> $PGDATA/postgresql.conf
+      pg_ctl start --silent --timeout=600 -o "-h '' -c fsync=off -c synchronous_standby_names= -c log_min_messages=fatal"
+      run() { psql --quiet --no-psqlrc --set=ON_ERROR_STOP=1 --output=/dev/null --file="$1"; }
+      run /data/create.sql
+      export PGDATABASE="$1"
+      shift
+      cd /data/schema
+      for script; do run "$script"; done
+      pg_ctl stop --silent --timeout=600
+      """;
+
+  /**
+   * A kill can leave a lock file empty, and PostgreSQL then refuses to start. That is no bug of the
+   * service under test, so this removes them, as an operator would.
+   */
+  private static final String SERVE =
+      "rm -f $PGDATA/postmaster.pid $PGHOST/.s.PGSQL.%d.lock; exec postgres"
+          .formatted(Postgres.PORT);
+
+  /** All entries of one installation share the first step, which takes longest. */
+  Images.Recipe image() {
+    Map<String, String> files = new TreeMap<>();
+    List<String> arguments = new ArrayList<>(List.of("/bin/sh", "-c", FILL, "sh", database));
+    scripts()
+        .forEach(
+            (name, text) -> {
+              files.put(SCRIPTS + name, text);
+              arguments.add(name);
+            });
+    files.put("/data/settings.conf", settings());
+    files.put("/data/create.sql", creation());
+    return new Images.Recipe(
+        new Images.Recipe(
+            null, Map.of(), installation.command(List.of("/bin/sh", "-c", INITIALIZE))),
+        files,
+        installation.command(arguments));
+  }
+
+  Command server() {
+    return installation.command(List.of("/bin/sh", "-c", SERVE));
+  }
+
+  private String settings() {
+    return config.settings().entrySet().stream()
+        .map(
+            one ->
+                "%s = '%s'\n"
+                    .formatted(
+                        one.getKey(),
+                        one.getValue()
+                            .replace("\\", "\\\\")
+                            .replace("'", "''")
+                            .replace("\n", "\\n")))
+        .collect(Collectors.joining());
+  }
+
+  private String creation() {
+    return forEach(
+            config.roles().stream().filter(role -> !role.equals(FIRST_ROLE)),
+            "create role %s superuser login")
+        + forEach(
+            Stream.of(database).filter(name -> !name.equals(FIRST_ROLE)), "create database %s");
+  }
+
+  private static String forEach(Stream<String> names, String statement) {
+    return names
+        .distinct()
+        .map(name -> statement.replace("%s", '"' + name.replace("\"", "\"\"") + '"') + ";\n")
+        .collect(Collectors.joining());
+  }
+
+  /**
+   * Returns the texts in their order, by the names that psql shows in errors.
+   *
+   * @throws IllegalArgumentException if a file cannot be read
+   */
+  Map<String, String> scripts() {
+    Map<String, String> all = new LinkedHashMap<>();
+    all.put(
+        "extensions",
+        forEach(config.extensions().stream(), "create extension if not exists %s cascade"));
+    for (PostgresConfig.Script script : config.schema()) {
+      String file = Objects.requireNonNullElse(script.file(), "sql");
+      String name = file.replaceFirst("(?s).*[/\\\\:]", "").replaceAll("[^\\w.-]", "_");
+      all.put(
+          all.size() + "-" + name,
+          script.sql() == null ? SqlScripts.read(config.resolve(file)) : script.sql());
+    }
+    return all;
+  }
+}

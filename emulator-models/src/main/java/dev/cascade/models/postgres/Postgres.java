@@ -1,0 +1,108 @@
+package dev.cascade.models.postgres;
+
+import dev.cascade.linux.LinuxPlatform;
+import dev.cascade.models.program.SqlScripts;
+import dev.cascade.node.DiskSpace;
+import dev.cascade.node.Size;
+import dev.cascade.scenario.Settings;
+import dev.cascade.scenario.TopologyEntry;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The real PostgreSQL on the host {@code <name>-1}, with a database of that name. Each role can log
+ * in with any password; the first is {@code postgres}. It needs Linux on x86-64. Immutable.
+ *
+ * <pre>{@code
+ * Postgres db = Postgres.named("db").schema("schema.sql");
+ * JvmProgram shop = JvmProgram.of("shop", 2).property("spring.datasource.url", db.postgresUrl());
+ * }</pre>
+ */
+public final class Postgres {
+  static final int PORT = 5432;
+
+  private final String name;
+  private final PostgresConfig config;
+
+  private Postgres(String name, PostgresConfig config) {
+    this.name = name;
+    this.config = config;
+  }
+
+  /** An empty database. */
+  public static Postgres named(String name) {
+    return new Postgres(name, Settings.defaults(PostgresConfig.class));
+  }
+
+  /**
+   * Whether this machine has a PostgreSQL and can run it, for JUnit's
+   * {@code @EnabledIf("dev.cascade.models.postgres.Postgres#isAvailable")}.
+   */
+  public static boolean isAvailable() {
+    return Installation.find().isPresent() && LinuxPlatform.refusal().isEmpty();
+  }
+
+  /**
+   * Adds a script for psql, a resource or else a file, that runs before the first start.
+   *
+   * @throws IllegalArgumentException if it is missing, or neither UTF-8 nor UTF-16
+   */
+  public Postgres schema(String script) {
+    return with(
+        copy()
+            .schema(
+                plus(config.schema(), new PostgresConfig.Script(script, SqlScripts.read(script)))));
+  }
+
+  /** Adds a superuser, before the scripts run. */
+  public Postgres role(String role) {
+    return with(copy().roles(plus(config.roles(), role)));
+  }
+
+  /** Adds an installed extension to the database, before the scripts run. */
+  public Postgres extension(String extension) {
+    return with(copy().extensions(plus(config.extensions(), extension)));
+  }
+
+  /** Changes a setting of postgresql.conf. */
+  public Postgres setting(String key, String value) {
+    Map<String, String> all = new TreeMap<>(config.settings());
+    all.put(key, Objects.requireNonNull(value, key));
+    return with(copy().settings(all));
+  }
+
+  /** Uses the PostgreSQL in a folder that has {@code bin/postgres}. */
+  public Postgres installedIn(String folder) {
+    return with(copy().installedIn(folder));
+  }
+
+  /** Limits the space that the files may take beyond those of the first start. */
+  public Postgres diskSpace(Size size) {
+    return with(copy().diskSpace(new DiskSpace(size, new Size(0))));
+  }
+
+  /** Returns the URL for PostgreSQL's driver. Further settings follow after an {@code &}. */
+  public String postgresUrl() {
+    return "jdbc:postgresql://%s-1:%d/%s?sslmode=disable".formatted(name, PORT, name);
+  }
+
+  /** Returns an entry for {@code ScenarioBuilder.entry}. */
+  public TopologyEntry<PostgresConfig> entry() {
+    return new TopologyEntry<>(name, new PostgresModel(), config, 1, List.of(), new TreeMap<>());
+  }
+
+  private PostgresConfigCopy copy() {
+    return PostgresConfigCopy.of(config);
+  }
+
+  private Postgres with(PostgresConfigCopy changed) {
+    return new Postgres(name, changed.build());
+  }
+
+  private static <T> List<T> plus(List<T> old, T added) {
+    return Stream.concat(old.stream(), Stream.of(added)).toList();
+  }
+}

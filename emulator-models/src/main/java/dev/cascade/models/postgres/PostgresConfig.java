@@ -1,0 +1,78 @@
+package dev.cascade.models.postgres;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.models.program.Lifecycle;
+import dev.cascade.models.program.ProgramConfig;
+import dev.cascade.node.DiskSpace;
+import dev.cascade.node.Guess;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The settings of a real PostgreSQL. */
+@RecordBuilder
+public record PostgresConfig(
+    @JsonPropertyDescription(
+            "Scripts for psql, such as the output of pg_dump, that run before the first start.")
+        List<Script> schema,
+    @JsonPropertyDescription("Superusers beside postgres. They exist before the scripts run.")
+        List<String> roles,
+    @JsonPropertyDescription("Installed extensions that the database has before the scripts run.")
+        List<String> extensions,
+    @JsonPropertyDescription("Settings of postgresql.conf.") Map<String, String> settings,
+    @JsonPropertyDescription(
+            "Folder that has bin/postgres. If absent, the one in the variable CASCADE_POSTGRES, on the PATH, or the newest of the system.")
+        @Nullable String installedIn,
+    @JsonPropertyDescription(
+            "Absolute folder from which relative paths start. If absent, that of the scenario's file.")
+        @Nullable String relativeTo,
+    @JsonPropertyDescription(DiskSpace.DESCRIPTION) @Nullable DiskSpace diskSpace,
+    @JsonPropertyDescription(
+            "Time from an exit with an error, or in a rolling restart, until the next start.")
+        @Guess("the start of a container")
+        @JsonProperty(defaultValue = "5s")
+        Duration restartAfter)
+    implements ProgramConfig {
+  /** The default of Kubernetes. */
+  private static final Duration GRACE = Duration.ofSeconds(30);
+
+  /** A script of SQL. */
+  public record Script(
+      @JsonPropertyDescription("File of the script. With sql, only its name in errors.")
+          @Nullable String file,
+      @JsonPropertyDescription("Text of the script. If absent, that of the file.")
+          @Nullable String sql) {
+    public Script {
+      if (file == null && sql == null) {
+        throw new IllegalArgumentException("A script needs a file or its sql.");
+      }
+    }
+  }
+
+  public PostgresConfig {
+    schema = List.copyOf(schema);
+    roles = List.copyOf(roles);
+    extensions = List.copyOf(extensions);
+    settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+    if (restartAfter.toNanos() <= 0) {
+      throw new IllegalArgumentException("The restartAfter must be longer than zero.");
+    }
+  }
+
+  @Override
+  public Lifecycle lifecycle() {
+    Lifecycle.Sign sign = new Lifecycle.Sign(null, "database system is ready to accept", true);
+    return new Lifecycle(sign, null, restartAfter, GRACE, List.of(), false);
+  }
+
+  Path resolve(String path) {
+    return Path.of(Objects.requireNonNullElse(relativeTo, "")).resolve(path);
+  }
+}

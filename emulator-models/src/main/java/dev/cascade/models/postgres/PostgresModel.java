@@ -1,0 +1,165 @@
+package dev.cascade.models.postgres;
+
+import dev.cascade.engine.check.ProgramModel;
+import dev.cascade.linux.LinuxPlatform;
+import dev.cascade.models.program.ProgramKind;
+import dev.cascade.models.program.RestartAction;
+import dev.cascade.models.program.Supervisor;
+import dev.cascade.node.Action;
+import dev.cascade.node.EventInfo;
+import dev.cascade.node.HostInfo;
+import dev.cascade.node.HostSpec;
+import dev.cascade.node.MetricInfo;
+import dev.cascade.node.Placement;
+import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Surroundings;
+import dev.cascade.node.World;
+import dev.cascade.os.net.HostNetwork;
+import dev.cascade.os.net.ModelBridge;
+import dev.cascade.random.Hash64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The installed PostgreSQL on the host of an entry. */
+public final class PostgresModel implements ProgramModel<PostgresConfig> {
+  /** PostgreSQL sizes nothing by them. */
+  static final int CORES = 2;
+
+  private static final String TEMPLATE = "node";
+  private static final ProgramKind KIND = new ProgramKind("postgres", "PostgreSQL");
+  private static final Pattern SETTING = Pattern.compile("[A-Za-z_][\\w.]*");
+
+  /** With other values, the server would not show that it is ready, or serve elsewhere. */
+  private static final List<String> OWN_SETTINGS =
+      List.of(
+          "data_directory",
+          "lc_messages",
+          "listen_addresses",
+          "log_destination",
+          "logging_collector",
+          "port",
+          "unix_socket_directories");
+
+  @Override
+  public String name() {
+    return "postgres";
+  }
+
+  @Override
+  public String summary() {
+    return "The installed PostgreSQL, unchanged, for JVM programs.";
+  }
+
+  @Override
+  public Class<PostgresConfig> configType() {
+    return PostgresConfig.class;
+  }
+
+  @Override
+  public void place(Placement<PostgresConfig> placement) {
+    place(placement, null);
+  }
+
+  @Override
+  public void place(Placement<PostgresConfig> placement, @Nullable Surroundings others) {
+    PostgresConfig config = placement.config();
+    String entry = placement.entry();
+    HostNetwork.placeWith(placement, any -> ModelBridge.NONE);
+    ProcessSpec<Object> process =
+        Supervisor.spec(
+            KIND,
+            entry,
+            config.lifecycle(),
+            others,
+            null,
+            supervisor -> new PostgresServer(supervisor, () -> clusterOf(entry, config)));
+    placement.template(
+        TEMPLATE,
+        HostSpec.cores(CORES).diskSpace(config.diskSpace()),
+        boot -> boot.start(entry, process));
+    placement.replicas(TEMPLATE);
+  }
+
+  private static Cluster clusterOf(String entry, PostgresConfig config) {
+    return new Cluster(entry, config, Installation.of(config));
+  }
+
+  @Override
+  public void check(String entry, PostgresConfig config, Surroundings others) {
+    String guarded = System.getProperty(ONLY_NAMED_JARS);
+    if (guarded != null) {
+      others.problem(
+          entry,
+          name(),
+          "The entry (%s) would start PostgreSQL, but %s starts no binary. Maybe use run or explore?"
+              .formatted(entry, guarded));
+      return;
+    }
+    if (others.replicas(entry) != 1) {
+      others.problem(
+          entry,
+          "replicas",
+          "The entry (%s) must have one replica, as standbys are not emulated.".formatted(entry));
+    }
+    for (String key : config.settings().keySet()) {
+      if (!SETTING.matcher(key).matches() || OWN_SETTINGS.contains(key.toLowerCase(Locale.ROOT))) {
+        others.problem(
+            entry,
+            key,
+            "The setting (%s) is no name, or is one that Cascade sets itself. Maybe leave it out?"
+                .formatted(key));
+      }
+    }
+    try {
+      var unused = clusterOf(entry, config).scripts();
+    } catch (IllegalArgumentException wrong) {
+      others.problem(entry, name(), String.valueOf(wrong.getMessage()));
+    }
+  }
+
+  @Override
+  public void prepare() {
+    LinuxPlatform.refusal()
+        .ifPresent(
+            reason -> {
+              throw new IllegalStateException(reason);
+            });
+  }
+
+  @Override
+  public String fingerprint(PostgresConfig config) {
+    Cluster cluster = clusterOf("", config);
+    return cluster.installation().hash() + Hash64.of(cluster.scripts().toString());
+  }
+
+  @Override
+  public List<Action<PostgresConfig, ?>> actions() {
+    return List.of(
+        new RestartAction<PostgresConfig>(
+            "Shuts the server down in its fast mode, and starts it again."));
+  }
+
+  @Override
+  public List<MetricInfo> metrics() {
+    return KIND.metrics();
+  }
+
+  @Override
+  public List<EventInfo> events() {
+    return KIND.events();
+  }
+
+  @Override
+  public Optional<BiPredicate<HostInfo, World>> readiness() {
+    return Optional.of(Supervisor::isReady);
+  }
+
+  @Override
+  public boolean hasCostlyRuns() {
+    return true;
+  }
+}

@@ -1,0 +1,62 @@
+package dev.cascade.models.program;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** Reads the scripts of a database's schema, as people save them. */
+public final class SqlScripts {
+  private SqlScripts() {}
+
+  /**
+   * Reads a resource, or else a file.
+   *
+   * @throws IllegalArgumentException if it is missing, or neither UTF-8 nor UTF-16
+   */
+  public static String read(String script) {
+    ClassLoader loader =
+        Objects.requireNonNullElse(
+            Thread.currentThread().getContextClassLoader(), SqlScripts.class.getClassLoader());
+    URL resource = loader.getResource(script.replaceFirst("^(classpath:)?/?", ""));
+    try (InputStream in =
+        resource == null ? Files.newInputStream(Path.of(script)) : resource.openStream()) {
+      return decode(script, in.readAllBytes());
+    } catch (IOException missing) {
+      throw new IllegalArgumentException(
+          "The schema (%s) is neither a resource nor a readable file. Maybe put it into src/test/resources?"
+              .formatted(script),
+          missing);
+    }
+  }
+
+  /** The same for a file of a scenario. */
+  public static String read(Path file) {
+    try {
+      return decode(file.toString(), Files.readAllBytes(file));
+    } catch (IOException missing) {
+      throw new IllegalArgumentException(
+          "The schema (%s) is no readable file. Maybe check its path?".formatted(file), missing);
+    }
+  }
+
+  private static String decode(String script, byte[] bytes) {
+    boolean hasUtf16Mark = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
+    try {
+      return (hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
+          .newDecoder()
+          .decode(ByteBuffer.wrap(bytes))
+          .toString()
+          .replaceFirst("^\uFEFF", "");
+    } catch (CharacterCodingException wrong) {
+      throw new IllegalArgumentException(
+          "The schema (%s) has an unknown encoding. Maybe save it as UTF-8?".formatted(script),
+          wrong);
+    }
+  }
+}

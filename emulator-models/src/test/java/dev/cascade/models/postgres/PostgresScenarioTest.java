@@ -1,0 +1,201 @@
+package dev.cascade.models.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.fault.FaultKind;
+import dev.cascade.models.jvm.JvmProgram;
+import dev.cascade.models.jvm.MessageCheck;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunResult;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.testkit.EmulationAssertions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The real server answers in emulated time, repeats, and keeps what it has confirmed. */
+@EnabledIf("dev.cascade.models.postgres.Postgres#isAvailable")
+@Tag("incident")
+class PostgresScenarioTest {
+  private static final Postgres DB = Postgres.named("db").schema("postgres/notes.sql");
+
+  private static Emulation sessions(Postgres db, String... scripts) {
+    String[] arguments =
+        Stream.concat(Stream.of(db.postgresUrl()), Stream.of(scripts)).toArray(String[]::new);
+    return Emulation.of(
+        Scenario.named("sessions")
+            .duration(Duration.ofSeconds(10))
+            .entry(db.entry())
+            .entry(JvmProgram.of("app", 1).main(Clients.Sessions.class, arguments).entry()));
+  }
+
+  private static List<String> logOf(Emulation emulation) {
+    RunResult run = emulation.run();
+    assertThat(run.end().failure()).isNull();
+    return run.recording().log();
+  }
+
+  private static List<String> answersOf(Emulation emulation) {
+    return logOf(emulation).stream()
+        .filter(line -> line.matches(".* app-1 s\\d> .*"))
+        .map(line -> line.split(" app-1 ", 2)[1])
+        .toList();
+  }
+
+  private static Emulation notes(Postgres db) {
+    return Emulation.of(
+        Scenario.named("notes")
+            .duration(Duration.ofSeconds(60))
+            .entry(db.entry())
+            .entry(JvmProgram.of("writer", 2).main(Clients.Writer.class, db.postgresUrl()).entry())
+            .entry(
+                JvmProgram.of("audit", 1)
+                    .main(Clients.Audit.class, db.postgresUrl())
+                    .asLastCheck()
+                    .entry()));
+  }
+
+  private static long realProcesses() {
+    return ProcessHandle.current()
+        .descendants()
+        .filter(one -> one.info().command().orElse("").endsWith("postgres"))
+        .count();
+  }
+
+  @Test
+  void servesItsSchemaInEmulatedTime() {
+    String script =
+        """
+        select current_database() || ' ' || current_date
+        select greet('Zoë')
+        select pg_sleep(3)
+        select round(extract(epoch from clock_timestamp() - backend_start)) from pg_stat_activity where pid = pg_backend_pid()
+        set statement_timeout = '200ms'
+        select pg_sleep(1)
+        """;
+
+    assertThat(answersOf(sessions(DB, script)))
+        .containsExactly(
+            "s1> db 2026-01-01", "s1> hello ZOË", "s1> ", "s1> 3", "s1> done 0", "s1> error 57014");
+  }
+
+  @Test
+  void reportsADeadlockToOneSession() {
+    String crossing =
+        "begin\nselect pg_advisory_xact_lock(%d)\nselect pg_sleep(0.2)\nselect pg_advisory_xact_lock(%d)\ncommit";
+
+    assertThat(answersOf(sessions(DB, crossing.formatted(1, 2), crossing.formatted(2, 1))))
+        .filteredOn(line -> line.contains("error"))
+        .singleElement()
+        .asString()
+        .endsWith("error 40P01");
+  }
+
+  @Test
+  void twoAutoCommittedStatementsOverlap() {
+    String racer =
+        "select pg_sleep_until('2026-01-01 00:00:05Z')\ninsert into note select 'x' where not exists (table note)";
+
+    assertThat(answersOf(sessions(DB, racer, racer))).contains("s1> done 1", "s2> done 1");
+  }
+
+  /** Its leader spins without a system call until the workers have attached. */
+  @Test
+  void buildsAnIndexWithParallelWorkersAndRepeatsThat() {
+    String script =
+        """
+        create table big with (parallel_workers = 2) as select random() n from generate_series(1, 20000)
+        create index on big (n)
+        select count(*) || ' ' || sum(n) || ' ' || gen_random_uuid() || ' ' || clock_timestamp() from big
+        """;
+
+    List<String> first = answersOf(sessions(DB, script));
+
+    assertThat(first.get(2)).startsWith("s1> 20000 ");
+    assertThat(answersOf(sessions(DB, script))).isEqualTo(first);
+    assertThat(answersOf(sessions(DB, script).withSeed(2))).isNotEqualTo(first);
+  }
+
+  @Test
+  void hasRolesSettingsAndExtensions() {
+    Postgres db =
+        Postgres.named("my-shop").role("Owner").setting("work_mem", "7MB").extension("citext");
+
+    assertThat(
+            answersOf(sessions(db, "show work_mem\nset role \"Owner\"\nselect 'a'::citext = 'A'")))
+        .containsExactly("s1> 7MB", "s1> done 0", "s1> t");
+  }
+
+  @Test
+  void failedSchemaEndsTheRunWithItsLineAndNoVerdict(@TempDir Path folder) throws IOException {
+    Path schema = Files.writeString(folder.resolve("typo.sql"), "select 1;\ncreate tabel t ();\n");
+
+    RunResult run = sessions(Postgres.named("db").schema(schema.toString())).run();
+
+    assertThat(CannotEmulateException.caused(run.end().failure())).isTrue();
+    assertThat(Objects.requireNonNull(run.end().failure()).message())
+        .contains("typo.sql:2: ERROR", "tabel");
+  }
+
+  @Test
+  void keepsCommitsThroughAKillAPowerCutAndARestart() {
+    EmulationAssertions.assertThat(notes(DB))
+        .under()
+        .checking(MessageCheck.noneLost("stored"))
+        .holdsWith(
+            1,
+            "{at: 5s, action: crash, target: db-1/db, duration: 1s}",
+            "{at: 10s, action: disk, target: db, latency: 700ms, duration: 5s}",
+            "{at: 13s, action: crash, target: db, duration: 3s}",
+            "{at: 20s, action: rolling-restart, target: db}");
+  }
+
+  @Test
+  void keepsCommitsInASearch() {
+    EmulationAssertions.assertThat(notes(DB))
+        .under(FaultKind.crashes("db"), FaultKind.kills("db"))
+        .checking(MessageCheck.noneLost("stored"))
+        .holdsIn(Integer.getInteger("cascade.postgresRuns", 6));
+  }
+
+  @Test
+  void searchFindsTheLossWithoutSynchronousCommit() {
+    var search =
+        EmulationAssertions.assertThat(notes(DB.setting("synchronous_commit", "off")))
+            .under(FaultKind.crashes("db"))
+            .checking(MessageCheck.noneLost("stored"));
+
+    assertThat(catchThrowable(() -> search.shrinkingIn(1).holdsIn(10)))
+        .hasMessageContaining("not stored");
+  }
+
+  @Test
+  void noProcessOutlivesAFailedRun() {
+    Emulation failing =
+        Emulation.of(
+            Scenario.named("failing")
+                .duration(Duration.ofSeconds(10))
+                .entry(DB.entry())
+                .entry(JvmProgram.of("app", 1).main(Failing.class).entry()));
+
+    assertThat(failing.run().end().failure()).isNotNull();
+
+    assertThat(realProcesses()).isZero();
+  }
+
+  static final class Failing {
+    public static void main(String[] arguments) {
+      throw new AssertionError("at once");
+    }
+  }
+}
