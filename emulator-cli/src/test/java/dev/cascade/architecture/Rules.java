@@ -73,6 +73,7 @@ final class Rules {
   private static final String CODE = "dev.cascade.models.code";
   private static final String PROGRAMS = "dev.cascade.models.jvm";
   private static final String SUPERVISION = "dev.cascade.models.program";
+  private static final String POSTGRES = "dev.cascade.models.postgres";
   private static final String NODES = "dev.cascade.models.pekko";
 
   /** Core is what is no model, and neither the importer nor the command line. */
@@ -88,6 +89,7 @@ final class Rules {
           "dev.cascade.run",
           "dev.cascade.cluster",
           "dev.cascade.jvm",
+          "dev.cascade.linux",
           CODE,
           PROGRAMS,
           NODES);
@@ -155,6 +157,7 @@ final class Rules {
           Map.entry(
               "dev.cascade.jvm.jdk.ThreadHooks",
               "really waits for a lock that a real thread holds"),
+          Map.entry("dev.cascade.linux.ptrace.Tracer", "the thread that owns a program's real processes"),
           Map.entry(PROGRAMS + ".SelfTestProgram", "a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".sql.Locks", "part of a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".sql.SqlMain", "part of a program, whose calls are emulated"),
@@ -361,7 +364,7 @@ final class Rules {
             .that()
             .resideInAPackage(MODELS)
             .and()
-            .resideOutsideOfPackages(CODE, SUPERVISION, PROGRAMS + "..", NODES + "..")
+            .resideOutsideOfPackages(CODE, SUPERVISION, POSTGRES, PROGRAMS + "..", NODES + "..")
             .should()
             .onlyDependOnClassesThat(
                 describe(

@@ -64,15 +64,16 @@ final class Transfers {
     if (target instanceof DiskFile file) {
       return file.writeAt(task, OpenFile.HERE, buffers);
     }
-    ByteBuffer left = ByteBuffer.wrap(buffers.gather());
+    byte[] all = buffers.gather();
+ByteBuffer left = ByteBuffer.wrap(all);
     return await(
         task,
-        () -> left.hasRemaining() ? writeSome(task, target, left, flags) : 0,
+        () -> left.hasRemaining() ? writeSome(task, target, all, left, flags) : 0,
         deadlineOf(target, flags, target.writeTimeoutNanos),
         left::position);
   }
 
-  private long writeSome(Task task, Description target, ByteBuffer left, int flags) {
+  private long writeSome(Task task, Description target, byte[] all, ByteBuffer left, int flags) {
     boolean isFull =
         left.position() > 0 && (target.events(task) & (IpSocket.OUT | IpSocket.ERROR)) == 0;
     if (isFull) { // spares a copy of the rest
@@ -80,7 +81,7 @@ final class Transfers {
     }
     try {
       int from = left.position();
-      byte[] rest = from == 0 ? left.array() : Arrays.copyOfRange(left.array(), from, left.limit());
+      byte[] rest = from == 0 ? all : Arrays.copyOfRange(all, from, left.limit());
       left.position(from + target.write(task, rest));
       return left.hasRemaining() ? Wait.GOES_ON : left.position();
     } catch (Errno.Failure failure) {
