@@ -26,6 +26,9 @@ final class SqlProgram {
   }
 
   private static void refuse(UnsupportedSqlException unsupported) {
-    Driver.inconclusive("The SQL server, which is H2, cannot go on. " + unsupported.getMessage());
+    Driver.inconclusive(
+        "The SQL server, which is H2, cannot go on. "
+            + unsupported.getMessage()
+            + "\nOn Linux on x86-64, the real server can replace it: Postgres.named(\"db\"), in dev.cascade.models.postgres.");
   }
 }
