@@ -56,6 +56,10 @@ public class Dialogue {
       switch (words[0]) {
         case "@drop" -> ((org.postgresql.jdbc.PgConnection) session).getQueryExecutor().abort();
         case "@sleep" -> Thread.sleep(3000);
+        case "@lob" -> {
+          session.setAutoCommit(false);
+          ((org.postgresql.PGConnection) session).getLargeObjectAPI().createLO();
+        }
         case "@first" -> {
           statement.setMaxRows(1);
           statement.execute(words[1]);
@@ -71,7 +75,8 @@ public class Dialogue {
             case "@type" -> typeOf(session.getMetaData(), words[1]);
             case "@catalog" -> catalog(session.getMetaData(), words[1]);
             case "@batch" -> batch(session, words[1]);
-            case "@types" -> types(session);
+            case "@types" -> types(session, words.length > 1 ? words[1] : "");
+            case "@violated" -> violated(statement, words[1]);
             default -> statement.execute(sql) ? rows(statement.getResultSet()) : "" + statement.getUpdateCount();
           };
         }
@@ -89,6 +94,16 @@ public class Dialogue {
         + cells(catalog.getPrimaryKeys(null, "public", table), "COLUMN_NAME")
         + cells(catalog.getIndexInfo(null, "public", table, false, true), "COLUMN_NAME")
         + cells(catalog.getImportedKeys(null, "public", table), "PKTABLE_NAME");
+  }
+
+  /** Returns the constraint that a statement violates, read from the message as Hibernate does. */
+  static String violated(Statement statement, String sql) {
+    try {
+      statement.execute(sql);
+      return "none";
+    } catch (SQLException error) {
+      return error.getMessage().replaceFirst("(?s).*? constraint \"(.*?)\".*", "$1");
+    }
   }
 
   static String cells(ResultSet found, String column) throws SQLException {
@@ -109,13 +124,13 @@ public class Dialogue {
   }
 
   /** Repeats its statements, since the driver prepares them on the server from the fifth time on. */
-  static String types(Connection session) throws SQLException {
+  static String types(Connection session, String onConflict) throws SQLException {
     Object[] values = {
       new UUID(1, 2), OffsetDateTime.parse("2020-01-02T03:04:05.123456Z"), new byte[] {0, 92, -1},
       new BigDecimal("-0.50"), "it's \\ $1 \u00e9;", true, 1.5, Date.valueOf("2020-01-02"),
       Timestamp.valueOf("2020-01-02 03:04:05.5"), LocalTime.of(1, 2, 3), Long.MIN_VALUE
     };
-    PreparedStatement insert = session.prepareStatement("insert into typed values (?,?,?,?,?,?,?,?,?,?,?) returning *");
+    PreparedStatement insert = session.prepareStatement("insert into typed values (?,?,?,?,?,?,?,?,?,?,?) " + onConflict + " returning *");
     for (int round = 0; round < 7; round++) {
       for (int i = 0; i < values.length; i++) {
         insert.setObject(i + 1, values[i]);

@@ -11,6 +11,7 @@ import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import java.io.File;
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The SQL server answers as PostgreSQL does or refuses, and keeps what it has shown. */
@@ -35,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SqlServerScenarioTest {
   private static final Path SOURCES = Path.of("src/test/resources/jvm-programs").toAbsolutePath();
   private static final Path DIALOGUE = SOURCES.resolve("sql/dialogue.txt");
+  private static final Path REFUSED = SOURCES.resolve("sql/refused.txt");
   private static final SqlServer DB = SqlServer.named("db");
   private static final SqlServer LEDGER = DB.schema("jvm-programs/sql/ledger.sql");
 
@@ -155,18 +159,19 @@ class SqlServerScenarioTest {
                     List.of("{at: 5s, action: disk, target: db, latency: 2s, duration: 20s}"))));
   }
 
-  @Test
+  @ParameterizedTest
   @Tag("long")
-  void realPostgresGivesThemToo() throws Exception {
+  @ValueSource(strings = {"dialogue.txt", "refused.txt"})
+  void realPostgresGivesThemToo(String file) throws Exception {
     Process process =
         new ProcessBuilder(
                 "bash",
                 "../examples/spring-boot/with-postgres",
                 "bash",
                 "-c",
-                "java -cp \"$0\" Dialogue \"jdbc:postgresql://127.0.0.1:$PGPORT/?user=$PGUSER&password=$PGPASSWORD\" \"$1\"",
+                "createdb -h 127.0.0.1 -E UTF8 -T template0 db && java -cp \"$0\" Dialogue \"jdbc:postgresql://127.0.0.1:$PGPORT/db?user=$PGUSER&password=$PGPASSWORD\" \"$1\"",
                 String.join(File.pathSeparator, RealSystems.classPath("sql")),
-                DIALOGUE.toString())
+                DIALOGUE.resolveSibling(file).toString())
             .redirectErrorStream(true)
             .start();
 
@@ -265,6 +270,27 @@ class SqlServerScenarioTest {
                 dialogue(LEDGER, DB.postgresUrl(), lines.replace('/', '\n')),
                 "{at: 6s, action: crash, target: db, duration: 1s}"))
         .containsIgnoringWhitespaces(reason);
+  }
+
+  /** Each case is a reason and a dialogue with PostgreSQL's answers. */
+  static Stream<Arguments> validStatements() throws IOException {
+    return Stream.of(Files.readString(REFUSED).split("\n# ", -1))
+        .skip(1)
+        .map(block -> Arguments.of((Object[]) block.split("\n", 2)));
+  }
+
+  @ParameterizedTest(name = "[{index}] {0}")
+  @Tag("long")
+  @MethodSource("validStatements")
+  void givesNoOrdinaryErrorForAValidStatement(String reason, String lines) throws Exception {
+    assertThat(failureOf(dialogue(DB, DB.postgresUrl(), lines)))
+        .containsIgnoringWhitespaces(reason);
+  }
+
+  @Test
+  void pointsToTheRealServerWhenItRefuses() throws Exception {
+    assertThat(failureOf(dialogue(DB, DB.postgresUrl(), "a: vacuum")))
+        .containsIgnoringWhitespaces("Postgres.named(\"db\")");
   }
 
   @Test

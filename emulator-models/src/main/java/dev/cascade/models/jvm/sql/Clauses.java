@@ -320,9 +320,9 @@ final class Clauses {
     List<Set<String>> unique = session.database.uniqueKeys(tables.resolve(table));
     String columns = columnsOf(part);
     String key = part.apply("key");
-    if (!key.isEmpty()
-        && !unique.contains(
-            names(key).map(sql::plain).collect(Collectors.toCollection(TreeSet::new)))) {
+    Set<String> keyColumns =
+        names(key).map(sql::plain).collect(Collectors.toCollection(TreeSet::new));
+    if (!key.isEmpty() && !unique.contains(keyColumns)) {
       var unused = query("select 1 from " + table + " where false"); // it may be missing
       throw new SQLException("No unique key has the columns of ON CONFLICT.", "42P10");
     }
@@ -334,24 +334,31 @@ final class Clauses {
             .map(name -> aliasOf(part) + "." + name + " = excluded." + name)
             .collect(Collectors.joining(" and "));
     if (!part.apply("set").isEmpty()) {
+      String proposed =
+          names(columns).map(name -> "excluded." + name).collect(Collectors.joining(","));
       return upsert(
+          new Upsert(
+              session, tables.resolve(table), names(columns).map(sql::plain).toList(), keyColumns),
           returning.apply(
-              "merge into %s using %s on %s when matched and %s then update set %s when not matched then insert (%s) values (%s)"
+              "merge into %s using %s on %s when matched and case when compat.pg_propose(%s._rowid_, row(%s)) then %s end then update set %s when not matched then insert (%s) values (%s)"
                   .formatted(
                       target,
                       source,
                       isSame,
+                      aliasOf(part),
+                      proposed,
                       conditionOf(part),
                       part.apply("set"),
                       columns,
-                      names(columns)
-                          .map(name -> "excluded." + name)
-                          .collect(Collectors.joining(",")))),
+                      proposed)),
           read);
     }
     String into = "insert into %s (%s) ".formatted(table, columns);
     Result result =
         repeat(returning.apply(into + part.apply("rows") + " on conflict do nothing"), read);
+    if (session.skippedRows > 0) {
+      refuseLeftoverKey(tables.resolve(table));
+    }
     if (session.skippedRows > 0 && !key.isEmpty() && unique.size() > 1) {
       refuseChanges(Kind.WRITTEN, read);
       // A row that was skipped for another key fails now.
@@ -368,17 +375,28 @@ final class Clauses {
     return result;
   }
 
+  private void refuseLeftoverKey(String table) {
+    if (session.database.keysOf(table).stream()
+        .anyMatch(keys -> !Constraint.leftoverIndexes(keys.h2Table).isEmpty())) {
+      throw FalseErrors.leftoverKey(table);
+    }
+  }
+
   /** Starts anew if a key was committed after the MERGE had looked for it. */
-  private Result upsert(String merge, List<String> read) throws SQLException {
+  private Result upsert(Upsert checks, String merge, List<String> read) throws SQLException {
     while (true) {
       long waits = session.locks.waits();
+      session.upsert = checks;
       try {
         return repeat(merge, read);
       } catch (SQLException error) {
+        checks.explain(error);
         if (error.getErrorCode() != Errors.DUPLICATE_KEY || waits == session.locks.waits()) {
           throw error;
         }
         refuseChanges(Kind.WRITTEN, read);
+      } finally {
+        session.upsert = null;
       }
     }
   }

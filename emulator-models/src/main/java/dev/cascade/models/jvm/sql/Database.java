@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -105,11 +106,12 @@ final class Database {
 
   /** Returns the columns of each unique key of a table. */
   List<Set<String>> uniqueKeys(String table) {
+    return keysOf(table).map(Keys::uniqueColumns).orElse(List.of());
+  }
+
+  Optional<Keys> keysOf(String table) {
     watchRows();
-    return keys.values().stream()
-        .filter(own -> own.table().equals(table))
-        .flatMap(own -> own.uniqueColumns().stream())
-        .toList();
+    return keys.values().stream().filter(own -> own.table().equals(table)).findAny();
   }
 
   private void addTrigger(Object table, Keys own, boolean isBefore) {
@@ -118,7 +120,9 @@ final class Database {
             table,
             isBefore,
             (proxy, method, rows) -> {
-              if (!method.getName().equals("fire") || !Session.isCurrent()) {
+              if (!method.getName().equals("fire")
+                  || !Session.isCurrent()
+                  || Session.current().isProbing) {
                 return null;
               } else if (isBefore) {
                 own.beforeWrite(Session.current(), (Object[]) rows[1], (Object[]) rows[2]);

@@ -1,6 +1,8 @@
 package dev.cascade.models.jvm.sql;
 
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,6 +11,8 @@ import java.util.regex.Pattern;
 final class Errors {
   static final int DUPLICATE_KEY = 23505;
   static final int UNKNOWN_COLUMN = 42122;
+  static final int CHILD_EXISTS = 23503;
+  static final int PARENT_MISSING = 23506;
   private static final int LOCK_TIMEOUT = 50200;
 
   private static final Pattern HOLDER = Pattern.compile("(?s).* is locked by tx (\\d+) and .*");
@@ -23,7 +27,8 @@ final class Errors {
   private Errors() {}
 
   /** Returns PostgreSQL's error. Any other is refused, as PostgreSQL may accept the statement. */
-  static SQLException translate(SQLException error, Sql sql) {
+  static SQLException translate(
+      Session session, SQLException error, Sql sql, List<String> parameters) throws SQLException {
     for (Throwable cause = error; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnsupportedSqlException refusal) {
         throw refusal;
@@ -33,9 +38,9 @@ final class Errors {
     }
     String state =
         switch (error.getErrorCode()) {
-          case 22001, 22003, 22012, 23502, 23503, DUPLICATE_KEY -> error.getSQLState();
+          case 22001, 22003, 22012, 23502, CHILD_EXISTS, DUPLICATE_KEY -> error.getSQLState();
           case 22004 -> "22003";
-          case 23506 -> "23503";
+          case PARENT_MISSING -> "23503";
           case 23513 -> "23514";
           case 42101, 42111, 90035 -> "42P07";
           case 42102, 42103, 42104, 90036 -> "42P01";
@@ -49,6 +54,7 @@ final class Errors {
     if (state.startsWith("42") && UNCERTAIN.matcher(sql.text()).find()) {
       throw refusal(error);
     }
+    new FalseErrors(session, sql, error).refuse(parameters);
     // Hibernate finds a constraint's name by these words.
     String words =
         switch (state) {
@@ -58,13 +64,25 @@ final class Errors {
           default -> "";
         };
     String message = messageOf(error);
-    Matcher name = CONSTRAINT.matcher(message);
+    if (words.isEmpty()) {
+      return new SQLException(message, state, error);
+    }
     return new SQLException(
-        words.isEmpty() || !name.find()
-            ? message
-            : "%s constraint \"%s\": %s".formatted(words, name.group(1), message),
+        violated(session, error)
+            .map(Constraint::name)
+            .or(() -> CONSTRAINT.matcher(message).results().map(name -> name.group(1)).findFirst())
+            .map(name -> "%s constraint \"%s\": %s".formatted(words, name, message))
+            .orElse(message),
         state,
         error);
+  }
+
+  /** Returns the constraint that H2's error reports, if any. */
+  static Optional<Constraint> violated(Session session, SQLException error) {
+    String message = messageOf(error);
+    return Constraint.all(session.database.store).stream()
+        .filter(one -> one.isReportedIn(message))
+        .findFirst();
   }
 
   /** Returns the wait that an error stands for, or else throws it. */
@@ -88,7 +106,7 @@ final class Errors {
     return new UnsupportedSqlException("H2 says: " + messageOf(error));
   }
 
-  private static String messageOf(SQLException error) {
+  static String messageOf(SQLException error) {
     return String.valueOf(error.getMessage()).split("; (SQL statement:|expected )", 2)[0];
   }
 }

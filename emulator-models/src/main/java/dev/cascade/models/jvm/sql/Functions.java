@@ -1,6 +1,7 @@
 package dev.cascade.models.jvm.sql;
 
 import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -30,6 +31,15 @@ public final class Functions {
   public static String pgFolded(String name) {
     Sql parsed = Sql.parse(name).get(0);
     return parsed.text().contains(".") ? name : parsed.plain(parsed.text());
+  }
+
+  /** Checks the row that an upsert proposes for a stored one, and returns true. */
+  public static boolean pgPropose(String rowId, ResultSet values) throws SQLException {
+    Session session = Session.current();
+    if (session.upsert != null && !session.isProbing) {
+      session.upsert.checkProposed(rowId, values);
+    }
+    return true;
   }
 
   /** Returns a key for a lock, though not PostgreSQL's number. */

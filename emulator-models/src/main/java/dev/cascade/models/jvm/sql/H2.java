@@ -3,11 +3,14 @@ package dev.cascade.models.jvm.sql;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reaches into H2 by reflection, as its version is the user's. A missing member is refused. */
 final class H2 {
@@ -38,6 +41,26 @@ final class H2 {
   static Object call(Object target, String method, Object argument) {
     Class<?> type = MethodType.methodType(argument.getClass()).unwrap().returnType();
     return reach(() -> target.getClass().getMethod(method, type).invoke(target, argument));
+  }
+
+  /** Calls the method with this name and number of parameters. H2's own errors pass through. */
+  static Object invoke(Object target, String name, @Nullable Object... arguments) {
+    return reach(
+        () -> {
+          for (Method method : target.getClass().getMethods()) {
+            if (method.getName().equals(name) && method.getParameterCount() == arguments.length) {
+              try {
+                return method.invoke(target, arguments);
+              } catch (InvocationTargetException failed) {
+                if (failed.getCause() instanceof RuntimeException error) {
+                  throw error;
+                }
+                throw failed;
+              }
+            }
+          }
+          throw new NoSuchMethodException(name);
+        });
   }
 
   static void tell(Object target, String method, Object argument) {

@@ -19,6 +19,7 @@ final class Keys {
   /** A unique key of a table, and the places of its columns in a row of this one. */
   private record Key(String table, Map<String, Integer> places) {}
 
+  final Object h2Table;
   private final String table;
   private final List<Key> unique = new ArrayList<>();
   private final List<Key> foreign = new ArrayList<>();
@@ -30,6 +31,7 @@ final class Keys {
   private final int rowIdPlace;
 
   Keys(Object h2Table) {
+    this.h2Table = h2Table;
     table = nameOf(h2Table);
     rowIdPlace = (Integer) H2.call(h2Table, "getMainIndexColumn");
     for (Object index : (Iterable<?>) H2.call(h2Table, "getIndexes")) {
@@ -55,7 +57,7 @@ final class Keys {
     }
   }
 
-  private static String nameOf(Object h2Table) {
+  static String nameOf(Object h2Table) {
     return H2.call(H2.call(h2Table, "getSchema"), "getName") + "." + H2.call(h2Table, "getName");
   }
 
@@ -75,6 +77,12 @@ final class Keys {
 
   List<Set<String>> uniqueColumns() {
     return unique.stream().map(key -> key.places().keySet()).toList();
+  }
+
+  /** Names a row's value of the unique key with these columns; empty if it has a null. */
+  List<String> valuesOf(Set<String> columns, Object[] row) {
+    return names(
+        unique.stream().filter(key -> key.places().keySet().equals(columns)).toList(), row);
   }
 
   static Lock deletion(String table, Object rowId) {
@@ -135,6 +143,9 @@ final class Keys {
     take(session, Kind.WRITTEN.shared(table), false);
     if (old == null) {
       session.skippedRows++;
+      if (session.upsert != null && next != null) {
+        session.upsert.checkFirstUse(this, next);
+      }
     } else {
       lockRow(
           session,
@@ -155,6 +166,9 @@ final class Keys {
   void afterWrite(Session session, Object @Nullable [] old, Object @Nullable [] next)
       throws SQLException {
     Locks locks = session.locks;
+    if (session.upsert != null && next != null) {
+      session.upsert.noteWritten(this, next);
+    }
     Stream.concat(names(unique, old).stream(), names(unique, next).stream())
         .map(Kind.KEY::exclusive)
         .forEach(locks::add);

@@ -68,6 +68,15 @@ final class Session implements AutoCloseable {
   /** The rows that the last attempt has left out for ON CONFLICT DO NOTHING. */
   int skippedRows;
 
+  /** The checks of the running statement, if it has ON CONFLICT DO UPDATE. */
+  @Nullable Upsert upsert;
+
+  /** Whether a failed statement is being repeated for {@link EarlyCheck}, which takes no locks. */
+  boolean isProbing;
+
+  /** The names of the temporary tables that this session has created. */
+  final Set<String> temporaryTables = new TreeSet<>();
+
   /** Opens the session of the calling thread. */
   Session(Database database) throws SQLException {
     this.database = database;
@@ -150,7 +159,7 @@ final class Session implements AutoCloseable {
           connection.prepareStatement(sql.filled(query, parameters))) {
         return Result.columnsOf(prepared.getMetaData());
       } catch (SQLException error) {
-        throw Errors.translate(error, sql);
+        throw Errors.translate(this, error, sql, parameters);
       }
     }
   }
@@ -158,6 +167,10 @@ final class Session implements AutoCloseable {
   private Tables begin(Sql sql) throws SQLException {
     if (status == Status.FAILED) {
       throw new SQLException("current transaction is aborted", "25P02");
+    }
+    if (sql.text().contains("pg_proc") && sql.quoted().contains("lo_creat")) {
+      // pgjdbc looks up these functions first, and would itself fail with an ordinary error.
+      throw new UnsupportedSqlException("It has no large objects. Maybe use bytea or text?");
     }
     applySettings();
     locks.beginStatement();
@@ -199,7 +212,9 @@ final class Session implements AutoCloseable {
       return result;
     } catch (SQLException error) {
       database.store.exitIfBroken();
-      throw Errors.translate(error, sql);
+      synchronized (database) {
+        throw Errors.translate(this, error, sql, parameters);
+      }
     }
   }
 
@@ -289,15 +304,21 @@ final class Session implements AutoCloseable {
     try {
       while (true) {
         allowIndexAsKey(tables.referencesUniqueKeys());
-        database.forgetSchema();
+        ConstraintNames names = new ConstraintNames(this, sql, tables);
+        Result result;
         try {
-          Result result = h2(sql.verb(), sql.filled(sql.text(), List.of()));
-          definitions++;
-          tables.noteChange(before, parents);
-          return result;
+          String text = names.prepare();
+          database.forgetSchema();
+          result = h2(sql.verb(), text);
         } catch (SQLException error) {
           locks.await(Errors.asWait(error, this::lockOf));
+          continue;
         }
+        definitions++;
+        names.nameNewConstraints();
+        temporaryTables.add(FalseErrors.temporaryTableOf(sql));
+        tables.noteChange(before, parents);
+        return result;
       }
     } finally {
       allowIndexAsKey(false);
@@ -329,6 +350,9 @@ final class Session implements AutoCloseable {
     database.watchRows();
     forbidWaitsInH2();
     skippedRows = 0;
+    if (upsert != null) {
+      upsert.beginAttempt();
+    }
     int lasting = locks.lasting.size();
     Object savepoint = H2.call(inH2, "setSavepoint");
     Object position = H2.call(transaction(), "setSavepoint");
@@ -341,6 +365,10 @@ final class Session implements AutoCloseable {
     } catch (SQLException | Locks.Blocked failed) {
       database.store.exitIfBroken();
       H2.tell(inH2, "rollbackTo", savepoint);
+      if (failed instanceof SQLException error
+          && List.of(Errors.CHILD_EXISTS, Errors.PARENT_MISSING).contains(error.getErrorCode())) {
+        probe(sql, error, savepoint);
+      }
       Locks.Blocked blocked =
           failed instanceof SQLException error
               ? Errors.asWait(error, this::lockOf)
@@ -349,6 +377,15 @@ final class Session implements AutoCloseable {
         locks.lasting.remove(lasting);
       }
       throw blocked;
+    }
+  }
+
+  private void probe(String sql, SQLException error, Object savepoint) {
+    isProbing = true;
+    try {
+      EarlyCheck.refuse(this, sql, error, () -> H2.tell(inH2, "rollbackTo", savepoint));
+    } finally {
+      isProbing = false;
     }
   }
 

@@ -37,7 +37,7 @@ create view compat.foreign_keys as
 select p.table_catalog pktable_cat, p.table_schema pktable_schem, p.table_name pktable_name,
   p.column_name pkcolumn_name, c.table_catalog fktable_cat, c.table_schema fktable_schem,
   c.table_name fktable_name, c.column_name fkcolumn_name, c.ordinal_position key_seq,
-  r.constraint_name fk_name
+  regexp_replace(r.constraint_name, '_TWIN_\d+$', '') fk_name
 from information_schema.referential_constraints r
 join information_schema.key_column_usage c
   on c.constraint_schema = r.constraint_schema and c.constraint_name = r.constraint_name

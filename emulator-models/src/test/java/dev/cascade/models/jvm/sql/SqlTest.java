@@ -102,6 +102,12 @@ class SqlTest {
   }
 
   @Test
+  void shortensADefaultNameByBytesAndKeepsLettersWhole() {
+    assertThat(ConstraintNames.defaultName("é".repeat(31), "", "check"))
+        .isEqualTo("é".repeat(28) + "_check");
+  }
+
+  @Test
   void readsBinaryNumbersButNoBinaryDates() {
     assertThat(PgType.textOf(PgType.INT2.oid, new byte[] {-1, 0})).contains("-256");
     assertThat(PgType.textOf(PgType.FLOAT4.oid, new byte[] {63, -64, 0, 0})).contains("1.5");
