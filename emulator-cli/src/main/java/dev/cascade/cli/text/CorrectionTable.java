@@ -771,12 +771,31 @@ public final class CorrectionTable {
               SIXTH,
               "a program's time",
               "Each reading through java.time advances the wall clock.",
-              run -> programs(run).noSetting()));
+              run -> programs(run).noSetting()),
+          new Row(
+              SIXTH,
+              "the SQL server",
+              "SqlServer gives constraints PostgreSQL's names.",
+              CorrectionTable::sqlServers),
+          new Row(
+              SIXTH,
+              "the SQL server",
+              "SqlServer checks the rows that an upsert proposes.",
+              CorrectionTable::sqlServers),
+          new Row(
+              SIXTH,
+              "the SQL server",
+              "SqlServer refuses valid statements that got an ordinary error.",
+              CorrectionTable::sqlServers));
 
   private CorrectionTable() {}
 
   private static FileValues programs(RunFacts run) {
     return run.entries("jvm").and(run.entries("pekko"));
+  }
+
+  private static Optional<List<String>> sqlServers(RunFacts run) {
+    return run.entries("jvm").onlyIf(run.mentions("\\bSqlProgram\\b")).noSetting();
   }
 
   private static FileValues survives(RunFacts run) {
