@@ -65,7 +65,7 @@ final class Transfers {
       return file.writeAt(task, OpenFile.HERE, buffers);
     }
     byte[] all = buffers.gather();
-ByteBuffer left = ByteBuffer.wrap(all);
+    ByteBuffer left = ByteBuffer.wrap(all);
     return await(
         task,
         () -> left.hasRemaining() ? writeSome(task, target, all, left, flags) : 0,
