@@ -93,7 +93,7 @@ final class DescriptorCalls {
     task.process.descriptors.requireRoom(2);
     ByteBuffer numbers = Struct.ofSize(2 * Integer.BYTES);
     ends.forEach(end -> numbers.putInt(task.process.descriptors.add(end, flags)));
-    task.memory.put(at, numbers.array());
+    task.memory.put(at, Struct.bytesOf(numbers));
   }
 
   private static long control(Task task) {

@@ -97,7 +97,7 @@ final class Epoll extends Description {
       interests.remove(one.key);
       interests.put(one.key, one);
     }
-    task.memory.put(task.argument(1), all.array());
+    task.memory.put(task.argument(1), Struct.bytesOf(all));
     return ready.size();
   }
 }

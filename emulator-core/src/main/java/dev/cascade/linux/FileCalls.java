@@ -148,7 +148,7 @@ final class FileCalls {
       }
     }
     folder.open.seek(next);
-    task.memory.put(task.argument(1), Arrays.copyOf(entries.array(), entries.position()));
+    task.memory.put(task.argument(1), Arrays.copyOf(Struct.bytesOf(entries), entries.position()));
     return entries.position();
   }
 

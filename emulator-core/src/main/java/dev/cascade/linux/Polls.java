@@ -4,6 +4,7 @@ import static dev.cascade.os.Errno.EINTR;
 import static dev.cascade.os.Errno.EINVAL;
 
 import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Struct;
 import dev.cascade.os.Errno;
 import dev.cascade.os.net.IpSocket;
 import java.nio.ByteBuffer;
@@ -112,7 +113,10 @@ final class Polls {
           return ready;
         };
     return await(
-        task, countReady, deadlineNanos, () -> task.memory.put(task.argument(0), all.array()));
+        task,
+        countReady,
+        deadlineNanos,
+        () -> task.memory.put(task.argument(0), Struct.bytesOf(all)));
   }
 
   private long select(Task task, int unit) {

@@ -288,7 +288,7 @@ final class Processes {
     LongSupplier attempt =
         () -> {
           long result = -ECHILD.number;
-          for (Group child : byId.values()) {
+          for (Group child : all()) {
             if (!task.process.equals(child.parent) || !child.isNamedBy(pid, task.process)) {
               continue;
             } else if (child.hasEnded()) {

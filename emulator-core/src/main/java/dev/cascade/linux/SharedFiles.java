@@ -232,7 +232,7 @@ final class SharedFiles {
                 .filter(one -> !one.hasEnded() && one.space.segments.containsValue(id))
                 .count();
         status.putInt(segment.rights).putLong(48, segment.content.size).putLong(88, attached);
-        task.memory.put(task.argument(2), status.array());
+        task.memory.put(task.argument(2), Struct.bytesOf(status));
       }
       default -> throw new UnsupportedCall("the command " + task.intArgument(1));
     }

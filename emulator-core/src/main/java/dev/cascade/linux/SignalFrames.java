@@ -68,9 +68,9 @@ final class SignalFrames {
     long contextAt = (vectorAt - info.length - CONTEXT_BYTES) & -16;
     long frameAt = contextAt - Long.BYTES;
     ByteBuffer frame = Struct.ofSize((int) (vectorAt - frameAt) + VECTOR_BYTES_MAX);
-    frame.putLong(action.restorer()).put(context.array()).put(info);
+    frame.putLong(action.restorer()).put(Struct.bytesOf(context)).put(info);
     frame.put((int) (vectorAt - frameAt), Arrays.copyOf(real.vectorState(), VECTOR_BYTES_MAX));
-    task.memory.put(frameAt, frame.array());
+    task.memory.put(frameAt, Struct.bytesOf(frame));
 
     real.set(Register.RSP, frameAt);
     real.set(Register.RIP, action.handler());

@@ -129,7 +129,7 @@ final class SystemCalls {
     for (String name : names) {
       all.put(Arrays.copyOf(Struct.ofText(name), UNAME_FIELD_BYTES - 1)).put((byte) 0);
     }
-    task.memory.put(task.argument(0), all.array());
+    task.memory.put(task.argument(0), Struct.bytesOf(all));
   }
 
   private long putRandom(Task task) {
@@ -165,7 +165,7 @@ final class SystemCalls {
     if (resource == OPEN_FILES) {
       descriptors.limit = (int) soft;
       descriptors.hardLimit = (int) hard;
-    } else if (resource != CORE && !Arrays.equals(given.array(), old)) {
+    } else if (resource != CORE && !Arrays.equals(Struct.bytesOf(given), old)) {
       throw new UnsupportedCall("a limit on the resource " + resource);
     }
     task.memory.putIfWanted(oldAt, old);

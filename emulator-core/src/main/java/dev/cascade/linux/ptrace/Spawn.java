@@ -126,6 +126,6 @@ public final class Spawn {
     for (int[] line : program) {
       all.putShort((short) line[0]).put((byte) line[1]).put((byte) line[2]).putInt(line[3]);
     }
-    return all.array();
+    return Struct.bytesOf(all);
   }
 }

@@ -124,7 +124,7 @@ final class Spins {
       for (Mapping one : Mapping.of(thread).stream().filter(Mapping::isWritable).toList()) {
         ByteBuffer entries = Struct.ofSize((int) (one.bytes() / PAGE_BYTES * Long.BYTES));
         pages.seek(one.from() / PAGE_BYTES * Long.BYTES);
-        pages.readFully(entries.array());
+        pages.readFully(Struct.bytesOf(entries));
         for (long at = one.from(); at < one.to(); at += PAGE_BYTES) {
           if (entries.getLong() < 0) {
             hash.update(thread.memory.get(at, PAGE_BYTES));

@@ -16,10 +16,16 @@ public final class Struct {
     return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 
+  /** Returns the array of a structure from this class. */
+  @SuppressWarnings("ByteBufferBackingArray") // each wraps a whole array
+  public static byte[] bytesOf(ByteBuffer struct) {
+    return struct.array();
+  }
+
   public static byte[] ofLongs(long... values) {
     ByteBuffer all = ofSize(Long.BYTES * values.length);
     all.asLongBuffer().put(values);
-    return all.array();
+    return bytesOf(all);
   }
 
   /** Returns a text with its closing zero. */
