@@ -10,6 +10,7 @@ import static java.time.Duration.ofSeconds;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.jvm.Kafka;
 import dev.cascade.models.jvm.SqlServer;
+import dev.cascade.models.postgres.Postgres;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.testkit.FaultSearchAssert;
@@ -17,17 +18,22 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class OrdersTest {
+  /** The real PostgreSQL needs Linux on x86-64. Elsewhere, run with -Ddatabase=h2. */
+  private static final boolean IS_H2 = "h2".equals(System.getProperty("database"));
+
   static FaultSearchAssert search(JvmProgram service, UnaryOperator<JvmProgram> broker) {
     var kafka = Kafka.cluster(3);
-    var db = SqlServer.named("db");
+    var db = IS_H2 ? SqlServer.named("db").entry() : Postgres.named("db").entry();
+    var url = (IS_H2 ? SqlServer.named("db").postgresUrl() : Postgres.named("db").postgresUrl())
+        + "&user=postgres";
     var orders = service
         .property("spring.kafka.bootstrap-servers", kafka.address())
-        .property("spring.datasource.url", db.postgresUrl())
+        .property("spring.datasource.url", url)
         .waitingForLine("partitions assigned");
     var customer = JvmProgram.of("customer", 1).main(Customer.class);
-    var audit = JvmProgram.of("audit", 1).main(Audit.class, db.postgresUrl(), kafka.address());
+    var audit = JvmProgram.of("audit", 1).main(Audit.class, url, kafka.address());
     var scenario = Scenario.named("orders").duration(ofSeconds(75))
-        .entry(broker.apply(kafka.program()).entry()).entry(db.entry()).entry(orders.entry())
+        .entry(broker.apply(kafka.program()).entry()).entry(db).entry(orders.entry())
         .entry(customer.entry()).entry(audit.asLastCheck().entry());
     return assertThat(Emulation.of(scenario).withSeed(Long.getLong("seed", 1)))
         .under(kills("orders"))
