@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,12 @@ final class DriverCode {
    * classes.
    */
   private static final int DEPTH_MAX = 2;
+
+  /** The JDK's holders of one value. Unlike a collection, they give back what was put in. */
+  private static final List<String> CELLS =
+      Stream.of(AtomicReference.class, Optional.class, ThreadLocal.class)
+          .map(Type::getInternalName)
+          .toList();
 
   /** The best that some path through a method reaches. */
   private enum Reach {
@@ -275,7 +282,10 @@ final class DriverCode {
     }
     return one instanceof TypeInsnNode cast
         && holdsInvocation(cast.desc)
-        && one.getOpcode() != Opcodes.NEW;
+        && one.getOpcode() != Opcodes.NEW
+        && !(one.getPrevious() instanceof MethodInsnNode read
+            && read.name.equals("get")
+            && CELLS.contains(read.owner));
   }
 
   private boolean holdsInvocation(String type) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -17,6 +18,13 @@ record Cluster(String database, PostgresConfig config, Installation installation
   static final String FOLDER = "/data/pg";
   static final String SOCKETS = "/tmp";
   static final String FIRST_ROLE = "postgres";
+
+  /** The user of a JVM program, as which its driver logs in unless it is given another. */
+  private static final String DEFAULT_ROLE = "root";
+
+  /** What pg_dump writes with --create, after which all goes to that database. */
+  private static final Pattern DUMP_WITH_DATABASE =
+      Pattern.compile("(?ms)\\A--\\R-- PostgreSQL database dump$.*?^CREATE DATABASE ");
 
   private static final String SCRIPTS = "/data/schema/";
 
@@ -35,7 +43,7 @@ record Cluster(String database, PostgresConfig config, Installation installation
       """
       set -e
       cat /data/settings.conf >> $PGDATA/postgresql.conf
-      pg_ctl start --silent --timeout=600 -o "-h '' -c fsync=off -c synchronous_standby_names= -c log_min_messages=fatal"
+      pg_ctl start --silent --timeout=600 -o "-h '' -c fsync=off -c synchronous_standby_names= -c log_min_messages=log"
       run() { psql --quiet --no-psqlrc --set=ON_ERROR_STOP=1 --output=/dev/null --file="$1"; }
       run /data/create.sql
       export PGDATABASE="$1"
@@ -92,7 +100,8 @@ record Cluster(String database, PostgresConfig config, Installation installation
 
   private String creation() {
     return forEach(
-            config.roles().stream().filter(role -> !role.equals(FIRST_ROLE)),
+            Stream.concat(Stream.of(DEFAULT_ROLE), config.roles().stream())
+                .filter(role -> !role.equals(FIRST_ROLE)),
             "create role %s superuser login")
         + forEach(
             Stream.of(database).filter(name -> !name.equals(FIRST_ROLE)), "create database %s");
@@ -108,7 +117,7 @@ record Cluster(String database, PostgresConfig config, Installation installation
   /**
    * Returns the texts in their order, by the names that psql shows in errors.
    *
-   * @throws IllegalArgumentException if a file cannot be read
+   * @throws IllegalArgumentException if a file cannot be read, or would fill another database
    */
   Map<String, String> scripts() {
     Map<String, String> all = new LinkedHashMap<>();
@@ -118,9 +127,13 @@ record Cluster(String database, PostgresConfig config, Installation installation
     for (PostgresConfig.Script script : config.schema()) {
       String file = Objects.requireNonNullElse(script.file(), "sql");
       String name = file.replaceFirst("(?s).*[/\\\\:]", "").replaceAll("[^\\w.-]", "_");
-      all.put(
-          all.size() + "-" + name,
-          script.sql() == null ? SqlScripts.read(config.resolve(file)) : script.sql());
+      String text = script.sql() == null ? SqlScripts.read(config.resolve(file)) : script.sql();
+      if (DUMP_WITH_DATABASE.matcher(text).lookingAt()) {
+        throw new IllegalArgumentException(
+            "The schema (%s) creates a database of its own. Maybe run pg_dump without --create?"
+                .formatted(file));
+      }
+      all.put(all.size() + "-" + name, text);
     }
     return all;
   }

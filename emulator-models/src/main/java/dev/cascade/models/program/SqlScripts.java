@@ -12,6 +12,9 @@ import java.util.Objects;
 
 /** Reads the scripts of a database's schema, as people save them. */
 public final class SqlScripts {
+  /** The first bytes of the custom format of pg_dump. */
+  private static final String ARCHIVE = "PGDMP";
+
   private SqlScripts() {}
 
   /**
@@ -46,6 +49,12 @@ public final class SqlScripts {
   }
 
   private static String decode(String script, byte[] bytes) {
+    if (new String(bytes, 0, Math.min(bytes.length, ARCHIVE.length()), StandardCharsets.ISO_8859_1)
+        .equals(ARCHIVE)) {
+      throw new IllegalArgumentException(
+          "The schema (%s) is an archive of pg_dump. Maybe dump with --format=plain?"
+              .formatted(script));
+    }
     boolean hasUtf16Mark = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
     try {
       return (hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)

@@ -78,6 +78,8 @@ class BlockedThreadsScenarioTest {
         "nests",
         "wraps",
         "closesItsSpan",
+        "keepsItInAReference",
+        "keepsItInAThreadLocal",
         "endsThroughAnInterface",
         "hangsInCompiledCode",
         "fansOut",
@@ -151,7 +153,7 @@ class BlockedThreadsScenarioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"keepsItInAReference", "sendsAndAwaitsShutdown"})
+  @ValueSource(strings = {"sendsAndCollectsReplies", "sendsAndAwaitsShutdown"})
   void waitThatNothingExplainsGetsAWarningWithItsLine(String method) {
     assertThat(run(JvmConfig.Classes.SHARED, method).findings().checks().usage())
         .filteredOn(one -> one.topic() == Usage.Topic.DOUBT)

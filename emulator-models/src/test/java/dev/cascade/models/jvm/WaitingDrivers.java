@@ -454,6 +454,13 @@ final class WaitingDrivers {
     }
   }
 
+  static void keepsItInAThreadLocal() throws Exception {
+    ThreadLocal<Invocation<Object>> current = new ThreadLocal<>();
+    current.set(Driver.invoke("ask"));
+    new LinkedBlockingQueue<>().take();
+    current.get().ok();
+  }
+
   static void keepsItInAReference() throws Exception {
     var call = new AtomicReference<>(Driver.invoke("ask"));
     new LinkedBlockingQueue<>().take();

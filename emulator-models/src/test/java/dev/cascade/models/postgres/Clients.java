@@ -12,6 +12,13 @@ import java.util.List;
 
 /** JVM programs that use a database. The first argument of each is its URL. */
 final class Clients {
+  /** Statements for a session, whose answers show chance, times, pids and the order of sessions. */
+  static final String RANDOM_WORK =
+      """
+      insert into note select gen_random_uuid() from generate_series(1, 100)
+      select string_agg(id, '' order by random()) || clock_timestamp() || pg_backend_pid() from note
+      """;
+
   private Clients() {}
 
   private static Connection connect(String url) throws SQLException {
@@ -90,10 +97,10 @@ final class Clients {
     }
   }
 
-  /** Reports the rows that are there at the end. */
+  /** Reports the rows that are there at the end, as the driver's default user. */
   static final class Audit {
     public static void main(String[] arguments) throws SQLException {
-      try (Connection connection = connect(arguments[0]);
+      try (Connection connection = DriverManager.getConnection(arguments[0]);
           Statement statement = connection.createStatement();
           ResultSet rows = statement.executeQuery("select id from note")) {
         while (rows.next()) {

@@ -11,12 +11,14 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.testkit.EmulationAssertions;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,9 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIf("dev.cascade.models.postgres.Postgres#isAvailable")
 @Tag("incident")
 class PostgresScenarioTest {
-  private static final Postgres DB = Postgres.named("db").schema("postgres/notes.sql");
+  private static final boolean IS_FULL = Boolean.getBoolean("cascade.full");
+  static final Postgres DB = Postgres.named("db").schema("postgres/notes.sql");
 
-  private static Emulation sessions(Postgres db, String... scripts) {
+  static Emulation sessions(Postgres db, String... scripts) {
     String[] arguments =
         Stream.concat(Stream.of(db.postgresUrl()), Stream.of(scripts)).toArray(String[]::new);
     return Emulation.of(
@@ -39,7 +42,7 @@ class PostgresScenarioTest {
             .entry(JvmProgram.of("app", 1).main(Clients.Sessions.class, arguments).entry()));
   }
 
-  private static List<String> logOf(Emulation emulation) {
+  static List<String> logOf(Emulation emulation) {
     RunResult run = emulation.run();
     assertThat(run.end().failure()).isNull();
     return run.recording().log();
@@ -65,7 +68,7 @@ class PostgresScenarioTest {
                     .entry()));
   }
 
-  private static long realProcesses() {
+  static long realProcesses() {
     return ProcessHandle.current()
         .descendants()
         .filter(one -> one.info().command().orElse("").endsWith("postgres"))
@@ -148,6 +151,27 @@ class PostgresScenarioTest {
   }
 
   @Test
+  void wrongSettingIsNamed() {
+    RunResult run = sessions(Postgres.named("db").setting("work_mme", "7MB")).run();
+
+    assertThat(Objects.requireNonNull(run.end().failure()).message()).contains("work_mme");
+  }
+
+  @Test
+  void refusesDumpsThatWouldNotFillItsDatabase(@TempDir Path folder) throws IOException {
+    Path archive = Files.writeString(folder.resolve("a.dump"), "PGDMP\1\16");
+    Path creating =
+        Files.writeString(
+            folder.resolve("c.sql"),
+            "--\n-- PostgreSQL database dump\n--\nCREATE DATABASE shop;\n");
+
+    assertThat(catchThrowable(() -> DB.schema(archive.toString())))
+        .hasMessageContaining("--format=plain");
+    assertThat(catchThrowable(() -> sessions(DB.schema(creating.toString())).run()))
+        .hasMessageContaining("--create");
+  }
+
+  @Test
   void keepsCommitsThroughAKillAPowerCutAndARestart() {
     EmulationAssertions.assertThat(notes(DB))
         .under()
@@ -165,7 +189,7 @@ class PostgresScenarioTest {
     EmulationAssertions.assertThat(notes(DB))
         .under(FaultKind.crashes("db"), FaultKind.kills("db"))
         .checking(MessageCheck.noneLost("stored"))
-        .holdsIn(Integer.getInteger("cascade.postgresRuns", 6));
+        .holdsIn(IS_FULL ? 200 : 6);
   }
 
   @Test
@@ -177,6 +201,35 @@ class PostgresScenarioTest {
 
     assertThat(catchThrowable(() -> search.shrinkingIn(1).holdsIn(10)))
         .hasMessageContaining("not stored");
+  }
+
+  /** A run that stayed in the heap would hold over 100 kB, and one descriptor at least. */
+  @Test
+  @Tag("long")
+  void repeatsGiveTheSameBytesAndLeaveNothingBehind() {
+    int repeats = 200;
+    Supplier<List<String>> run =
+        () -> logOf(sessions(DB, Clients.RANDOM_WORK, Clients.RANDOM_WORK));
+    List<String> first = run.get();
+    long heapBytes = usedHeapBytes();
+    int descriptors = openDescriptors();
+
+    for (int i = 0; i < repeats; i++) {
+      assertThat(run.get()).as("repeat %d", i).isEqualTo(first);
+    }
+
+    assertThat(usedHeapBytes() - heapBytes).isLessThan(repeats * (100L << 10));
+    assertThat(openDescriptors()).isLessThan(descriptors + repeats / 10);
+    assertThat(realProcesses()).isZero();
+  }
+
+  private static long usedHeapBytes() {
+    System.gc();
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+  }
+
+  private static int openDescriptors() {
+    return Objects.requireNonNull(new File("/proc/self/fd").list()).length;
   }
 
   @Test

@@ -24,8 +24,7 @@ class OrdersTest {
   static FaultSearchAssert search(JvmProgram service, UnaryOperator<JvmProgram> broker) {
     var kafka = Kafka.cluster(3);
     var db = IS_H2 ? SqlServer.named("db").entry() : Postgres.named("db").entry();
-    var url = (IS_H2 ? SqlServer.named("db").postgresUrl() : Postgres.named("db").postgresUrl())
-        + "&user=postgres";
+    var url = IS_H2 ? SqlServer.named("db").postgresUrl() : Postgres.named("db").postgresUrl();
     var orders = service
         .property("spring.kafka.bootstrap-servers", kafka.address())
         .property("spring.datasource.url", url)
