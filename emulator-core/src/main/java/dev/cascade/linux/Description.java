@@ -20,7 +20,14 @@ abstract class Description {
   static final int NON_BLOCKING = 0x800;
   static final int CLOSE_ON_EXEC = 0x80000;
 
+  /** The flags that a call which makes a descriptor usually takes. */
+  static final int NEW_FLAGS = NON_BLOCKING | CLOSE_ON_EXEC;
+
   final Machine machine;
+
+  /** Its inode's number, if it has no name. Programs such as diff compare these. */
+  long number;
+
   int flags;
 
   /** The descriptors that refer to it, in all processes. */
@@ -36,6 +43,7 @@ abstract class Description {
 
   Description(Machine machine, int flags) {
     this.machine = machine;
+    this.number = ++machine.descriptions;
     this.flags = flags & ~(CREATE | EXCLUSIVE | TRUNCATE | CLOSE_ON_EXEC);
   }
 
@@ -78,7 +86,7 @@ abstract class Description {
 
   /** The answer to fstat(2). */
   byte[] status() {
-    return Status.ofNameless(0);
+    return Status.ofNameless(0, number);
   }
 
   /** Follows the close of its last descriptor. */

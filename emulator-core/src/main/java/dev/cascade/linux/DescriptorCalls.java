@@ -35,8 +35,6 @@ final class DescriptorCalls {
 
   private static final int OF_CLONING = 0x94;
 
-  private static final int NEW_FLAGS = Description.NON_BLOCKING | Description.CLOSE_ON_EXEC;
-
   private final Machine machine;
 
   DescriptorCalls(Machine machine) {
@@ -51,6 +49,7 @@ final class DescriptorCalls {
         Call.DUP3,
         task -> {
           EINVAL.failIf(task.intArgument(0) == task.intArgument(1));
+          EINVAL.failIf((task.intArgument(2) & ~Description.CLOSE_ON_EXEC) != 0);
           return replace(task, task.intArgument(2) != 0);
         });
     calls.on(Call.FCNTL, DescriptorCalls::control);
@@ -84,7 +83,7 @@ final class DescriptorCalls {
   }
 
   private void openPipe(Task task, int flags) {
-    UnsupportedCall.requireFlags(flags, NEW_FLAGS);
+    UnsupportedCall.requireFlags(flags, Description.NEW_FLAGS);
     PipeEnd reader = new PipeEnd(machine);
     addPair(task, task.argument(0), List.of(reader, reader.other), flags);
   }

@@ -1,8 +1,10 @@
 package dev.cascade.linux;
 
 import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.EISDIR;
 import static dev.cascade.os.Errno.ENOENT;
 import static dev.cascade.os.Errno.ENOTDIR;
+import static dev.cascade.os.Errno.ENXIO;
 import static dev.cascade.os.Errno.EOPNOTSUPP;
 
 import dev.cascade.os.Errno;
@@ -32,6 +34,9 @@ final class Disk {
   /** AT_FDCWD. */
   static final int CURRENT_FOLDER = -100;
 
+  /** The right to write, for access(2). */
+  static final int WRITE = 2;
+
   // Flags of open(2)
   private static final int DATA_SYNC = 0x1000;
   private static final int DIRECT = 0x4000;
@@ -41,8 +46,9 @@ final class Disk {
   private static final int PATH_ONLY = 0x200000;
   private static final int NAMELESS = 0x400000;
 
-  /** O_NOCTTY and O_LARGEFILE, which mean nothing here. */
-  private static final int HARMLESS = 0x100 | 0x8000;
+  // These two mean nothing here. Linux forgets the first, and always reports the second.
+  private static final int NO_TERMINAL = 0x100;
+  private static final int LARGE_FILE = 0x8000;
 
   private static final int KNOWN =
       Description.ACCESS
@@ -56,7 +62,8 @@ final class Disk {
           | FOLDER
           | NO_FOLLOW
           | SYNC
-          | HARMLESS;
+          | NO_TERMINAL
+          | LARGE_FILE;
 
   private static final int PATH_BYTES_MAX = 4096;
   private static final List<String> STREAMS = List.of("/dev/stdin", "/dev/stdout", "/dev/stderr");
@@ -108,8 +115,12 @@ final class Disk {
   }
 
   Optional<Inode> find(String path) {
+    return find(path, true);
+  }
+
+  Optional<Inode> find(String path, boolean followsLink) {
     try {
-      return Optional.of(tree.find(path));
+      return Optional.of(tree.find(path, followsLink));
     } catch (Errno.Failure missing) {
       return Optional.empty();
     }
@@ -120,6 +131,11 @@ final class Disk {
     EINVAL.failIf((flags & DIRECT) != 0); // as on a file system without these two
     EOPNOTSUPP.failIf((flags & NAMELESS) != 0);
     UnsupportedCall.requireFlags(flags, KNOWN | ((flags & FOLDER) != 0 ? PATH_ONLY : 0));
+    UnsupportedCall.refuseIf(
+        (flags & Description.ACCESS) == Description.ACCESS, "the access mode 3");
+    boolean creates = (flags & Description.CREATE) != 0;
+    EINVAL.failIf(creates && (flags & FOLDER) != 0);
+    EISDIR.failIf(creates && path.endsWith("/"));
     Matcher descriptor = DESCRIPTOR.matcher(path);
     if (descriptor.matches() || STREAMS.contains(path)) {
       Description open =
@@ -128,18 +144,47 @@ final class Disk {
       if (open == null) {
         throw ENOENT.failure();
       }
-      return open instanceof DiskFile file ? open(task, file.node().path(), flags, mode) : open;
+      return reopen(task, open, flags);
     } else if (SharedFiles.contains(FileTree.normal(path))) {
       return machine.sharedFiles.open(FileTree.normal(path), flags, mode & ~task.process.umask);
     }
-    Set<Flag> named = flagsOf(flags);
-    OpenFile open = tree.open(path, named, mode & 07777);
-    boolean isWrongKind = (flags & FOLDER) != 0 && open.node.kind != Inode.Kind.FOLDER;
-    if (isWrongKind || open.node.kind == Inode.Kind.SOCKET) {
-      open.close();
-      throw (isWrongKind ? Errno.ENOTDIR : Errno.ENXIO).failure();
+    Set<Flag> named = flagsOf(path.endsWith("/") ? flags & ~NO_FOLLOW : flags);
+    if (!creates || !named.contains(Flag.EXCL)) {
+      find(path, !named.contains(Flag.NOFOLLOW)).ifPresent(node -> requireFit(path, node, flags));
     }
-    return new DiskFile(machine, open, named, flags);
+    OpenFile open = tree.open(path, named, mode & 07777);
+    return new DiskFile(machine, open, named, (flags & ~NO_TERMINAL) | LARGE_FILE);
+  }
+
+  /** Makes the checks that the tree leaves out, as no JVM needs them. */
+  private void requireFit(String path, Inode node, int flags) {
+    ENOTDIR.failIf((flags & FOLDER) != 0 && node.kind != Inode.Kind.FOLDER);
+    EISDIR.failIf(
+        (flags & (Description.CREATE | Description.TRUNCATE)) != 0
+            && node.kind == Inode.Kind.FOLDER);
+    ENXIO.failIf(node.kind == Inode.Kind.SOCKET);
+    UnsupportedCall.refuseIf(node instanceof SharedFiles.Content, "a link into /dev/shm");
+    if ((flags & Description.TRUNCATE) != 0 && node.kind == Inode.Kind.FILE) {
+      tree.access(path, WRITE);
+    }
+  }
+
+  /** Opens the file behind a descriptor. A pipe gets no new description, so its flags must fit. */
+  private Description reopen(Task task, Description open, int flags) {
+    if (open instanceof DiskFile file) {
+      String path = file.node().path();
+      UnsupportedCall.refuseIf(
+          find(path).filter(node -> node.number == file.node().number).isEmpty(),
+          "the descriptor of a deleted file as a path");
+      return open(task, path, flags, 0);
+    }
+    ENXIO.failIf(open instanceof Socket);
+    int mustFit = Description.ACCESS | Description.NON_BLOCKING;
+    UnsupportedCall.refuseIf(
+        !(open instanceof Output)
+            && !(open instanceof PipeEnd && ((open.flags ^ flags) & mustFit) == 0),
+        "a descriptor as a path, with other flags");
+    return open;
   }
 
   private static Set<Flag> flagsOf(int flags) {

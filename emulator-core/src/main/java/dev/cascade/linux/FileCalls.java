@@ -1,8 +1,10 @@
 package dev.cascade.linux;
 
 import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.ENOENT;
 import static dev.cascade.os.Errno.ENXIO;
 import static dev.cascade.os.Errno.EOPNOTSUPP;
+import static dev.cascade.os.Errno.ESPIPE;
 
 import dev.cascade.linux.ptrace.Call;
 import dev.cascade.linux.ptrace.Struct;
@@ -21,12 +23,16 @@ import org.jspecify.annotations.Nullable;
 /** The calls that only an open file or folder has. */
 final class FileCalls {
   // Operations of flock(2)
+  private static final int SHARED = 1;
   private static final int EXCLUSIVE = 2;
   private static final int NO_WAIT = 4;
   private static final int UNLOCK = 8;
 
   /** The bytes of a linux_dirent64 before its name. */
   private static final int ENTRY_BYTES = 19;
+
+  /** One call lists no more, which bounds the heap. */
+  private static final int LISTING_BYTES_MAX = 1 << 20;
 
   private final Machine machine;
 
@@ -46,14 +52,17 @@ final class FileCalls {
     calls.onDone(Call.FALLOCATE, FileCalls::allocate);
     calls.on(Call.FSYNC, task -> sync(task, true));
     calls.on(Call.FDATASYNC, task -> sync(task, false));
+    calls.on(Call.SYNC, this::syncAll);
     calls.on(
+        Call.SYNCFS,
         task ->
-            machine.disk.await(
-                task, Optional.of(new Volume.Sync("/", machine.host.volume()::sync)), 0),
-        Call.SYNC,
-        Call.SYNCFS);
+            first(task) instanceof DiskFile file && !file.node().isMounted() ? syncAll(task) : 0);
     // Hints. Even sync_file_range makes nothing safe, as it flushes neither journal nor disk.
-    calls.on(task -> 0, Call.FADVISE64, Call.READAHEAD, Call.SYNC_FILE_RANGE);
+    calls.on(
+        task -> first(task) instanceof PipeEnd ? -ESPIPE.number : 0,
+        Call.FADVISE64,
+        Call.READAHEAD,
+        Call.SYNC_FILE_RANGE);
     calls.on(Call.GETDENTS64, this::list);
     calls.on(Call.FLOCK, this::lock);
   }
@@ -79,10 +88,13 @@ final class FileCalls {
   /** A file system may show no holes. */
   private static long seek(Task task) {
     DiskFile file = seekable(task);
+    if (file.node().kind == Inode.Kind.DEVICE) {
+      return 0;
+    }
     long offset = task.argument(1);
     long size = file.node().size();
     int whence = task.intArgument(2);
-    ENXIO.failIf((whence == 3 || whence == 4) && offset >= size);
+    ENXIO.failIf((whence == 3 || whence == 4) && (offset < 0 || offset >= size));
     long target =
         switch (whence) {
           case 0, 3 -> offset;
@@ -117,6 +129,11 @@ final class FileCalls {
     shared.file.resize(Math.max(shared.file.size(), task.argument(2) + task.argument(3)));
   }
 
+  private long syncAll(Task task) {
+    return machine.disk.await(
+        task, Optional.of(new Volume.Sync("/", machine.host.volume()::sync)), 0);
+  }
+
   private long sync(Task task, boolean withAttributes) {
     return first(task) instanceof SharedFiles.Open
         ? 0
@@ -127,12 +144,15 @@ final class FileCalls {
   /** The position of a folder counts its names. */
   private long list(Task task) {
     DiskFile folder = file(task, Errno.ENOTDIR);
+    ENOENT.failIf(folder.node().kind == Inode.Kind.FOLDER && folder.node().linkCount() == 0);
     List<String> names = folder.listing;
     if (names == null) {
       names = Stream.concat(Stream.of(".", ".."), folder.node().names().stream()).toList();
       folder.listing = names;
     }
-    ByteBuffer entries = Struct.ofSize(task.intArgument(2));
+    ByteBuffer entries =
+        Struct.ofSize(
+            (int) Math.min(Integer.toUnsignedLong(task.intArgument(2)), LISTING_BYTES_MAX));
     long next = folder.open.position();
     for (; next < names.size(); next++) {
       byte[] name = Struct.ofText(names.get((int) next));
@@ -156,6 +176,7 @@ final class FileCalls {
     try {
       return machine.disk.tree.find(folder.path() + "/" + name, false);
     } catch (Errno.Failure gone) {
+      UnsupportedCall.refuseIf(gone.errno == Errno.EACCES, "a folder that it may not search");
       return null;
     }
   }
@@ -165,6 +186,7 @@ final class FileCalls {
       throw new UnsupportedCall("a lock on something that is not on its host's disk");
     }
     int operation = task.intArgument(1);
+    EINVAL.failIf(!List.of(SHARED, EXCLUSIVE, UNLOCK).contains(operation & ~NO_WAIT));
     Map<DiskFile, Boolean> locks = machine.disk.locks;
     locks.remove(file);
     if ((operation & UNLOCK) != 0) {

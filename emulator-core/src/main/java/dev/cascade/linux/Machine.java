@@ -57,6 +57,9 @@ final class Machine {
   /** The monotonic time of the run. */
   long nowNanos;
 
+  /** The number of descriptions that it has made. */
+  long descriptions;
+
   /** The thread whose call is handled. */
   @Nullable Task caller;
 

@@ -40,7 +40,7 @@ final class Output extends Description {
 
   @Override
   byte[] status() {
-    return Status.ofNameless(Status.PIPE);
+    return Status.ofNameless(Status.PIPE, number);
   }
 
   @Override

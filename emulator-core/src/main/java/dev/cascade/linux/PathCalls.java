@@ -18,6 +18,7 @@ import dev.cascade.os.fs.Volume;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -36,6 +37,9 @@ final class PathCalls {
   private static final long NOW = (1 << 30) - 1;
   private static final long OMIT = NOW - 1;
 
+  /** A later time might not fit into a long, in nanoseconds. */
+  private static final long SECONDS_MAX = 1L << 33;
+
   private final Machine machine;
   private final Disk disk;
   private final FileTree tree;
@@ -51,36 +55,42 @@ final class PathCalls {
     on(Call.OPEN, task -> open(task, path(task, 0), task.intArgument(1), task.intArgument(2)));
     on(Call.OPENAT, task -> open(task, pathAt(task, 0), task.intArgument(2), task.intArgument(3)));
     on(Call.CREAT, task -> open(task, path(task, 0), create, task.intArgument(1)));
-    onDone(Call.ACCESS, task -> tree.access(path(task, 0), task.intArgument(1)));
-    onDone(Call.FACCESSAT, task -> tree.access(pathAt(task, 0), task.intArgument(2)));
+    onDone(Call.ACCESS, task -> access(path(task, 0), task.intArgument(1)));
+    onDone(Call.FACCESSAT, task -> access(pathAt(task, 0), task.intArgument(2)));
     onDone(
         Call.STAT, task -> task.memory.put(task.argument(1), Status.of(tree.find(path(task, 0)))));
-    onDone(
-        Call.LSTAT,
-        task -> task.memory.put(task.argument(1), Status.of(tree.find(path(task, 0), false))));
+    onDone(Call.LSTAT, task -> task.memory.put(task.argument(1), Status.of(itself(path(task, 0)))));
     onDone(Call.NEWFSTATAT, this::putStatus);
-    onDone(Call.MKDIR, task -> tree.makeFolder(path(task, 0), task.intArgument(1) & 01777));
-    onDone(Call.MKDIRAT, task -> tree.makeFolder(pathAt(task, 0), task.intArgument(2) & 01777));
+    onDone(Call.MKDIR, task -> tree.makeFolder(onDisk(path(task, 0)), task.intArgument(1) & 01777));
+    onDone(
+        Call.MKDIRAT,
+        task -> tree.makeFolder(onDisk(pathAt(task, 0)), task.intArgument(2) & 01777));
     onDone(Call.RMDIR, task -> remove(path(task, 0), true));
     onDone(Call.UNLINK, task -> remove(path(task, 0), false));
-    onDone(Call.UNLINKAT, task -> remove(pathAt(task, 0), task.intArgument(2) == REMOVE_FOLDER));
+    onDone(
+        Call.UNLINKAT,
+        task -> {
+          EINVAL.failIf((task.intArgument(2) & ~REMOVE_FOLDER) != 0);
+          remove(pathAt(task, 0), task.intArgument(2) == REMOVE_FOLDER);
+        });
     onDone(Call.RENAME, task -> rename(path(task, 0), path(task, 1), 0));
     onDone(Call.RENAMEAT, task -> rename(pathAt(task, 0), pathAt(task, 2), 0));
     onDone(Call.RENAMEAT2, task -> rename(pathAt(task, 0), pathAt(task, 2), task.intArgument(4)));
-    onDone(Call.LINK, task -> tree.link(path(task, 0), path(task, 1)));
+    onDone(Call.LINK, task -> tree.link(path(task, 0), ofLink(path(task, 1))));
     onDone(
         Call.LINKAT,
         task -> {
           UnsupportedCall.requireFlags(task.intArgument(4), FOLLOW);
           String source = pathAt(task, 0);
-          tree.link(task.intArgument(4) == 0 ? source : tree.realPath(source), pathAt(task, 2));
+          tree.link(
+              task.intArgument(4) == 0 ? source : tree.realPath(source), ofLink(pathAt(task, 2)));
         });
     onDone(
         Call.SYMLINK,
-        task -> tree.symbolicLink(Disk.textAt(task, task.argument(0)), path(task, 1)));
+        task -> tree.symbolicLink(Disk.textAt(task, task.argument(0)), ofLink(path(task, 1))));
     onDone(
         Call.SYMLINKAT,
-        task -> tree.symbolicLink(Disk.textAt(task, task.argument(0)), pathAt(task, 1)));
+        task -> tree.symbolicLink(Disk.textAt(task, task.argument(0)), ofLink(pathAt(task, 1))));
     on(Call.READLINK, task -> readLink(task, path(task, 0), 1));
     on(Call.READLINKAT, task -> readLink(task, pathAt(task, 0), 2));
     onDone(Call.CHDIR, task -> enter(task, tree.find(path(task, 0))));
@@ -89,7 +99,7 @@ final class PathCalls {
     onDone(
         Call.TRUNCATE,
         task -> {
-          OpenFile file = tree.open(path(task, 0), EnumSet.of(Flag.WRONLY), 0);
+          OpenFile file = tree.open(onDisk(path(task, 0)), EnumSet.of(Flag.WRONLY), 0);
           try {
             file.resize(task.argument(1));
           } finally {
@@ -118,7 +128,7 @@ final class PathCalls {
     onDone(Call.FCHMOD, task -> setMode(opened(task), task.intArgument(1)));
     onDone(Call.FCHMODAT, task -> setMode(tree.find(pathAt(task, 0)), task.intArgument(2)));
     onDone(Call.CHOWN, task -> setOwner(task, tree.find(path(task, 0)), 1));
-    onDone(Call.LCHOWN, task -> setOwner(task, tree.find(path(task, 0), false), 1));
+    onDone(Call.LCHOWN, task -> setOwner(task, itself(path(task, 0)), 1));
     onDone(Call.FCHOWN, task -> setOwner(task, opened(task), 1));
     onDone(Call.FCHOWNAT, task -> setOwner(task, nodeAt(task, task.intArgument(4)), 2));
     onDone(Call.UTIMENSAT, this::setTimes);
@@ -161,6 +171,31 @@ final class PathCalls {
         task, task.intArgument(index), Disk.textAt(task, task.argument(index + 1)));
   }
 
+  private static String onDisk(String path) {
+    UnsupportedCall.refuseIf(SharedFiles.contains(FileTree.normal(path)), "a change in /dev/shm");
+    return path;
+  }
+
+  /** Checks the path for a new link. Only that of a new folder may end in a slash. */
+  private String ofLink(String path) {
+    ENOENT.failIf(path.endsWith("/") && disk.find(path, false).isEmpty());
+    return onDisk(path);
+  }
+
+  /** Follows a link at the end of a path only if a slash comes after it. */
+  private Inode itself(String path) {
+    return tree.find(path, path.endsWith("/"));
+  }
+
+  private void access(String path, int rights) {
+    EINVAL.failIf((rights & ~7) != 0);
+    if (SharedFiles.contains(FileTree.normal(path) + "/")) {
+      SharedFiles.requireRights(tree.find(path), rights);
+    } else {
+      tree.access(path, rights);
+    }
+  }
+
   private static Inode opened(Task task) {
     if (task.process.descriptors.get(task.intArgument(0)) instanceof DiskFile file) {
       return file.node();
@@ -170,7 +205,7 @@ final class PathCalls {
 
   private Inode nodeAt(Task task, int flags) {
     UnsupportedCall.requireFlags(flags, NO_FOLLOW | NO_AUTOMOUNT);
-    return tree.find(pathAt(task, 0), (flags & NO_FOLLOW) == 0);
+    return (flags & NO_FOLLOW) == 0 ? tree.find(pathAt(task, 0)) : itself(pathAt(task, 0));
   }
 
   private long open(Task task, String path, int flags, int mode) {
@@ -182,14 +217,19 @@ final class PathCalls {
     int flags = task.intArgument(3);
     boolean isOfDescriptor =
         (flags & EMPTY_PATH) != 0 && task.memory.get(task.argument(1), 1)[0] == 0;
-    task.memory.put(
-        task.argument(2),
-        isOfDescriptor
-            ? task.process.descriptors.get(task.intArgument(0)).status()
-            : Status.of(nodeAt(task, flags & ~EMPTY_PATH)));
+    byte[] status;
+    if (!isOfDescriptor) {
+      status = Status.of(nodeAt(task, flags & ~EMPTY_PATH));
+    } else if (task.intArgument(0) == Disk.CURRENT_FOLDER) {
+      status = Status.of(task.process.folder);
+    } else {
+      status = task.process.descriptors.get(task.intArgument(0)).status();
+    }
+    task.memory.put(task.argument(2), status);
   }
 
   private void remove(String path, boolean asFolder) {
+    ENOTDIR.failIf(path.endsWith("/") && tree.find(path, false).kind != Inode.Kind.FOLDER);
     if (!asFolder && SharedFiles.contains(FileTree.normal(path))) {
       machine.sharedFiles.remove(FileTree.normal(path));
     } else {
@@ -199,14 +239,16 @@ final class PathCalls {
 
   private void rename(String source, String target, int flags) {
     EINVAL.failIf((flags & ~NO_REPLACE) != 0); // as on a file system without the others
-    UnsupportedCall.refuseIf(
-        SharedFiles.contains(source) || SharedFiles.contains(target), "a new name in /dev/shm");
-    EEXIST.failIf(flags == NO_REPLACE && disk.find(target).isPresent());
-    tree.rename(source, target);
+    Inode node = tree.find(onDisk(source), false);
+    EEXIST.failIf(flags == NO_REPLACE && disk.find(target, false).isPresent());
+    ENOTDIR.failIf(
+        (source.endsWith("/") || target.endsWith("/")) && node.kind != Inode.Kind.FOLDER);
+    tree.rename(source, onDisk(target));
   }
 
   /** Takes the index of the buffer, which its length follows. */
   private long readLink(Task task, String path, int index) {
+    EINVAL.failIf(path.endsWith("/") && disk.find(path).isPresent());
     byte[] target =
         (path.equals("/proc/self/exe") ? task.process.binary : tree.readLink(path))
             .getBytes(StandardCharsets.UTF_8);
@@ -257,6 +299,7 @@ final class PathCalls {
   }
 
   private void setAttributes(Inode node, UnaryOperator<Inode.Attributes> change) {
+    UnsupportedCall.refuseIf(node instanceof SharedFiles.Content, "a change in /dev/shm");
     EPERM.failIf(node.attributes().user() != Machine.USER);
     tree.setAttributes(node, change);
   }
@@ -275,6 +318,11 @@ final class PathCalls {
   private void setTimes(Task task) {
     Inode node = task.argument(1) == 0 ? opened(task) : nodeAt(task, task.intArgument(3));
     long at = task.argument(2);
+    if (at != 0
+        && task.memory.getLong(at + Long.BYTES) == OMIT
+        && task.memory.getLong(at + 3 * Long.BYTES) == OMIT) {
+      return;
+    }
     long accessed = timeAt(task, at, node.attributes().accessedNanos());
     long modified =
         timeAt(task, at == 0 ? 0 : at + 2 * Long.BYTES, node.attributes().modifiedNanos());
@@ -285,7 +333,14 @@ final class PathCalls {
     long fraction = at == 0 ? NOW : task.memory.getLong(at + Long.BYTES);
     if (fraction == NOW) {
       return machine.host.wallNanos();
+    } else if (fraction == OMIT) {
+      return oldNanos;
     }
-    return fraction == OMIT ? oldNanos : Clocks.nanosAt(task, at, Clocks.NANOS);
+    long seconds = task.memory.getLong(at);
+    EINVAL.failIf(fraction < 0 || fraction >= TimeUnit.SECONDS.toNanos(1));
+    UnsupportedCall.refuseIf(
+        seconds < Integer.MIN_VALUE || seconds > SECONDS_MAX,
+        "a file's time before 1902 or after 2241");
+    return TimeUnit.SECONDS.toNanos(seconds) + fraction;
   }
 }

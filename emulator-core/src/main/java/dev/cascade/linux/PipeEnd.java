@@ -29,6 +29,7 @@ final class PipeEnd extends Description {
     super(reader.machine, WRITE_ONLY);
     this.unread = reader.unread;
     this.other = reader;
+    this.number = reader.number;
   }
 
   @Override
@@ -68,7 +69,7 @@ final class PipeEnd extends Description {
 
   @Override
   byte[] status() {
-    return Status.ofNameless(Status.PIPE);
+    return Status.ofNameless(Status.PIPE, number);
   }
 
   @Override

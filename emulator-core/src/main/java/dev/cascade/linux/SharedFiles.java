@@ -1,5 +1,6 @@
 package dev.cascade.linux;
 
+import static dev.cascade.os.Errno.EACCES;
 import static dev.cascade.os.Errno.EEXIST;
 import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.ENOENT;
@@ -25,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class SharedFiles {
   static final String FOLDER = "/dev/shm";
+
+  /** The right to read, for access(2). */
+  private static final int READ = 4;
 
   // Flags and commands of shmget(2) and shmctl(2)
   private static final int CREATE = 01000;
@@ -127,6 +131,11 @@ final class SharedFiles {
     return path.startsWith(FOLDER + "/");
   }
 
+  /** Takes the bits of access(2). The program owns all these files. */
+  static void requireRights(Inode node, int rights) {
+    EACCES.failIf(((node.attributes().mode() >> 6) & rights) != rights);
+  }
+
   /** Takes the path of the folder, or of something in it. */
   @Nullable Inode find(String path) {
     if (!path.equals(FOLDER)) {
@@ -154,8 +163,16 @@ final class SharedFiles {
       ENOENT.failIf(!creates);
       file = create(path, mode);
       named.put(path, file);
-    } else if ((flags & Description.TRUNCATE) != 0) {
-      file.resize(0);
+    } else {
+      int access = flags & Description.ACCESS;
+      boolean truncates = (flags & Description.TRUNCATE) != 0;
+      requireRights(
+          file,
+          (access == Description.WRITE_ONLY ? 0 : READ)
+              | (access == Description.READ_ONLY && !truncates ? 0 : Disk.WRITE));
+      if (truncates) {
+        file.resize(0);
+      }
     }
     return new Open(file, flags);
   }

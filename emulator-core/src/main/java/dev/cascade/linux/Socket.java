@@ -53,6 +53,6 @@ abstract class Socket extends Description {
 
   @Override
   final byte[] status() {
-    return Status.ofNameless(Inode.Kind.SOCKET.bits);
+    return Status.ofNameless(Inode.Kind.SOCKET.bits, number);
   }
 }

@@ -24,6 +24,9 @@ final class Software implements FileTree.Mounts {
   private static final List<String> DEVICES =
       List.of("/dev/null", "/dev/zero", "/dev/random", "/dev/urandom");
 
+  /** Their numbers, from Linux's Documentation/admin-guide/devices.txt. */
+  private static final List<Integer> DEVICE_NUMBERS = List.of(0x103, 0x105, 0x108, 0x109);
+
   private final Machine machine;
   private final List<String> roots = new ArrayList<>(OF_SYSTEM);
 
@@ -32,6 +35,11 @@ final class Software implements FileTree.Mounts {
     roots.addAll(machine.command.software());
     roots.addAll(DEVICES);
     roots.add(SharedFiles.FOLDER);
+  }
+
+  /** Returns 0 for a file that is no device. */
+  static int deviceNumberOf(Inode node) {
+    return node instanceof Device ? DEVICE_NUMBERS.get(DEVICES.indexOf(node.path())) : 0;
   }
 
   static String realPathOf(String path) {

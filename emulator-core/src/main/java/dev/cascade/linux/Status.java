@@ -23,7 +23,8 @@ final class Status {
         .putInt(node.kind.bits | attributes.mode())
         .putInt(isOwn ? Machine.USER : attributes.user())
         .putInt(isOwn ? Machine.USER : attributes.group())
-        .position(48)
+        .position(40)
+        .putLong(Software.deviceNumberOf(node))
         .putLong(node.size())
         .putLong(Volume.BLOCK_BYTES)
         .putLong(node.usedBytes() / SECTOR_BYTES)
@@ -39,10 +40,10 @@ final class Status {
   }
 
   /** Takes the bits of its kind. */
-  static byte[] ofNameless(int kind) {
+  static byte[] ofNameless(int kind, long number) {
     return Struct.ofSize(BYTES)
         .putLong(3)
-        .putLong(1)
+        .putLong(number)
         .putLong(1)
         .putInt(kind | 0600)
         .putInt(Machine.USER)
