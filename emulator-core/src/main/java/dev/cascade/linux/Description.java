@@ -30,7 +30,7 @@ abstract class Description {
 
   int flags;
 
-  /** The descriptors that refer to it, in all processes. */
+  /** The descriptors that refer to it, in all processes, and the calls that wait on it. */
   int references;
 
   /** Grows whenever an event may have begun, for waits that report only edges. */
@@ -62,6 +62,12 @@ abstract class Description {
   final void changed() {
     changes++;
     machine.changed();
+  }
+
+  final void release() {
+    if (--references == 0) {
+      close();
+    }
   }
 
   /** The pending events of poll(2). */

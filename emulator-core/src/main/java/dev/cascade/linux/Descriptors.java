@@ -87,9 +87,7 @@ final class Descriptors {
     open.remove(number);
     used.clear(number);
     closesOnExec.clear(number);
-    if (--closed.references == 0) {
-      closed.close();
-    }
+    closed.release();
   }
 
   void closeForExec() {

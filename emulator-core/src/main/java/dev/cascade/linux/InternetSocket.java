@@ -71,12 +71,17 @@ final class InternetSocket extends Socket {
     }
     InternetSocket accepted = new InternetSocket(machine, STREAM);
     tcp().accept(accepted.tcp());
+    accepted.readTimeoutNanos = readTimeoutNanos;
+    accepted.writeTimeoutNanos = writeTimeoutNanos;
     return accepted;
   }
 
   @Override
   long connect(Task task, byte[] address) {
-    if (socket instanceof UdpSocket udp && address.length > 0 && address[0] == 0) {
+    if (address.length > 0 && address[0] == 0) {
+      if (!(socket instanceof UdpSocket udp)) {
+        throw new UnsupportedCall("AF_UNSPEC to end a connection");
+      }
       udp.disconnect();
       return 0;
     }
@@ -112,13 +117,14 @@ final class InternetSocket extends Socket {
   @Override
   byte @Nullable [] read(Task task, int length, boolean peeks) {
     if (!(socket instanceof UdpSocket udp)) {
-      return peeks ? tcp().peek(length) : tcp().read(length);
+      return peeks || length == 0 ? tcp().peek(length) : tcp().read(length);
     }
     UdpSocket.Received next = peeks ? udp.peek() : udp.read();
     if (next == null) {
       return null;
     }
     lastSource = next.source();
+    wasCut = next.bytes().length > length;
     return Arrays.copyOf(next.bytes(), Math.min(length, next.bytes().length));
   }
 
@@ -133,6 +139,8 @@ final class InternetSocket extends Socket {
 
   /** Sends a datagram. */
   int send(byte[] address, byte[] bytes) {
+    UnsupportedCall.refuseIf(
+        queuesErrors && socket.remote().port() == 0, "IP_RECVERR without a connect");
     ((UdpSocket) socket).send(parse(address), bytes);
     return bytes.length;
   }

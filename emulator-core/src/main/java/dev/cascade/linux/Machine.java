@@ -191,7 +191,7 @@ final class Machine {
       result = resultOf(onSignal);
     }
     if (result != Wait.GOES_ON) {
-      task.wait = null;
+      task.endWait();
       finish(task, result);
     }
     return task.wait == null;

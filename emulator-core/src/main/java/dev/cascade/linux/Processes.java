@@ -200,6 +200,7 @@ final class Processes {
   private void retire(Task task) {
     if (!task.hasEnded) {
       machine.futexes.release(task);
+      task.endWait();
       task.hasEnded = true;
       machine.tasks.remove(task);
     }

@@ -15,6 +15,12 @@ abstract class Socket extends Description {
   final int family;
   final int type;
 
+  /** Whether the last read has dropped the end of a datagram. */
+  boolean wasCut;
+
+  /** The option IP_RECVERR. */
+  boolean queuesErrors;
+
   Socket(Machine machine, int family, int type) {
     super(machine, READ_WRITE);
     this.family = family;

@@ -30,11 +30,19 @@ final class SocketCalls {
   private static final int PARTS = 16;
   private static final int PART_COUNT = 24;
   private static final int CONTROL_LENGTH = 40;
+  private static final int RESULT_FLAGS = 48;
   private static final int HEADER_BYTES = 56;
   private static final int ENTRY_BYTES = 64;
 
-  /** MSG_MORE is a hint, and MSG_CMSG_CLOEXEC is for descriptors, of which none arrive. */
-  private static final int SEND_FLAGS = Transfers.DONT_WAIT | Transfers.NO_SIGNAL | 0x8000;
+  /** MSG_TRUNC, as a result. */
+  private static final int CUT = 0x20;
+
+  private static final int MORE = 0x8000;
+
+  /**
+   * MSG_MORE is a hint on a stream, and MSG_CMSG_CLOEXEC is for descriptors, of which none arrive.
+   */
+  private static final int SEND_FLAGS = Transfers.DONT_WAIT | Transfers.NO_SIGNAL | MORE;
 
   private static final int RECEIVE_FLAGS =
       Transfers.DONT_WAIT | Transfers.NO_SIGNAL | Transfers.PEEK | Transfers.WAIT_ALL | 0x40000000;
@@ -93,7 +101,8 @@ final class SocketCalls {
                 Buffers.single(task),
                 task.intArgument(3),
                 task.argument(4),
-                task.argument(5)));
+                task.argument(5),
+                0));
     calls.on(Call.RECVMSG, this::receiveMessage);
   }
 
@@ -101,6 +110,7 @@ final class SocketCalls {
     int family = task.intArgument(0);
     int type = task.intArgument(1) & TYPE;
     int protocol = task.intArgument(2);
+    EINVAL.failIf((task.intArgument(1) & ~(TYPE | Description.NEW_FLAGS)) != 0);
     EAFNOSUPPORT.failIf(family != Socket.UNIX && family != Socket.INTERNET);
     UnsupportedCall.refuseIf(
         type != Socket.STREAM && (type != Socket.DATAGRAM || family == Socket.UNIX),
@@ -137,6 +147,7 @@ final class SocketCalls {
   }
 
   private long accept(Task task, int flags) {
+    EINVAL.failIf((flags & ~Description.NEW_FLAGS) != 0);
     Socket listener = socketOf(task);
     LongSupplier attempt =
         () -> {
@@ -157,7 +168,8 @@ final class SocketCalls {
   }
 
   private long send(Task task, Buffers buffers, byte[] address, int flags) {
-    UnsupportedCall.requireFlags(flags, SEND_FLAGS);
+    UnsupportedCall.requireFlags(
+        flags, socketOf(task).type == Socket.STREAM ? SEND_FLAGS : SEND_FLAGS & ~MORE);
     return socketOf(task) instanceof InternetSocket udp
             && udp.type == Socket.DATAGRAM
             && address.length > 0
@@ -190,14 +202,23 @@ final class SocketCalls {
     return count;
   }
 
-  private long receive(Task task, Buffers buffers, int flags, long sourceAt, long lengthAt) {
+  private long receive(
+      Task task, Buffers buffers, int flags, long sourceAt, long lengthAt, long flagsAt) {
     UnsupportedCall.requireFlags(flags, RECEIVE_FLAGS);
+    UnsupportedCall.refuseIf(
+        (flags & Transfers.PEEK) != 0 && (flags & Transfers.WAIT_ALL) != 0,
+        "MSG_PEEK with MSG_WAITALL");
     Socket socket = socketOf(task);
     return machine.transfers.read(
         task,
         buffers,
         socket.type == Socket.STREAM ? flags : flags & ~Transfers.WAIT_ALL,
-        () -> putSized(task, sourceAt, lengthAt, socket.lastSource()));
+        () -> {
+          putSized(task, sourceAt, lengthAt, socket.lastSource());
+          if (socket.wasCut && flagsAt != 0) {
+            task.memory.putInt(flagsAt, CUT);
+          }
+        });
   }
 
   private long receiveMessage(Task task) {
@@ -209,6 +230,7 @@ final class SocketCalls {
         Buffers.vector(task, header.getLong(PARTS), header.getLong(PART_COUNT)),
         task.intArgument(2),
         header.getLong(0),
-        at + NAME_LENGTH);
+        at + NAME_LENGTH,
+        at + RESULT_FLAGS);
   }
 }

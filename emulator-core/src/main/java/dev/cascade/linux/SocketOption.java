@@ -10,6 +10,7 @@ import dev.cascade.os.net.IpSocket;
 import dev.cascade.os.net.Option;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,11 +30,19 @@ final class SocketOption {
   private static final Key WRITE_TIMEOUT = new Key(SOCKET, 21);
   private static final Key DOMAIN = new Key(SOCKET, 39);
 
-  /** IP_RECVERR is harmless: a connected socket gets its errors anyway. */
+  /** IP_RECVERR is harmless for a connected socket, which gets its errors anyway. */
   private static final Key RECEIVE_ERRORS = new Key(IP, 11);
 
   /** TCP_USER_TIMEOUT, of which only the default is emulated. */
   private static final Key USER_TIMEOUT = new Key(TCP, 18);
+
+  private static final List<Option> SWITCHES =
+      List.of(
+          Option.SO_REUSEADDR,
+          Option.SO_BROADCAST,
+          Option.SO_KEEPALIVE,
+          Option.SO_REUSEPORT,
+          Option.TCP_NODELAY);
 
   private static final Map<Key, Option> NUMBERS = new LinkedHashMap<>();
 
@@ -76,8 +85,10 @@ final class SocketOption {
       UnsupportedCall.refuseIf(
           value != 0 && task.memory.getInt(at + Integer.BYTES) != 0, "a close that lingers");
       internet().set(Option.SO_LINGER, value == 0 ? -1 : 0);
-    } else if (!key.equals(RECEIVE_ERRORS) && !(key.equals(USER_TIMEOUT) && value == 0)) {
-      internet().set(option(), value);
+    } else if (key.equals(RECEIVE_ERRORS)) {
+      socket.queuesErrors = value != 0;
+    } else if (!key.equals(USER_TIMEOUT) || value != 0) {
+      internet().set(option(), SWITCHES.contains(option()) && value != 0 ? 1 : value);
     }
   }
 

@@ -31,6 +31,10 @@ final class Task {
   long idAddress;
 
   long robustList;
+
+  /** Stays open during its wait, even if another thread closes the descriptor. */
+  private @Nullable Description held;
+
   @Nullable Wait wait;
   boolean hasEnded;
 
@@ -61,6 +65,19 @@ final class Task {
       long given = memory.getLong(at);
       ownMask = mask;
       mask = given & Signals.BLOCKABLE;
+    }
+  }
+
+  void holdDuringWait(Description description) {
+    description.references++;
+    held = description;
+  }
+
+  void endWait() {
+    wait = null;
+    if (held != null) {
+      held.release();
+      held = null;
     }
   }
 

@@ -27,10 +27,17 @@ final class Transfers {
   }
 
   void register(Calls calls) {
-    calls.on(Call.READ, task -> read(task, Buffers.single(task), 0, () -> {}));
-    calls.on(Call.READV, task -> read(task, Buffers.vector(task), 0, () -> {}));
+    calls.on(Call.READ, task -> read(task, Buffers.single(task)));
+    calls.on(Call.READV, task -> read(task, Buffers.vector(task)));
     calls.on(Call.WRITE, task -> write(task, Buffers.single(task), 0));
     calls.on(Call.WRITEV, task -> write(task, Buffers.vector(task), 0));
+  }
+
+  /** Unlike recv(2), a read of no bytes neither waits nor takes a datagram. */
+  private long read(Task task, Buffers buffers) {
+    return buffers.size() == 0 && task.process.descriptors.get(task.intArgument(0)).mayRead()
+        ? 0
+        : read(task, buffers, 0, () -> {});
   }
 
   /** Reads from the descriptor in the first argument, and runs an action after each part. */
@@ -44,8 +51,10 @@ final class Transfers {
     LongSupplier done = () -> wanted - buffers.size();
     LongSupplier attempt =
         () -> {
-          byte[] bytes =
-              wanted == 0 ? new byte[0] : source.read(task, buffers.size(), (flags & PEEK) != 0);
+          if (done.getAsLong() > 0 && hasError(task, source) && source.available() == 0) {
+            return done.getAsLong();
+          }
+          byte[] bytes = source.read(task, buffers.size(), (flags & PEEK) != 0);
           if (bytes == null) {
             return Wait.GOES_ON;
           }
@@ -55,6 +64,11 @@ final class Transfers {
           return wantsMore && bytes.length > 0 ? Wait.GOES_ON : done.getAsLong();
         };
     return await(task, attempt, deadlineOf(source, flags, source.readTimeoutNanos), done);
+  }
+
+  /** A call that has moved some bytes leaves the error of a socket for the next call. */
+  private static boolean hasError(Task task, Description open) {
+    return open instanceof Socket && (open.events(task) & IpSocket.ERROR) != 0;
   }
 
   /** Writes to the descriptor in the first argument. */
@@ -68,7 +82,10 @@ final class Transfers {
     ByteBuffer left = ByteBuffer.wrap(all);
     return await(
         task,
-        () -> left.hasRemaining() ? writeSome(task, target, all, left, flags) : 0,
+        () ->
+            all.length > 0 || target instanceof Socket
+                ? writeSome(task, target, all, left, flags)
+                : 0,
         deadlineOf(target, flags, target.writeTimeoutNanos),
         left::position);
   }
@@ -78,6 +95,8 @@ final class Transfers {
         left.position() > 0 && (target.events(task) & (IpSocket.OUT | IpSocket.ERROR)) == 0;
     if (isFull) { // spares a copy of the rest
       return Wait.GOES_ON;
+    } else if (left.position() > 0 && hasError(task, target)) {
+      return left.position();
     }
     try {
       int from = left.position();
@@ -101,16 +120,24 @@ final class Transfers {
     return timeoutNanos == 0 ? Wait.NEVER : machine.clocks.after(timeoutNanos);
   }
 
-  /** A call that has moved some bytes returns their number. One with a timeout never restarts. */
+  /**
+   * Waits on the descriptor in the first argument. A call that has moved some bytes returns their
+   * number. One with a timeout never restarts.
+   */
   long await(Task task, LongSupplier attempt, long deadlineNanos, LongSupplier done) {
     LongSupplier interrupt =
         () -> deadlineNanos == Wait.NEVER ? machine.signals.interrupt(task) : -EINTR.number;
-    return machine.await(
-        task,
-        new Wait(
-            attempt,
-            deadlineNanos,
-            () -> done.getAsLong() > 0 ? done.getAsLong() : -EAGAIN.number,
-            () -> done.getAsLong() > 0 ? done.getAsLong() : interrupt.getAsLong()));
+    long result =
+        machine.await(
+            task,
+            new Wait(
+                attempt,
+                deadlineNanos,
+                () -> done.getAsLong() > 0 ? done.getAsLong() : -EAGAIN.number,
+                () -> done.getAsLong() > 0 ? done.getAsLong() : interrupt.getAsLong()));
+    if (result == Wait.GOES_ON) {
+      task.holdDuringWait(task.process.descriptors.get(task.intArgument(0)));
+    }
+    return result;
   }
 }

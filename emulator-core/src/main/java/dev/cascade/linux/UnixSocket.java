@@ -10,6 +10,7 @@ import static dev.cascade.os.Errno.EPIPE;
 
 import dev.cascade.linux.ptrace.Struct;
 import dev.cascade.os.Errno;
+import dev.cascade.os.fs.Inode;
 import dev.cascade.os.net.IpSocket;
 import dev.cascade.os.tcp.ByteQueue;
 import java.nio.charset.StandardCharsets;
@@ -67,7 +68,7 @@ final class UnixSocket extends Socket {
       return;
     }
     String path = machine.disk.absolute(task, Disk.CURRENT_FOLDER, name);
-    EADDRINUSE.failIf(machine.disk.find(path).isPresent());
+    EADDRINUSE.failIf(machine.disk.find(path, false).isPresent());
     var unused =
         machine.host.withDisk(
             () -> {
@@ -98,15 +99,19 @@ final class UnixSocket extends Socket {
   long connect(Task task, byte[] target) {
     EISCONN.failIf(peer != null);
     String name = nameIn(target);
-    Object key =
-        name.startsWith("\0")
-            ? name
-            : machine.disk.tree.find(machine.disk.absolute(task, Disk.CURRENT_FOLDER, name));
+    Object key = name.startsWith("\0") ? name : writableFile(task, name);
+    EINVAL.failIf(backlog != null);
     return machine.transfers.await(
         task,
         () -> join(names.get(key)),
         machine.transfers.deadlineOf(this, 0, writeTimeoutNanos),
         () -> 0);
+  }
+
+  private Inode writableFile(Task task, String name) {
+    String path = machine.disk.absolute(task, Disk.CURRENT_FOLDER, name);
+    machine.disk.tree.access(path, Disk.WRITE);
+    return machine.disk.tree.find(path);
   }
 
   private long join(@Nullable UnixSocket listener) {
@@ -207,7 +212,10 @@ final class UnixSocket extends Socket {
       peer.isReset |= unread.size() > 0;
     }
     if (backlog != null) {
-      backlog.forEach(UnixSocket::close);
+      for (UnixSocket waiting : backlog) {
+        waiting.peer().isReset = true;
+        waiting.close();
+      }
     }
     shutdown(true, true);
   }
