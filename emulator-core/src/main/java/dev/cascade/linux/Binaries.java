@@ -87,12 +87,21 @@ final class Binaries {
     List<byte[]> texts = new ArrayList<>();
     long bytes = 0;
     for (long at = list; list != 0 && task.memory.getLong(at) != 0; at += Long.BYTES) {
-      byte[] text = task.memory.getText(task.memory.getLong(at), TEXT_BYTES_MAX);
+      byte[] text = textAt(task, task.memory.getLong(at));
       texts.add(text);
       bytes += text.length + Long.BYTES;
       UnsupportedCall.refuseIf(bytes > Exec.STACK_BYTES / 8, "arguments of over 1 MiB");
     }
     return texts;
+  }
+
+  private static byte[] textAt(Task task, long at) {
+    try {
+      return task.memory.getText(at, TEXT_BYTES_MAX);
+    } catch (Errno.Failure failure) {
+      UnsupportedCall.refuseIf(failure.errno == Errno.ENAMETOOLONG, "an argument of over 128 KiB");
+      throw failure;
+    }
   }
 
   private void run(Task task, String given, List<byte[]> arguments, List<byte[]> environment) {
@@ -144,6 +153,7 @@ final class Binaries {
   private static void reset(Task task) {
     Group process = task.process;
     process.space = new AddressSpace();
+    process.hasExecuted = true;
     process.descriptors.closeForExec();
     Arrays.setAll(
         process.actions,

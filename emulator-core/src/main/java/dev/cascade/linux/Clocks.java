@@ -76,20 +76,28 @@ final class Clocks {
         Call.CLOCK_GETRES, task -> task.memory.putIfWanted(task.argument(1), bytesOf(1, NANOS)));
     calls.onDone(
         Call.GETRUSAGE,
-        task ->
-            task.memory.put(
-                task.argument(1),
-                Arrays.copyOf(bytesOf(task.process.cpuNanos, MICROS), RUSAGE_BYTES)));
+        task -> {
+          int who = task.intArgument(0); // its children, the process, or the thread
+          EINVAL.failIf(who < -1 || who > 1);
+          task.memory.put(
+              task.argument(1),
+              usageOf(who < 0 ? task.process.childrenCpuNanos : task.process.cpuNanos));
+        });
     calls.on(
         Call.TIMES,
         task -> {
           task.memory.putIfWanted(
-              task.argument(0), Struct.ofLongs(task.process.cpuNanos / TICK_NANOS, 0, 0, 0));
+              task.argument(0),
+              Struct.ofLongs(
+                  task.process.cpuNanos / TICK_NANOS,
+                  0,
+                  task.process.childrenCpuNanos / TICK_NANOS,
+                  0));
           return read(task, MONOTONIC) / TICK_NANOS;
         });
     calls.on(
         Call.NANOSLEEP,
-        task -> sleep(task, after(task, task.argument(0), NANOS), task.argument(1)));
+        task -> sleep(task, after(nanosAt(task, task.argument(0), NANOS)), task.argument(1)));
     calls.on(Call.CLOCK_NANOSLEEP, this::sleepOnClock);
     calls.onDone(Call.GETITIMER, task -> swapAlarm(task, 0, task.argument(1)));
     calls.onDone(Call.SETITIMER, task -> swapAlarm(task, task.argument(1), task.argument(2)));
@@ -98,6 +106,11 @@ final class Clocks {
 
   static byte[] bytesOf(long nanos, int unit) {
     return Struct.ofLongs(Math.floorDiv(nanos, SECOND), Math.floorMod(nanos, SECOND) / unit);
+  }
+
+  /** Returns a struct rusage. */
+  static byte[] usageOf(long cpuNanos) {
+    return Arrays.copyOf(bytesOf(cpuNanos, MICROS), RUSAGE_BYTES);
   }
 
   static long nanosAt(Task task, long at, int unit) {
@@ -111,6 +124,18 @@ final class Clocks {
   /** The deadline of a relative time; none for a null pointer. */
   long after(Task task, long at, int unit) {
     return at == 0 ? Wait.NEVER : after(nanosAt(task, at, unit));
+  }
+
+  /** The same for select(2), whose microseconds may exceed a second. */
+  long afterMicros(Task task, long at) {
+    if (at == 0) {
+      return Wait.NEVER;
+    }
+    long seconds = task.memory.getLong(at);
+    long micros = task.memory.getLong(at + Long.BYTES);
+    EINVAL.failIf(seconds < 0 || micros < 0);
+    return after(
+        Math.min(seconds, SECONDS_MAX) * SECOND + Math.min(micros, SECONDS_MAX * MICROS) * MICROS);
   }
 
   long after(long nanos) {

@@ -33,8 +33,7 @@ abstract class Description {
   /** The descriptors that refer to it, in all processes, and the calls that wait on it. */
   int references;
 
-  /** Grows whenever an event may have begun, for waits that report only edges. */
-  long changes;
+  private long changes;
 
   /** The limits of blocking calls; 0 for none. */
   long readTimeoutNanos;
@@ -62,6 +61,11 @@ abstract class Description {
   final void changed() {
     changes++;
     machine.changed();
+  }
+
+  /** Grows whenever an event may have begun, for waits that report only edges. */
+  long changes(Task task) {
+    return changes;
   }
 
   final void release() {

@@ -35,6 +35,9 @@ final class DescriptorCalls {
 
   private static final int OF_CLONING = 0x94;
 
+  /** EFD_SEMAPHORE. */
+  private static final int SEMAPHORE = 1;
+
   private final Machine machine;
 
   DescriptorCalls(Machine machine) {
@@ -57,15 +60,15 @@ final class DescriptorCalls {
     calls.onDone(Call.FSTAT, task -> task.memory.put(task.argument(1), first(task).status()));
     calls.onDone(Call.PIPE, task -> openPipe(task, 0));
     calls.onDone(Call.PIPE2, task -> openPipe(task, task.intArgument(1)));
-    calls.on(
-        Call.EVENTFD2,
-        task ->
-            task.process.descriptors.add(
-                new EventCounter(
-                    machine,
-                    Integer.toUnsignedLong(task.intArgument(0)),
-                    (task.intArgument(1) & 1) != 0),
-                task.intArgument(1)));
+    calls.on(Call.EVENTFD2, this::openCounter);
+  }
+
+  private long openCounter(Task task) {
+    int flags = task.intArgument(1);
+    EINVAL.failIf((flags & ~(Description.NEW_FLAGS | SEMAPHORE)) != 0);
+    long count = Integer.toUnsignedLong(task.intArgument(0));
+    return task.process.descriptors.add(
+        new EventCounter(machine, count, (flags & SEMAPHORE) != 0), flags);
   }
 
   private static Description first(Task task) {

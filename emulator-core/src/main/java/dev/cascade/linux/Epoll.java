@@ -39,7 +39,7 @@ final class Epoll extends Description {
     }
 
     int events(Task task) {
-      boolean isOld = (wanted & EDGE) != 0 && seenChanges == key.target.changes;
+      boolean isOld = (wanted & EDGE) != 0 && seenChanges == key.target.changes(task);
       return isSpent || isOld || key.target.references == 0
           ? 0
           : Polls.eventsOf(key.target, task) & (wanted | Polls.ALWAYS);
@@ -92,7 +92,7 @@ final class Epoll extends Description {
     ByteBuffer all = Struct.ofSize(ready.size() * EVENT_BYTES);
     for (Interest one : ready) {
       all.putInt(one.events(task)).putLong(one.data);
-      one.seenChanges = one.key.target.changes;
+      one.seenChanges = one.key.target.changes(task);
       one.isSpent = (one.wanted & ONE_SHOT) != 0;
       interests.remove(one.key);
       interests.put(one.key, one);

@@ -36,6 +36,7 @@ final class EventCounter extends Description {
   @Override
   int write(Task task, byte[] bytes) {
     EINVAL.failIf(bytes.length < Long.BYTES);
+    UnsupportedCall.refuseIf(bytes.length > Long.BYTES, "a long write to an event counter");
     long added = Struct.of(bytes).getLong();
     UnsupportedCall.refuseIf(added < 0 || count + added < 0, "a full event counter");
     count += added;

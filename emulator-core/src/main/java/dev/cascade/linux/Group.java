@@ -49,6 +49,17 @@ final class Group {
   /** The time that its calls have taken. Computing takes none. */
   long cpuNanos;
 
+  /** The same for the children that it has waited for. */
+  long childrenCpuNanos;
+
+  /** The number of signals that it and its threads have got. */
+  long signalCount;
+
+  boolean hasExecuted;
+
+  /** PR_SET_NO_NEW_PRIVS, which has no effect, as no id changes. */
+  boolean refusesPrivileges;
+
   /** Creates the first process. */
   Group(int id, Inode folder) {
     this.id = id;
@@ -67,6 +78,7 @@ final class Group {
     this.group = parent.group;
     this.session = parent.session;
     this.umask = parent.umask;
+    this.refusesPrivileges = parent.refusesPrivileges;
     this.folder = parent.folder;
     this.binary = parent.binary;
     this.space = sharesMemory ? parent.space : parent.space.copy();

@@ -208,7 +208,7 @@ final class Machine {
   private void finish(Task task, long result) {
     if (result == Wait.RESTARTS) {
       task.real.rewind();
-    } else {
+    } else if (result != Wait.NO_RESULT) {
       task.real.set(Register.RAX, result);
     }
     if (result != -EINTR.number) {
@@ -240,7 +240,7 @@ final class Machine {
         }
       }
       case SPIN -> {
-        LongSupplier unchanged = () -> task.real.get(Register.RAX);
+        LongSupplier unchanged = () -> Wait.NO_RESULT;
         long nanos = SPIN_NANOS << Math.min(task.spins++, SPIN_DOUBLINGS);
         task.wait = new Wait(() -> Wait.GOES_ON, nowNanos + nanos, unchanged, unchanged);
       }

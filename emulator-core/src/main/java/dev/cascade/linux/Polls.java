@@ -36,13 +36,14 @@ final class Polls {
   }
 
   void register(Calls calls) {
-    calls.on(Call.POLL, task -> poll(task, afterMillis(task.intArgument(2))));
+    calls.on(Call.POLL, task -> poll(task, afterMillis(task.intArgument(2)), () -> {}));
     calls.on(
         Call.PPOLL,
         task -> {
           long deadline = machine.clocks.after(task, task.argument(2), Clocks.NANOS);
           task.maskDuringCall(task.argument(3));
-          return poll(task, deadline);
+          return poll(
+              task, deadline, () -> putRest(task, task.argument(2), deadline, Clocks.NANOS));
         });
     calls.on(Call.SELECT, task -> select(task, Clocks.MICROS));
     calls.on(
@@ -51,10 +52,18 @@ final class Polls {
           task.maskDuringCall(task.argument(5) == 0 ? 0 : task.memory.getLong(task.argument(5)));
           return select(task, Clocks.NANOS);
         });
-    calls.on(Call.EPOLL_CREATE, task -> task.process.descriptors.add(new Epoll(machine), 0));
+    calls.on(
+        Call.EPOLL_CREATE,
+        task -> {
+          EINVAL.failIf(task.intArgument(0) <= 0);
+          return task.process.descriptors.add(new Epoll(machine), 0);
+        });
     calls.on(
         Call.EPOLL_CREATE1,
-        task -> task.process.descriptors.add(new Epoll(machine), task.intArgument(0)));
+        task -> {
+          EINVAL.failIf((task.intArgument(0) & ~Description.CLOSE_ON_EXEC) != 0);
+          return task.process.descriptors.add(new Epoll(machine), task.intArgument(0));
+        });
     calls.onDone(Call.EPOLL_CTL, task -> epollOf(task).control(task));
     calls.on(Call.EPOLL_WAIT, this::awaitEpoll);
     calls.on(
@@ -77,8 +86,14 @@ final class Polls {
     return millis < 0 ? Wait.NEVER : machine.clocks.after(TimeUnit.MILLISECONDS.toNanos(millis));
   }
 
-  /** Waits until some are ready, and stores the results. These calls never restart. */
-  private long await(Task task, LongSupplier countReady, long deadlineNanos, Runnable store) {
+  /**
+   * Waits until some are ready, and then stores the results. These calls never restart, and a
+   * signal ends them even if their time is up.
+   *
+   * @param atEnd runs also after a signal
+   */
+  private long await(
+      Task task, LongSupplier countReady, long deadlineNanos, Runnable store, Runnable atEnd) {
     LongSupplier attempt =
         () -> {
           long ready = countReady.getAsLong();
@@ -86,17 +101,27 @@ final class Polls {
             return Wait.GOES_ON;
           }
           store.run();
+          atEnd.run();
           return ready;
         };
-    LongSupplier onTimeout =
+    LongSupplier giveUp =
         () -> {
+          atEnd.run();
+          if (machine.signals.next(task) != 0) {
+            return -EINTR.number;
+          }
           store.run();
           return 0;
         };
-    return machine.await(task, new Wait(attempt, deadlineNanos, onTimeout, () -> -EINTR.number));
+    return machine.await(task, new Wait(attempt, deadlineNanos, giveUp, giveUp));
   }
 
-  private long poll(Task task, long deadlineNanos) {
+  private void putRest(Task task, long at, long deadlineNanos, int unit) {
+    long nanos = Math.max(0, deadlineNanos - Clocks.SLACK_NANOS - machine.nowNanos);
+    task.memory.putIfWanted(at, Clocks.bytesOf(nanos, unit));
+  }
+
+  private long poll(Task task, long deadlineNanos, Runnable atEnd) {
     EINVAL.failIf(task.argument(1) < 0 || task.argument(1) > task.process.descriptors.limit);
     ByteBuffer all = task.memory.getStruct(task.argument(0), task.intArgument(1) * POLLFD_BYTES);
     LongSupplier countReady =
@@ -116,7 +141,11 @@ final class Polls {
         task,
         countReady,
         deadlineNanos,
-        () -> task.memory.put(task.argument(0), Struct.bytesOf(all)));
+        () -> {},
+        () -> {
+          task.memory.put(task.argument(0), Struct.bytesOf(all));
+          atEnd.run();
+        });
   }
 
   private long select(Task task, int unit) {
@@ -128,7 +157,10 @@ final class Polls {
             .mapToLong(task::argument)
             .mapToObj(at -> BitSet.valueOf(task.memory.get(at, at == 0 ? 0 : bytes)).get(0, count))
             .toList();
-    long deadline = machine.clocks.after(task, task.argument(4), unit);
+    long deadline =
+        unit == Clocks.MICROS
+            ? machine.clocks.afterMicros(task, task.argument(4))
+            : machine.clocks.after(task, task.argument(4), unit);
     LongSupplier countReady =
         () ->
             IntStream.range(0, wanted.size())
@@ -141,10 +173,9 @@ final class Polls {
                 task.argument(set + 1),
                 Arrays.copyOf(readyIn(task, wanted, set).toByteArray(), bytes));
           }
-          task.memory.putIfWanted(
-              task.argument(4), Clocks.bytesOf(Math.max(0, deadline - machine.nowNanos), unit));
         };
-    return await(task, countReady, deadline, store);
+    return await(
+        task, countReady, deadline, store, () -> putRest(task, task.argument(4), deadline, unit));
   }
 
   private static BitSet readyIn(Task task, List<BitSet> wanted, int set) {
@@ -163,6 +194,12 @@ final class Polls {
   private long awaitEpoll(Task task) {
     Epoll epoll = epollOf(task);
     EINVAL.failIf(task.intArgument(2) <= 0);
-    return await(task, () -> epoll.report(task), afterMillis(task.intArgument(3)), () -> {});
+    LongSupplier attempt =
+        () -> {
+          int ready = epoll.report(task);
+          return ready == 0 ? Wait.GOES_ON : ready;
+        };
+    return machine.await(
+        task, new Wait(attempt, afterMillis(task.intArgument(3)), () -> 0, () -> -EINTR.number));
   }
 }

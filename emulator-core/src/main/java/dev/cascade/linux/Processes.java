@@ -1,5 +1,6 @@
 package dev.cascade.linux;
 
+import static dev.cascade.os.Errno.EACCES;
 import static dev.cascade.os.Errno.ECHILD;
 import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.EPERM;
@@ -39,12 +40,15 @@ final class Processes {
 
   // Options of wait4(2) and waitid(2)
   private static final int NO_HANG = 1;
+  private static final int EXITED = 4;
   private static final int NO_REAPING = 0x1000000;
 
-  /** Those that only add stopped and continued children, which never exist; WEXITED and __WALL. */
-  private static final int WITHOUT_EFFECT = 0x2 | 0x8 | 0x4 | 0x40000000;
+  /** Those that only add stopped and continued children, which never exist. */
+  private static final int STOPPED = 0x2 | 0x8;
 
-  private static final int RUSAGE_BYTES = 144;
+  /** __WALL, which adds nothing, as all children end with SIGCHLD. */
+  private static final int ALL_KINDS = 0x40000000;
+
   private static final int SIGINFO_BYTES = 128;
   private static final int CLD_EXITED = 1;
   private static final int CLD_KILLED = 2;
@@ -54,6 +58,9 @@ final class Processes {
 
   /** Real threads of one program, so that none exhausts the machine; a guess. */
   private static final int TASKS_MAX = 2000;
+
+  /** Bounds the heap if a program never waits for its children; a guess. */
+  private static final int PROCESSES_MAX = 10_000;
 
   private final Machine machine;
   private final Binaries binaries;
@@ -146,6 +153,8 @@ final class Processes {
       throw new UnsupportedCall("the flags 0x%x".formatted(flags));
     }
     UnsupportedCall.refuseIf(machine.tasks.size() == TASKS_MAX, "over " + TASKS_MAX + " threads");
+    UnsupportedCall.refuseIf(
+        byId.size() == PROCESSES_MAX, "over " + PROCESSES_MAX + " processes and zombies");
     Group parent = task.process;
     Task child =
         add(
@@ -254,18 +263,23 @@ final class Processes {
   }
 
   private long wait4(Task task) {
+    EINVAL.failIf((task.intArgument(2) & (EXITED | NO_REAPING)) != 0);
     return awaitChild(
         task,
         task.intArgument(0),
         task.intArgument(2),
         child -> {
           task.memory.putIfWanted(task.argument(1), Struct.ofSize(4).putInt(child.status).array());
-          task.memory.putIfWanted(task.argument(3), new byte[RUSAGE_BYTES]);
+          task.memory.putIfWanted(
+              task.argument(3), Clocks.usageOf(child.cpuNanos + child.childrenCpuNanos));
           return child.id;
         });
   }
 
   private long waitId(Task task) {
+    EINVAL.failIf((task.intArgument(3) & (EXITED | STOPPED)) == 0);
+    UnsupportedCall.refuseIf((task.intArgument(3) & EXITED) == 0, "a wait for stops only");
+    EINVAL.failIf(task.intArgument(0) != 0 && task.intArgument(1) <= 0);
     int pid =
         switch (task.intArgument(0)) {
           case 0 -> -1;
@@ -285,7 +299,7 @@ final class Processes {
   }
 
   private long awaitChild(Task task, int pid, int options, ToLongFunction<Group> report) {
-    UnsupportedCall.requireFlags(options, NO_HANG | NO_REAPING | WITHOUT_EFFECT);
+    UnsupportedCall.requireFlags(options, NO_HANG | EXITED | NO_REAPING | STOPPED | ALL_KINDS);
     LongSupplier attempt =
         () -> {
           long result = -ECHILD.number;
@@ -295,6 +309,7 @@ final class Processes {
             } else if (child.hasEnded()) {
               if ((options & NO_REAPING) == 0) {
                 byId.remove(child.id);
+                task.process.childrenCpuNanos += child.cpuNanos + child.childrenCpuNanos;
               }
               return report.applyAsLong(child);
             }
@@ -324,7 +339,10 @@ final class Processes {
   private void joinGroup(Task task) {
     Group named = namedBy(task);
     int group = task.intArgument(1) == 0 ? named.id : task.intArgument(1);
+    EINVAL.failIf(group < 0);
     ESRCH.failIf(!named.equals(task.process) && !task.process.equals(named.parent));
+    EPERM.failIf(named.session != task.process.session);
+    EACCES.failIf(!named.equals(task.process) && named.hasExecuted);
     EPERM.failIf(
         named.session == named.id
             || (group != named.id

@@ -88,7 +88,7 @@ final class SignalFrames {
     SAVED.forEach(register -> task.real.set(register, context.getLong()));
     task.mask = context.getLong(MASK) & Signals.BLOCKABLE;
     task.real.setVectorState(task.memory.get(context.getLong(VECTOR_POINTER), VECTOR_BYTES_MAX));
-    return task.real.get(Register.RAX);
+    return Wait.NO_RESULT;
   }
 
   static void swapStack(Task task) {

@@ -3,6 +3,7 @@ package dev.cascade.linux;
 import static dev.cascade.os.Errno.EAGAIN;
 import static dev.cascade.os.Errno.EINTR;
 import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.EPERM;
 import static dev.cascade.os.Errno.ESRCH;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -151,6 +152,7 @@ final class Signals {
             .filter(one -> one.isNamedBy(pid, task.process))
             .filter(one -> pid != -1 || !one.equals(task.process))
             .toList();
+    EPERM.failIf(pid == 1); // the parent of orphans belongs to root
     ESRCH.failIf(named.isEmpty());
     named.forEach(one -> send(one, info));
   }
@@ -184,6 +186,7 @@ final class Signals {
     if (signal == SIGKILL) {
       machine.processes.end(process, SIGKILL);
     } else if (signal != 0 && !process.hasEnded()) {
+      process.signalCount++;
       boolean isMerged = pending.putIfAbsent(signal, info) != null;
       UnsupportedCall.refuseIf(isMerged && signal >= FIRST_QUEUED, "a queue of real-time signals");
       machine.changed();
@@ -211,6 +214,7 @@ final class Signals {
   }
 
   private long openReader(Task task) {
+    EINVAL.failIf((task.intArgument(3) & ~Description.NEW_FLAGS) != 0);
     int number = task.intArgument(0);
     Reader reader =
         number < 0
@@ -236,17 +240,21 @@ final class Signals {
     @Override
     byte @Nullable [] read(Task task, int length, boolean peeks) {
       EINVAL.failIf(length < INFO_BYTES);
-      int signal = lowest(pendingOf(task) & wanted);
-      if (signal == 0) {
+      int count = Math.min(length / INFO_BYTES, Long.bitCount(pendingOf(task) & wanted));
+      if (count == 0) {
         return null;
       }
-      changed();
-      byte[] info = take(task, signal);
-      return Struct.ofSize(INFO_BYTES)
-          .put(info, 0, 12)
-          .put(info, 16, 8)
-          .put(40, info, 24, 4)
-          .array();
+      ByteBuffer all = Struct.ofSize(count * INFO_BYTES);
+      for (int at = 0; at < all.limit(); at += INFO_BYTES) {
+        byte[] info = take(task, lowest(pendingOf(task) & wanted));
+        all.put(at, info, 0, 12).put(at + 12, info, 16, 8).put(at + 40, info, 24, 4);
+      }
+      return Struct.bytesOf(all);
+    }
+
+    @Override
+    long changes(Task task) {
+      return task.process.signalCount;
     }
   }
 

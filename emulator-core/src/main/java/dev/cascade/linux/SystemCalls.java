@@ -1,5 +1,6 @@
 package dev.cascade.linux;
 
+import static dev.cascade.os.Errno.EFAULT;
 import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.EPERM;
 
@@ -23,6 +24,7 @@ final class SystemCalls {
   private static final int STACK = 3;
   private static final int CORE = 4;
   private static final int OPEN_FILES = 7;
+  private static final int RESOURCES = 16;
   private static final long UNLIMITED = -1;
 
   // Options of prctl(2) and arch_prctl(2)
@@ -31,6 +33,7 @@ final class SystemCalls {
   private static final int GET_NAME = 16;
   private static final int READ_CAPABILITY = 23;
   private static final int GET_SECURE_BITS = 27;
+  private static final int SET_NO_NEW_PRIVILEGES = 38;
   private static final int GET_NO_NEW_PRIVILEGES = 39;
   private static final int AMBIENT_CAPABILITY = 47;
   private static final int SET_FS = 0x1002;
@@ -39,10 +42,11 @@ final class SystemCalls {
   /** The first option of arch_prctl(2) after Linux 4.4. */
   private static final int GET_CPUID = 0x1011;
 
-  /**
-   * PR_SET_DUMPABLE and PR_SET_NO_NEW_PRIVS are harmless: no core is written, and no id changes.
-   */
-  private static final List<Integer> HARMLESS = List.of(4, 38);
+  /** PR_SET_DUMPABLE is harmless, as no core is written. */
+  private static final int SET_DUMPABLE = 4;
+
+  /** PR_CAP_AMBIENT_RAISE. */
+  private static final int RAISE = 2;
 
   /** Linux 4.4 has neither PR_SET_VMA nor PR_GET_AUXV. */
   private static final List<Integer> LATER = List.of(0x53564d41, 0x41555856);
@@ -52,6 +56,9 @@ final class SystemCalls {
 
   private static final int UNAME_FIELD_BYTES = 65;
   private static final int RANDOM_BYTES_MAX = (32 << 20) - 1;
+
+  /** GRND_NONBLOCK and GRND_RANDOM, which are harmless, as the bytes never run out. */
+  private static final int RANDOM_FLAGS = 3;
 
   private final Machine machine;
 
@@ -133,6 +140,8 @@ final class SystemCalls {
   }
 
   private long putRandom(Task task) {
+    EINVAL.failIf((task.intArgument(2) & ~RANDOM_FLAGS) != 0);
+    EFAULT.failIf(task.argument(1) < 0);
     int count = (int) Math.min(task.argument(1), RANDOM_BYTES_MAX);
     task.memory.put(task.argument(0), machine.randomBytes(count));
     return count;
@@ -149,6 +158,7 @@ final class SystemCalls {
 
   /** A limit for cores is harmless, as none is written. */
   private static void swapLimit(Task task, int resource, long newAt, long oldAt) {
+    EINVAL.failIf(resource < 0 || resource >= RESOURCES);
     Descriptors descriptors = task.process.descriptors;
     byte[] old =
         switch (resource) {
@@ -184,10 +194,15 @@ final class SystemCalls {
       }
       case GET_NAME -> task.memory.put(task.argument(1), Struct.ofText(task.name));
       case READ_CAPABILITY -> EINVAL.failIf(task.argument(1) > CAPABILITY_MAX);
-      case GET_SECURE_BITS, GET_NO_NEW_PRIVILEGES, AMBIENT_CAPABILITY -> {}
+      case SET_NO_NEW_PRIVILEGES -> task.process.refusesPrivileges = true;
+      case GET_NO_NEW_PRIVILEGES -> {
+        return task.process.refusesPrivileges ? 1 : 0;
+      }
+      case AMBIENT_CAPABILITY -> EPERM.failIf(task.argument(1) == RAISE);
+      case GET_SECURE_BITS, SET_DUMPABLE -> {}
       default -> {
         EINVAL.failIf(LATER.contains(option));
-        UnsupportedCall.refuseIf(!HARMLESS.contains(option), "the option " + option);
+        throw new UnsupportedCall("the option " + option);
       }
     }
     return 0;

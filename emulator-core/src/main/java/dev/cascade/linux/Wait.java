@@ -22,6 +22,9 @@ record Wait(
   /** In place of a result: the thread makes the call again, after its signal's handler. */
   static final long RESTARTS = GOES_ON + 1;
 
+  /** In place of a result: the thread keeps its register, which may hold any of these values. */
+  static final long NO_RESULT = GOES_ON + 2;
+
   /** A wait that neither time nor a signal ends. */
   static Wait until(LongSupplier attempt) {
     return new Wait(attempt, NEVER, () -> GOES_ON, null);
