@@ -1,10 +1,13 @@
 package dev.cascade.linux;
 
+import static dev.cascade.os.Errno.ENOMEM;
+
 import dev.cascade.linux.ptrace.Exec;
 import dev.cascade.linux.ptrace.Memory;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the emulation must know of a process's memory: the end of its heap, and the shared parts.
@@ -13,7 +16,14 @@ final class AddressSpace {
   /** A byte of memory, which has the same place in all processes that share it. */
   record Place(Object owner, long offset) {}
 
-  private record Shared(long bytes, Place start) {}
+  /** The size of the area for mappings that it keeps track of. */
+  private static final long AREA_BYTES = 4L << 40;
+
+  /** Bounds the heap; a guess. */
+  private static final int MAPPINGS_MAX = 1_000_000;
+
+  /** A private copy of a file has no start. */
+  private record Shared(long bytes, @Nullable Place start) {}
 
   long heapEnd = Exec.HEAP;
 
@@ -34,8 +44,12 @@ final class AddressSpace {
     return copy;
   }
 
-  /** Returns the address for a new shared mapping. */
-  long share(long bytes, Place start) {
+  /** Returns the address for a new shared mapping or, without a start, for the copy of a file. */
+  long share(long bytes, @Nullable Place start) {
+    ENOMEM.failIf(bytes > AREA_BYTES);
+    UnsupportedCall.refuseIf(
+        shared.size() == MAPPINGS_MAX || nextShared + bytes > Exec.SHARED + AREA_BYTES,
+        "over a million shared mappings, or 4 TiB of them, in one process");
     long address = nextShared;
     nextShared += Memory.wholePages(bytes) + Memory.PAGE_BYTES;
     shared.put(address, new Shared(Memory.wholePages(bytes), start));
@@ -46,12 +60,19 @@ final class AddressSpace {
     return address >= Exec.SHARED && address < nextShared;
   }
 
+  boolean isCopy(long address) {
+    Map.Entry<Long, Shared> found = shared.floorEntry(address);
+    return found != null && found.getValue().start == null && isShared(address);
+  }
+
   Place placeOf(long address) {
     Map.Entry<Long, Shared> found = shared.floorEntry(address);
     if (found == null || address >= found.getKey() + found.getValue().bytes) {
       return new Place(this, address);
     }
     Place start = found.getValue().start;
-    return new Place(start.owner, start.offset + address - found.getKey());
+    return start == null
+        ? new Place(this, address)
+        : new Place(start.owner, start.offset + address - found.getKey());
   }
 }

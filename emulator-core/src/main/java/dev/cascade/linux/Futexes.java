@@ -2,6 +2,7 @@ package dev.cascade.linux;
 
 import static dev.cascade.os.Errno.EAGAIN;
 import static dev.cascade.os.Errno.EINTR;
+import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.ETIMEDOUT;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -51,21 +52,23 @@ final class Futexes {
     int operation = task.intArgument(1) & OPERATION;
     int value = task.intArgument(2);
     long timeout = task.argument(3);
+    EINVAL.failIf(task.argument(0) % Integer.BYTES != 0);
+    EINVAL.failIf((operation == WAIT_BITS || operation == WAKE_BITS) && task.intArgument(5) == 0);
     return switch (operation) {
       case WAIT ->
           await(
               task, new Waiter(place, ALL_BITS), machine.clocks.after(task, timeout, Clocks.NANOS));
       case WAIT_BITS -> await(task, new Waiter(place, task.intArgument(5)), deadlineOf(task));
-      case WAKE -> wake(place, value, ALL_BITS);
-      case WAKE_BITS -> wake(place, value, task.intArgument(5));
+      case WAKE -> wake(place, Math.max(1, value), ALL_BITS);
+      case WAKE_BITS -> wake(place, Math.max(1, value), task.intArgument(5));
       case REQUEUE, COMPARE_AND_REQUEUE -> {
         EAGAIN.failIf(
             operation == COMPARE_AND_REQUEUE
                 && task.memory.getInt(task.argument(0)) != task.intArgument(5));
         int woken = wake(place, value, ALL_BITS);
         List<Task> moved = waitersAt(place, (int) timeout, ALL_BITS);
-        Waiter target = new Waiter(task.process.space.placeOf(task.argument(4)), ALL_BITS);
-        moved.forEach(one -> waiters.put(one, target));
+        AddressSpace.Place target = task.process.space.placeOf(task.argument(4));
+        waiters.replaceAll((one, old) -> moved.contains(one) ? new Waiter(target, old.bits) : old);
         yield woken + moved.size();
       }
       default -> throw new UnsupportedCall("the operation " + operation);

@@ -48,7 +48,8 @@ final class MemoryCalls {
         Call.MREMAP,
         task -> {
           UnsupportedCall.refuseIf(
-              task.process.space.isShared(task.argument(0)), "the move of a shared mapping");
+              task.process.space.isShared(task.argument(0)),
+              "the move of a mapping that is shared or of its host's disk");
           return task.real.inject(
               Call.MREMAP, IntStream.range(0, 5).mapToLong(task::argument).toArray());
         });
@@ -81,6 +82,9 @@ final class MemoryCalls {
     int advice = task.intArgument(2);
     EINVAL.failIf(advice == FREE || advice >= WIPE_ON_FORK);
     if (advice == DONT_NEED) {
+      UnsupportedCall.refuseIf(
+          task.process.space.isCopy(task.argument(0)),
+          "MADV_DONTNEED on a file of its host's disk");
       return task.real.inject(Call.MADVISE, task.argument(0), task.argument(1), advice);
     }
     UnsupportedCall.refuseIf(!HINTS.contains(advice), "the advice " + advice);
@@ -93,7 +97,7 @@ final class MemoryCalls {
     UnsupportedCall.requireFlags(flags, KIND | Exec.MAP_FIXED | Exec.MAP_ANONYMOUS);
     long bytes = task.argument(1);
     long offset = task.argument(5);
-    EINVAL.failIf(bytes <= 0 || offset % Memory.PAGE_BYTES != 0);
+    EINVAL.failIf(bytes <= 0 || offset < 0 || offset % Memory.PAGE_BYTES != 0);
     boolean isShared = (flags & Exec.MAP_SHARED) != 0;
     if ((flags & Exec.MAP_ANONYMOUS) != 0) {
       long at = isShared ? placeShared(task, new Object()) : task.argument(0);
@@ -112,12 +116,15 @@ final class MemoryCalls {
     if (!(open instanceof DiskFile file) || file.node().kind != Inode.Kind.FILE) {
       throw new UnsupportedCall("the mapping of something that is no file");
     }
-    Request request = new Request(task.argument(0), bytes, task.argument(2), flags, offset);
     if (file.node() instanceof RealFile) {
-      return request.mapReal(task, file.node().path(), false);
+      return new Request(task.argument(0), bytes, task.argument(2), flags, offset)
+          .mapReal(task, file.node().path(), false);
     }
     UnsupportedCall.refuseIf(isShared, "a shared mapping of a file on its host's disk");
     UnsupportedCall.refuseIf(bytes > COPY_BYTES_MAX, "a private mapping of over 256 MiB");
+    long at =
+        (flags & Exec.MAP_FIXED) != 0 ? task.argument(0) : task.process.space.share(bytes, null);
+    Request request = new Request(at, bytes, task.argument(2), flags | Exec.MAP_FIXED, offset);
     return machine.host.withDisk(() -> request.mapCopy(task, file.open.read(offset, (int) bytes)));
   }
 

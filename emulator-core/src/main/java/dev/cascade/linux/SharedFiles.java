@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -41,7 +42,8 @@ final class SharedFiles {
   /** Each takes a descriptor of the JVM; a guess. */
   private static final int FILES_MAX = 500;
 
-  private record Segment(int key, int rights, Content content) {}
+  /** A removed one has no key, and lasts while it is attached. */
+  private record Segment(int key, int rights, Content content, boolean isRemoved) {}
 
   private final Machine machine;
   private final Map<String, Content> named = new TreeMap<>();
@@ -70,6 +72,9 @@ final class SharedFiles {
 
     void resize(long bytes) {
       EINVAL.failIf(bytes < 0);
+      UnsupportedCall.refuseIf(
+          bytes - size > SystemCalls.MEMORY_BYTES - all.stream().mapToLong(Content::size).sum(),
+          "over 4 GiB in shared files");
       memory.resize(bytes);
       size = bytes;
     }
@@ -108,9 +113,9 @@ final class SharedFiles {
     @Override
     int write(Task task, byte[] bytes) {
       position = has(APPEND) ? file.size : position;
+      file.resize(Math.max(file.size, position + bytes.length));
       file.memory.write(position, bytes);
       position += bytes.length;
-      file.size = Math.max(file.size, position);
       return bytes.length;
     }
 
@@ -192,7 +197,28 @@ final class SharedFiles {
     file.release();
   }
 
+  private long attachmentsOf(int id) {
+    return machine.processes.all().stream()
+        .filter(one -> !one.hasEnded())
+        .map(one -> one.space)
+        .distinct()
+        .flatMap(space -> space.segments.values().stream())
+        .filter(one -> one == id)
+        .count();
+  }
+
+  private void dropRemovedSegments() {
+    for (int id : List.copyOf(segments.keySet())) {
+      Segment segment = Objects.requireNonNull(segments.get(id));
+      if (segment.isRemoved && attachmentsOf(id) == 0) {
+        segments.remove(id);
+        segment.content.release();
+      }
+    }
+  }
+
   private long findSegment(Task task) {
+    dropRemovedSegments();
     int key = task.intArgument(0);
     int flags = task.intArgument(2);
     UnsupportedCall.requireFlags(flags, CREATE | EXCLUSIVE | RIGHTS);
@@ -207,11 +233,12 @@ final class SharedFiles {
     EINVAL.failIf(task.argument(1) <= 0);
     Content content = create("", flags & RIGHTS);
     content.resize(task.argument(1));
-    segments.put((int) content.number, new Segment(key, flags & RIGHTS, content));
+    segments.put((int) content.number, new Segment(key, flags & RIGHTS, content, false));
     return content.number;
   }
 
   private Segment segment(int id) {
+    dropRemovedSegments();
     return Optional.ofNullable(segments.get(id)).orElseThrow(() -> EINVAL.failure());
   }
 
@@ -219,6 +246,7 @@ final class SharedFiles {
     UnsupportedCall.refuseIf(task.argument(1) != 0, "a segment at a fixed address");
     UnsupportedCall.requireFlags(task.intArgument(2), 0);
     Content content = segment(task.intArgument(0)).content;
+    requireRights(content, READ | Disk.WRITE);
     long at = task.process.space.share(content.size, new AddressSpace.Place(content, 0));
     task.process.space.segments.put(at, task.intArgument(0));
     return new MemoryCalls.Request(
@@ -238,16 +266,13 @@ final class SharedFiles {
     Segment segment = segment(id);
     switch (task.intArgument(1)) {
       case REMOVE -> {
-        segments.remove(id);
-        segment.content.release();
+        segments.put(id, new Segment(0, segment.rights, segment.content, true));
+        dropRemovedSegments();
       }
       case STATUS -> {
         ByteBuffer status = Struct.ofSize(STATUS_BYTES).putInt(segment.key);
         IntStream.range(0, 4).forEach(owner -> status.putInt(Machine.USER));
-        long attached =
-            machine.processes.all().stream()
-                .filter(one -> !one.hasEnded() && one.space.segments.containsValue(id))
-                .count();
+        long attached = attachmentsOf(id);
         status.putInt(segment.rights).putLong(48, segment.content.size).putLong(88, attached);
         task.memory.put(task.argument(2), Struct.bytesOf(status));
       }

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /** The calls that describe the machine, the user and the limits. Nothing real shows through. */
 final class SystemCalls {
   /** The size of its memory; a guess at a small server. */
-  private static final long MEMORY_BYTES = 4L << 30;
+  static final long MEMORY_BYTES = 4L << 30;
 
   // Resources of getrlimit(2)
   private static final int STACK = 3;
