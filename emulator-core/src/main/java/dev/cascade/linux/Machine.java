@@ -9,6 +9,7 @@ import dev.cascade.linux.ptrace.Tracer;
 import dev.cascade.os.Errno;
 import dev.cascade.os.net.NotEmulatedException;
 import dev.cascade.random.RandomStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -158,6 +159,10 @@ final class Machine {
       throw refusal(
           "The program (%s) uses %s (%s), which is not emulated. Maybe a setting turns that off?"
               .formatted(task.name, unknown.getMessage(), task.real.call()));
+    } catch (UncheckedIOException unreadable) {
+      throw refusal(
+          "A real file cannot be read: %s. Maybe check its rights?"
+              .formatted(unreadable.getMessage()));
     } catch (NotEmulatedException unknown) {
       throw refusal(String.valueOf(unknown.getMessage()));
     } finally {

@@ -1,5 +1,6 @@
 package dev.cascade.linux.ptrace;
 
+import dev.cascade.engine.CannotEmulateException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandle;
@@ -70,8 +71,9 @@ final class Libc {
   /** Returns the result of a call that must succeed. */
   static long require(Call call, long result) {
     if (result < 0) {
-      throw new IllegalStateException(
-          "The real Linux refuses %s, with errno %d.".formatted(call, -result));
+      throw new CannotEmulateException(
+          new IllegalStateException(
+              "The real Linux refuses %s, with errno %d.".formatted(call, -result)));
     }
     return result;
   }

@@ -2,6 +2,7 @@ package dev.cascade.linux.ptrace;
 
 import static dev.cascade.linux.ptrace.Tracer.DATA;
 
+import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.os.Errno;
 import dev.cascade.random.RandomStream;
 import java.time.Duration;
@@ -249,8 +250,9 @@ public final class Tracee {
     ptrace(request, 0, 0);
     int status = await();
     if (status == ENDED) {
-      throw new IllegalStateException(
-          "A real process was killed from outside. Maybe this machine lacks memory?");
+      throw new CannotEmulateException(
+          new IllegalStateException(
+              "A real process was killed from outside. Maybe this machine lacks memory?"));
     }
     return status;
   }
