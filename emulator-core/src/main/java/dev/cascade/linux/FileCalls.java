@@ -85,26 +85,35 @@ final class FileCalls {
     return task.argument(3);
   }
 
-  /** A file system may show no holes. */
   private static long seek(Task task) {
+    if (first(task) instanceof SharedFiles.Open shared) {
+      shared.position = targetOfSeek(task, shared.position, shared.file.size());
+      return shared.position;
+    }
     DiskFile file = seekable(task);
     if (file.node().kind == Inode.Kind.DEVICE) {
       return 0;
     }
+    long target = targetOfSeek(task, file.open.position(), file.node().size());
+    file.open.seek(target);
+    file.listing = target == 0 ? null : file.listing;
+    return target;
+  }
+
+  /** A file system may show no holes. */
+  private static long targetOfSeek(Task task, long position, long size) {
     long offset = task.argument(1);
-    long size = file.node().size();
     int whence = task.intArgument(2);
     ENXIO.failIf((whence == 3 || whence == 4) && (offset < 0 || offset >= size));
     long target =
         switch (whence) {
           case 0, 3 -> offset;
-          case 1 -> file.open.position() + offset;
+          case 1 -> position + offset;
           case 2 -> size + offset;
           case 4 -> size;
           default -> throw EINVAL.failure();
         };
-    file.open.seek(target);
-    file.listing = target == 0 ? null : file.listing;
+    EINVAL.failIf(target < 0);
     return target;
   }
 

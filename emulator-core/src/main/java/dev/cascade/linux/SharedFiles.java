@@ -89,7 +89,7 @@ final class SharedFiles {
   /** An open file of /dev/shm. */
   final class Open extends Description {
     final Content file;
-    private long position;
+    long position;
 
     private Open(Content file, int flags) {
       super(SharedFiles.this.machine, flags);
