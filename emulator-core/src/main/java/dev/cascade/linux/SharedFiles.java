@@ -31,9 +31,13 @@ final class SharedFiles {
   /** The right to read, for access(2). */
   private static final int READ = 4;
 
-  // Flags and commands of shmget(2) and shmctl(2)
+  /** The same for mmap(2). */
+  private static final int PROTECTION_READ = 1;
+
+  // Flags and commands of shmget(2), shmat(2) and shmctl(2)
   private static final int CREATE = 01000;
   private static final int EXCLUSIVE = 02000;
+  private static final int ONLY_READS = 010000;
   private static final int RIGHTS = 0777;
   private static final int REMOVE = 0;
   private static final int STATUS = 2;
@@ -244,14 +248,19 @@ final class SharedFiles {
 
   private long attach(Task task) {
     UnsupportedCall.refuseIf(task.argument(1) != 0, "a segment at a fixed address");
-    UnsupportedCall.requireFlags(task.intArgument(2), 0);
+    UnsupportedCall.requireFlags(task.intArgument(2), ONLY_READS);
+    boolean writes = task.intArgument(2) == 0;
     Content content = segment(task.intArgument(0)).content;
-    requireRights(content, READ | Disk.WRITE);
+    requireRights(content, writes ? READ | Disk.WRITE : READ);
     long at = task.process.space.share(content.size, new AddressSpace.Place(content, 0));
     task.process.space.segments.put(at, task.intArgument(0));
     return new MemoryCalls.Request(
-            at, content.size, Exec.READ_WRITE, Exec.MAP_SHARED | Exec.MAP_FIXED, 0)
-        .mapReal(task, content.memory.path(), true);
+            at,
+            content.size,
+            writes ? Exec.READ_WRITE : PROTECTION_READ,
+            Exec.MAP_SHARED | Exec.MAP_FIXED,
+            0)
+        .mapReal(task, content.memory.path(), writes);
   }
 
   private long detach(Task task) {
