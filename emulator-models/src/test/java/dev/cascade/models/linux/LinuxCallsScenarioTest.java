@@ -1,0 +1,328 @@
+package dev.cascade.models.linux;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.linux.Command;
+import dev.cascade.linux.LinuxPlatform;
+import dev.cascade.node.DiskSpace;
+import dev.cascade.node.Size;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.RunResult;
+import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.Scenario;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A system call has the result that it has on the real Linux, or ends the run without a verdict.
+ */
+@EnabledIf("isAvailable")
+@Tag("incident")
+class LinuxCallsScenarioTest {
+  private static final String PERL = "/usr/bin/perl";
+  private static final Map<String, String> ENVIRONMENT = Map.of("PATH", "/usr/bin:/bin");
+
+  private final List<String> lines = new ArrayList<>();
+
+  static boolean isAvailable() {
+    return Files.isExecutable(Path.of(PERL)) && LinuxPlatform.refusal().isEmpty();
+  }
+
+  private static String resource(String name) {
+    try (InputStream in = LinuxCallsScenarioTest.class.getResourceAsStream("/linux/" + name)) {
+      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private static Command perl(String script, String... software) {
+    return new Command(
+        List.of(PERL, "-e", resource("prelude.pl") + "#line 1\n" + script),
+        ENVIRONMENT,
+        List.of(software),
+        2);
+  }
+
+  private Emulation emulation(Command command, int hosts, @Nullable DiskSpace space) {
+    return Emulation.of(
+        Scenario.named("linux")
+            .duration(Duration.ofSeconds(120))
+            .entry(
+                "box",
+                new CommandModel(command, lines::add),
+                new CommandModel.Config(space),
+                hosts));
+  }
+
+  private List<String> linesOf(Emulation emulation) {
+    lines.clear();
+    assertThat(emulation.run().end().failure()).isNull();
+    return List.copyOf(lines);
+  }
+
+  private List<String> linesOf(Command command) {
+    return linesOf(emulation(command, 1, null));
+  }
+
+  private static List<String> realLinesOf(Command command, Path folder)
+      throws IOException, InterruptedException {
+    Path output = folder.resolve("output");
+    ProcessBuilder builder =
+        new ProcessBuilder(command.arguments())
+            .directory(Files.createDirectory(folder.resolve("work")).toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder.environment().clear();
+    builder.environment().putAll(command.environment());
+    Process process = builder.start();
+    try {
+      assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+    } finally {
+      process.destroyForcibly();
+    }
+    return Files.readAllLines(output, StandardCharsets.UTF_8);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"files", "processes", "signals", "polls", "sockets", "memory"})
+  void probesPrintTheSameAsOnTheRealLinux(String group, @TempDir Path folder)
+      throws IOException, InterruptedException {
+    String script = resource(group + ".pl");
+    List<String> real = realLinesOf(perl(script), folder);
+
+    assertThat(real)
+        .hasSize((int) script.lines().filter(line -> line.startsWith("probe ")).count())
+        .noneMatch(line -> line.contains("BROKEN"));
+    assertThat(linesOf(perl(script))).containsExactlyElementsOf(real);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          inotify_init | call(253)
+          mknodat      | POSIX::mkfifo('a', 0600)
+          fcntl        | fcntl(file('a'), F_SETLK, my $lock = pack('s x30', F_WRLCK))
+          setrlimit    | call(160, 1, pack('q2', 10, 10))
+          setsockopt   | setsockopt(tcp(), 6, 18, 500)
+          socket       | socket(my $s, AF_UNIX, SOCK_DGRAM, 0)
+          sendmsg      | my @s = pair(); call(46, fileno $s[0], pack('x40 q x8', 24), 0)
+          recvfrom     | my @s = pair(); syswrite $s[1], 'a'; recv($s[0], my $b, 2, MSG_PEEK + MSG_WAITALL)
+          mmap         | my $f = file('a', 'x'); call(9, 0, 1, 3, 1, fileno $f, 0)
+          madvise      | my $f = file('a', 'x'); call(28, call(9, 0, 1, 3, 2, fileno $f, 0), 4096, 4)
+          mremap       | my $f = file('a', 'x' x 9000); call(25, call(9, 0, 1, 3, 2, fileno $f, 0), 1, 9000, 1)
+          mkdir        | mkdir '/dev/shm/a'
+          ftruncate    | open my $f, '>', '/dev/shm/a'; truncate $f, 2**40
+          getdents64   | mkdir 'a'; file('a/b'); chmod 0400, 'a'; names('a')
+          kill         | kill STOP => $$
+          """)
+  void unsupportedCallEndsTheRunWithItsProgramAndNoVerdict(String call, String script) {
+    RunResult run = emulation(perl(script + "; print 'survived'"), 1, null).run();
+
+    assertThat(lines).isEmpty();
+    assertThat(CannotEmulateException.caused(run.end().failure())).isTrue();
+    assertThat(Objects.requireNonNull(run.end().failure()).message())
+        .contains("The program (perl)", "(%s), which is not emulated".formatted(call));
+  }
+
+  @Test
+  void noChangeReachesARealFileThroughALink(@TempDir Path software) throws IOException {
+    Path real = Files.writeString(software.resolve("real"), "kept");
+    Files.setPosixFilePermissions(real, PosixFilePermissions.fromString("rw-rw-rw-"));
+    FileTime modified = Files.getLastModifiedTime(real);
+    String script =
+        """
+        symlink 'SOFTWARE/real', 'link';
+        symlink 'SOFTWARE', 'folder';
+        sysopen(my $f, 'link', O_RDONLY);
+        my $shared = call(9, 0, 4, 1, 1, fileno $f, 0);
+        poke(call(9, 0, 4, 3, 2, fileno $f, 0), 'lost');
+        print "$_\\n" for text('link'),
+          ok(open my $w, '>', 'link'), ok(open my $x, '>>', 'link'), ok(truncate 'link', 0),
+          opens('link', O_RDONLY | O_TRUNC),
+          ok(chmod 0600, 'link'), ok(chmod 0600, $f), ok(utime 1, 1, 'link'),
+          ok(unlink 'folder/real'), ok(rename 'folder/real', 'moved'), ok(mkdir 'folder/new'),
+          ok(link 'folder/real', 'hard'), ok(open my $y, '>', 'folder/new'),
+          call(9, 0, 4, 3, 1, fileno $f, 0), call(10, $shared, 4, 3);
+        """
+            .replace("SOFTWARE", software.toString());
+
+    List<String> results = linesOf(perl(script, software.toString()));
+
+    assertThat(results).hasSize(15).startsWith("kept");
+    assertThat(results.subList(1, 15)).isSubsetOf("EROFS", "EPERM", "EXDEV", "EACCES");
+    assertThat(real).hasContent("kept");
+    assertThat(Files.getLastModifiedTime(real)).isEqualTo(modified);
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(real)))
+        .isEqualTo("rw-rw-rw-");
+    assertThat(software.toFile().list()).containsExactly("real");
+  }
+
+  private List<String> outcomesAfterACrashOf(String target, int hosts) {
+    String crash = "{at: 3500ms, action: crash, target: %s, duration: 1s}".formatted(target);
+    return linesOf(
+        emulation(perl(resource("power-cut.pl")), hosts, null)
+            .with(DrawnSteps.adding(List.of(crash))));
+  }
+
+  /** The rules are those of docs/reference/test-kit/jvm-disk.md. */
+  @Test
+  void powerCutLosesOnlyWhatExt4CanLose() {
+    List<String> rare = List.of("appended old1", "overwritten in part");
+
+    assertThat(
+            outcomesAfterACrashOf("box", 40).stream().filter(one -> !rare.contains(one)).distinct())
+        .containsExactlyInAnyOrder(
+            "synced new",
+            "written-through new",
+            "replaced old",
+            "replaced new",
+            "created missing",
+            "created empty",
+            "created new",
+            "deleted old",
+            "deleted missing",
+            "truncated old",
+            "truncated empty",
+            "appended old",
+            "appended old12",
+            "overwritten old",
+            "overwritten new",
+            "overwritten out of order");
+  }
+
+  @Test
+  void killLosesNoWrite() {
+    assertThat(outcomesAfterACrashOf("box-1/box", 1))
+        .containsExactly(
+            "synced new",
+            "written-through new",
+            "replaced new",
+            "created new",
+            "deleted missing",
+            "truncated empty",
+            "appended old12",
+            "overwritten new");
+  }
+
+  @Test
+  void fullDiskStoresWhatFitsAndThenFailsUntilAFileIsDeleted() {
+    String script =
+        """
+        my $f = file('a');
+        my $stored = syswrite $f, 'x' x 2**21;
+        print "$_\\n" for yes($stored > 0 && $stored <= 2**20), put($f, 'x'), ok(mkdir 'b');
+        unlink 'a';
+        print put(file('c'), 'x'), "\\n";
+        close $f;
+        print put(file('c'), 'x'), "\\n";
+        """;
+    DiskSpace space = new DiskSpace(Size.parse("1Mi"), new Size(0));
+
+    assertThat(linesOf(emulation(perl(script), 1, space)))
+        .containsExactly("yes", "ENOSPC", "ENOSPC", "ENOSPC", "1");
+  }
+
+  @Test
+  void libcResolvesTheNamesOfHosts() {
+    String script =
+        """
+        my $server = tcp();
+        bind $server, pack_sockaddr_in(7000, INADDR_ANY);
+        listen $server, 1;
+        my $name = (POSIX::uname())[1];
+        if ($name eq 'box-2') {
+          accept my $client, $server;
+          syswrite $client, $name;
+          exit;
+        }
+        sleep 2;
+        my (undef, $found) = Socket::getaddrinfo('box-2', 7000, {socktype => SOCK_STREAM});
+        my ($error) = Socket::getaddrinfo('missing', 7000);
+        connect my $client = tcp(), $found->{addr};
+        print "$_\\n" for get($client), inet_ntoa(scalar gethostbyname 'localhost'),
+          yes($error == Socket::EAI_NONAME);
+        """;
+
+    assertThat(linesOf(emulation(perl(script), 2, null)))
+        .containsExactly("box-2", "127.0.0.1", "yes");
+  }
+
+  @Test
+  void seedFixesAddressesRandomBytesTimesAndTheOrderOfProcesses() {
+    Command command =
+        perl(
+            """
+            open my $device, '<', '/dev/urandom';
+            call(318, my $random = 'x' x 8, 8, 0);
+            my %hash = map { $_ => 1 } 'a' .. 'z';
+            print join(' ', \\1, \\%hash, call(9, 0, 1, 3, 0x21, -1, 0), call(12, 0), $$), "\\n";
+            print join(' ', unpack('H*', get($device, 8) . $random), rand, keys %hash), "\\n";
+            for my $name (1 .. 4) { child(sub { print "$name ", now(), "\\n" for 1 .. 200 }) }
+            1 while wait > 0;
+            system 'date +%N; mktemp; ls -fi /tmp /etc';
+            """);
+
+    List<String> first = linesOf(command);
+
+    assertThat(first).hasSizeGreaterThan(800);
+    assertThat(linesOf(command)).isEqualTo(first);
+    assertThat(linesOf(emulation(command, 1, null).withSeed(2)).get(1)).isNotEqualTo(first.get(1));
+  }
+
+  @Test
+  void noProcessOrDescriptorOutlivesARefusedRun() throws IOException {
+    Command command =
+        perl(
+            """
+            open my $real, '<', $^X;
+            get($real);
+            open my $shared, '>', '/dev/shm/a';
+            shmget(0, 1, 0600);
+            child(sub { POSIX::setsid(); child(sub { sleep }); sleep });
+            sleep 1;
+            call(253);
+            """);
+
+    assertThat(emulation(command, 1, null).run().end().failure()).isNotNull();
+
+    assertThat(ProcessHandle.current().descendants())
+        .noneMatch(one -> one.info().command().orElse("").contains("perl"));
+    try (Stream<Path> descriptors = Files.list(Path.of("/proc/self/fd"))) {
+      assertThat(descriptors.map(LinuxCallsScenarioTest::targetOf))
+          .noneMatch(target -> target.contains("memfd:cascade") || target.contains("perl"));
+    }
+  }
+
+  private static String targetOf(Path descriptor) {
+    try {
+      return Files.readSymbolicLink(descriptor).toString();
+    } catch (IOException closed) {
+      return "";
+    }
+  }
+}

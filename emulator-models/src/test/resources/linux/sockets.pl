@@ -1,0 +1,169 @@
+# Probes of Unix, TCP and UDP sockets, on the loopback interface only.
+$SIG{PIPE} = 'IGNORE';
+sub bound { bind $_[0], pack_sockaddr_in(0, INADDR_LOOPBACK) or die $!; $_[0] }
+sub listener { listen my $s = bound(tcp()), $_[0] // 5; $s }
+sub udp { socket my $s, AF_INET, SOCK_DGRAM, 0; bound($s) }
+sub unix { socket my $s, AF_UNIX, SOCK_STREAM, 0; $s }
+sub accepted { accept my $s, $_[0] or die $!; $s }
+sub linked { my $l = listener(); connect my $s = tcp(), getsockname $l; $s, accepted($l) }
+sub option { unpack 'i', getsockopt($_[0], $_[2] // SOL_SOCKET, $_[1]) }
+sub receive { my $b; defined recv($_[0], $b, $_[1], $_[2]) ? "<$b>" : error() }
+sub broken { events($_[0], 0, 5000); $_[0] }
+
+sub peeks {
+  my ($x, $y) = @_;
+  receive($y, 9, MSG_DONTWAIT), put($x, 'abc'), receive($y, 2, MSG_PEEK), get($y), events($y);
+}
+sub closes_half {
+  my ($x, $y) = @_;
+  put($x, 'a'), ok(shutdown $x, 1), get($y), get($y), events($y), put($y, 'b'), get($x), put($x, 'c'),
+    put($x, ''), ok(shutdown $y, 1), get($x), events($x);
+}
+sub resets { put($_[0], 'a'); close readable($_[1]); events(broken($_[0])), get($_[0]), get($_[0]), put($_[0], 'b') }
+sub waits_for_all {
+  my ($x, $y) = @_;
+  child(sub { put($x, 'ab'); nap(); put($x, 'cde'); shutdown $x, 1 });
+  receive($y, 4, MSG_WAITALL), receive($y, 4, MSG_WAITALL);
+}
+sub keeps_bytes_before_a_reset {
+  my ($x, $y) = @_;
+  put($y, 'unread');
+  child(sub { put(readable($x), 'ab'); nap() });
+  close $x;
+  receive($y, 4, MSG_WAITALL);
+}
+sub fills {
+  my ($x, $y) = @_;
+  my ($sent, $got, $n) = (0, 0);
+  unblock($x);
+  $sent += $n while $n = syswrite $x, 'x' x 50_000;
+  my $error = error();
+  close $x;
+  $got += $n while $n = sysread $y, my $b, 99_999;
+  $error, yes($sent == $got);
+}
+
+probe unix_peek => sub { peeks(pair()) };
+probe unix_half_close => sub { closes_half(pair()) };
+probe unix_reset => sub { resets(pair()) };
+probe unix_wait_for_all => sub { waits_for_all(pair()) };
+probe unix_bytes_before_a_reset => sub { keeps_bytes_before_a_reset(pair()) };
+probe unix_full_buffer => sub { fills(pair()) };
+probe unix_names => sub {
+  my ($l, $at) = (unix(), pack_sockaddr_un('s'));
+  symlink 'missing', 'l';
+  ok(connect unix(), $at), ok(bind $l, $at), yes(-S 's'), ok(bind unix(), $at), ok(connect unix(), $at),
+    ok(listen $l, 5), ok(connect my $c = unix(), $at), unpack_sockaddr_un(getsockname $l), ok(close $l),
+    ok(connect unix(), $at), opens('s', O_RDONLY), ok(bind unix(), pack_sockaddr_un('l'));
+};
+probe unix_rights => sub {
+  my ($l, $at) = (unix(), pack_sockaddr_un('s'));
+  bind $l, $at;
+  listen $l, 5;
+  ok(connect $l, $at), ok(chmod 0400, 's'), ok(connect unix(), $at);
+};
+probe unix_backlog => sub {
+  my ($l, $at) = (unix(), pack_sockaddr_un('s'));
+  bind $l, $at;
+  listen $l, 1;
+  my @clients = map { unblock(unix()) } 1 .. 3;
+  (map { ok(connect $_, $at) } @clients), events($l), ok(close $l), get($clients[0]);
+};
+probe unix_without_a_peer => sub { my $s = unix(); get($s), put($s, 'x'), events($s), ok(getpeername $s) };
+probe tcp_peek => sub { peeks(linked()) };
+probe tcp_half_close => sub { closes_half(linked()) };
+probe tcp_reset => sub { resets(linked()) };
+probe tcp_wait_for_all => sub { waits_for_all(linked()) };
+probe tcp_bytes_before_a_reset => sub { keeps_bytes_before_a_reset(linked()) };
+probe tcp_full_buffer => sub { fills(linked()) };
+probe tcp_write_after_a_close => sub {
+  my ($x, $y) = linked();
+  close $y;
+  get($x), put($x, 'a'), put(broken($x), 'b'), get($x);
+};
+probe tcp_abort => sub {
+  my ($x, $y) = linked();
+  setsockopt $y, SOL_SOCKET, SO_LINGER, pack 'i2', 1, 0;
+  close $y;
+  option(broken($x), SO_ERROR), option($x, SO_ERROR), ok(getpeername $x);
+};
+probe tcp_without_a_peer => sub {
+  my $s = tcp();
+  get($s), put($s, 'x'), events($s), ok(shutdown $s, 2), ok(accept my $c, $s), get(listener());
+};
+probe tcp_connect_without_blocking => sub {
+  my ($l, $s) = (listener(), unblock(tcp()));
+  my $at = getsockname $l;
+  ok(connect $s, $at), events($s, 4, 5000), option($s, SO_ERROR), ok(connect $s, $at), ok(connect $s, $at);
+};
+probe tcp_refusal => sub {
+  my ($closed, $s) = (bound(tcp()), unblock(tcp()));
+  my $at = getsockname $closed;
+  ok(connect tcp(), $at), ok(connect $s, $at), events($s, 4, 5000), option($s, SO_ERROR);
+};
+probe tcp_backlog => sub {
+  my $l = listener(1);
+  map { connect my $s = unblock(tcp()), getsockname $l; push our @kept, $s; events($s, 4, $_) } 5000, 5000, 100;
+};
+probe tcp_listener_closes => sub {
+  my $l = unblock(listener());
+  my $none = ok(accept my $c, $l);
+  connect my $s = tcp(), getsockname $l;
+  $none, events(readable($l)), ok(close $l), get($s);
+};
+probe tcp_addresses => sub {
+  my ($x, $y) = linked();
+  my $l = listener();
+  yes(getsockname($x) eq getpeername($y)), ok(bind tcp(), getsockname $l), ok(bind $l, getsockname $l);
+};
+probe tcp_shared_port => sub {
+  my @both = (tcp(), tcp());
+  setsockopt $_, SOL_SOCKET, 15, 1 for @both;
+  bind $both[1], getsockname bound($both[0]);
+  listen $_, 50 for @both;
+  my @clients = map { connect my $s = tcp(), getsockname $both[0]; $s } 1 .. 40;
+  map { events($_, 1, 1000) } @both;
+};
+probe tcp_options => sub {
+  my $s = tcp();
+  setsockopt $s, IPPROTO_TCP, TCP_NODELAY, 1;
+  setsockopt $s, SOL_SOCKET, SO_KEEPALIVE, 7;
+  setsockopt $s, SOL_SOCKET, SO_RCVBUF, 20_000;
+  option($s, TCP_NODELAY, IPPROTO_TCP), (map { option($s, $_) } SO_KEEPALIVE, SO_RCVBUF, SO_TYPE, SO_REUSEADDR),
+    ok(setsockopt $s, IPPROTO_TCP, 4, 0);
+};
+probe tcp_inherited_options => sub {
+  my $l = listener();
+  setsockopt $l, SOL_SOCKET, SO_KEEPALIVE, 1;
+  setsockopt $l, SOL_SOCKET, SO_RCVTIMEO, pack 'q2', 0, 20_000;
+  connect my $s = tcp(), getsockname $l;
+  my $c = accepted(readable(unblock($l)));
+  option($c, SO_KEEPALIVE), fcntl($c, F_GETFL, 0), get($c);
+};
+probe udp_datagrams => sub {
+  my ($x, $y) = (udp(), udp());
+  send $x, 'abc', 0, getsockname $y;
+  yes(recv($y, my $b, 2, MSG_PEEK) eq getsockname $x), receive($y, 2, 0),
+    send($x, 'de', 0, getsockname $y), get($y), put($x, 'a'),
+    ok(send $x, 'x' x 70_000, 0, getsockname $y);
+};
+probe udp_empty_datagrams => sub {
+  my ($x, $y) = (udp(), udp());
+  connect $x, getsockname $y;
+  send($x, '', 0), receive($y, 9, 0), put($x, 'a'), call(45, fileno $y, 0, 0, 0, 0, 0),
+    receive($y, 9, MSG_DONTWAIT);
+};
+probe udp_cut_datagram => sub {
+  my ($x, $y) = (udp(), udp());
+  send $x, 'abc', 0, getsockname $y;
+  my $b = '.' x 2;
+  my $part = pack 'p q', $b, 2;
+  my $header = pack 'x16 p q x24', $part, 1;
+  call(47, fileno $y, $header, 0), unpack 'x48 i', $header;
+};
+probe udp_refusal => sub {
+  my ($x, $y, $other) = (udp(), udp(), udp());
+  connect $x, getsockname $y;
+  connect $y, getsockname $other;
+  put($x, 'a'), events(broken($x)), get($x), receive($x, 1, MSG_DONTWAIT);
+};
