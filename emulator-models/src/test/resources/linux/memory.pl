@@ -25,6 +25,12 @@ probe protection => sub {
   my $at = shared();
   call(10, $at, 4096, 1), poke($at, 'a'), call(11, $at, 4096), status(child(sub { peek($at, 1) }));
 };
+probe mapped_pages => sub {
+  poke(my $at = shared(), 'a');
+  my $resident = '.';
+  call(27, $at, 1, $resident), ord($resident), call(26, $at, 1, 4), call(27, $at + 1, 1, $resident),
+    call(11, $at, 4096), call(27, $at, 1, $resident), call(26, $at, 1, 4);
+};
 probe discarded_pages => sub {
   map { poke($_, 'a'); call(28, $_, 4096, 4), peek($_, 1) } shared(), call(9, 0, 4096, 3, 0x22, -1, 0);
 };

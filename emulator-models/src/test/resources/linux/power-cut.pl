@@ -14,7 +14,7 @@ if (-e 'synced') {
 file($_, 'old') for qw(synced written-through replaced deleted truncated appended);
 file('overwritten', 'o' x 8192);
 call(162);
-nap(0.01) while time % 60 < 3;
+call(230, 0, 1, pack('q2', time - time % 60 + 3, 0), 0);
 
 my $synced = change('synced');
 call(18, fileno $synced, 'new', 3, 0);

@@ -75,7 +75,7 @@ probe exec_keeps_ignored_signals => sub {
   $SIG{USR2} = sub { };
   `kill -USR1 \$\$; echo alive; kill -USR2 \$\$; echo wrong`, $? & 127;
 };
-probe pipelines => sub { `seq 1 20000 | sort -r | head -n 2; yes | head -n 1`, $? };
+probe pipelines => sub { `seq 1 20000 | sort -r | grep -m 2 7; yes | head -n 1`, $? };
 probe shell_tools => sub {
   `mkdir -p a/b; echo x > a/b/c; cp -a a d; mv d e; ln -s e f; find f/ | sort; rm -r a e; ls`;
 };

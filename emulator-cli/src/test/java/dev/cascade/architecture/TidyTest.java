@@ -249,7 +249,10 @@ class TidyTest {
             "\\bmodel:\\s*[\"']?" + Pattern.quote(model.name()) + "(?![\\w-])" + section);
     return !tree.has("config/scenarios")
         || entry
-            .matcher(tree.text("docs/models/pekko.md") + tree.text("docs/models/jvm.md") + tree.text("docs/models/postgres.md"))
+            .matcher(
+                tree.text("docs/models/pekko.md")
+                    + tree.text("docs/models/jvm.md")
+                    + tree.text("docs/models/postgres.md"))
             .find() // these need a user's jars or binaries
         || tree.scenarios().stream().anyMatch(file -> entry.matcher(Tree.text(file)).find());
   }

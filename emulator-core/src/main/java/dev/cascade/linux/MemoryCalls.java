@@ -10,6 +10,7 @@ import dev.cascade.linux.ptrace.Memory;
 import dev.cascade.linux.ptrace.Struct;
 import dev.cascade.os.fs.Inode;
 import dev.cascade.os.fs.RealFile;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -54,8 +55,10 @@ final class MemoryCalls {
               Call.MREMAP, IntStream.range(0, 5).mapToLong(task::argument).toArray());
         });
     calls.on(Call.MADVISE, MemoryCalls::advise);
+    calls.on(Call.MINCORE, MemoryCalls::putResidence);
     // Nothing is swapped, and no shared mapping has a disk behind it.
-    calls.on(task -> 0, Call.MLOCK, Call.MUNLOCK, Call.MLOCKALL, Call.MUNLOCKALL, Call.MSYNC);
+    calls.on(task -> 0, Call.MLOCK, Call.MUNLOCK, Call.MLOCKALL, Call.MUNLOCKALL);
+    calls.on(Call.MSYNC, MemoryCalls::checkRange);
   }
 
   /** Linux's own heap lies at a random address. */
@@ -76,6 +79,31 @@ final class MemoryCalls {
     }
     space.heapEnd = wanted;
     return wanted;
+  }
+
+  /**
+   * Returns 0 if the first two arguments name mapped pages. Above the stack, chance decides that.
+   */
+  private static long checkRange(Task task) {
+    long at = task.argument(0);
+    long bytes = task.argument(1);
+    ENOMEM.failIf(at < 0 || bytes < 0 || bytes > Exec.TOP - at);
+    return task.real.inject(Call.MSYNC, at, bytes, 0);
+  }
+
+  /**
+   * All pages count as resident, as under mlockall. grep and diff find their stacks in this way.
+   */
+  private static long putResidence(Task task) {
+    long result = checkRange(task);
+    if (result == 0) {
+      long pages = Memory.wholePages(task.argument(1)) / Memory.PAGE_BYTES;
+      UnsupportedCall.refuseIf(pages > COPY_BYTES_MAX, "a range of over 1 TiB");
+      byte[] resident = new byte[(int) pages];
+      Arrays.fill(resident, (byte) 1);
+      task.memory.put(task.argument(2), resident);
+    }
+    return result;
   }
 
   private static long advise(Task task) {

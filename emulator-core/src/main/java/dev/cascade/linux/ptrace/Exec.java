@@ -40,7 +40,7 @@ public final class Exec {
   public static final long SCRATCH = 0x3f00_0000_0000L;
 
   /** Linux places a binary above this, unless that has a fixed address (ELF_ET_DYN_BASE). */
-  private static final long TOP = 0x5000_0000_0000L;
+  public static final long TOP = 0x5000_0000_0000L;
 
   /** Linux's stack_guard_gap. */
   private static final long GUARD_BYTES = 1 << 20;
