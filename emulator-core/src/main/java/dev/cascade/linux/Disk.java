@@ -126,6 +126,16 @@ final class Disk {
     }
   }
 
+  /** Returns what a path such as /dev/stdout or /dev/fd/3 names; empty for other paths. */
+  static Optional<Description> descriptorAt(Task task, String path) {
+    Matcher descriptor = DESCRIPTOR.matcher(path);
+    int number =
+        descriptor.matches() ? Integer.parseInt(descriptor.group(1)) : STREAMS.indexOf(path);
+    Optional<Description> open = Optional.ofNullable(task.process.descriptors.find(number));
+    ENOENT.failIf(number >= 0 && open.isEmpty());
+    return open;
+  }
+
   /** Takes an absolute path. */
   Description open(Task task, String path, int flags, int mode) {
     EINVAL.failIf((flags & DIRECT) != 0); // as on a file system without these two
@@ -136,15 +146,9 @@ final class Disk {
     boolean creates = (flags & Description.CREATE) != 0;
     EINVAL.failIf(creates && (flags & FOLDER) != 0);
     EISDIR.failIf(creates && path.endsWith("/"));
-    Matcher descriptor = DESCRIPTOR.matcher(path);
-    if (descriptor.matches() || STREAMS.contains(path)) {
-      Description open =
-          task.process.descriptors.find(
-              descriptor.matches() ? Integer.parseInt(descriptor.group(1)) : STREAMS.indexOf(path));
-      if (open == null) {
-        throw ENOENT.failure();
-      }
-      return reopen(task, open, flags);
+    Optional<Description> behind = descriptorAt(task, path);
+    if (behind.isPresent()) {
+      return reopen(task, behind.get(), flags);
     } else if (SharedFiles.contains(FileTree.normal(path))) {
       return machine.sharedFiles.open(FileTree.normal(path), flags, mode & ~task.process.umask);
     }

@@ -1,5 +1,6 @@
 package dev.cascade.linux;
 
+import static dev.cascade.os.Errno.EACCES;
 import static dev.cascade.os.Errno.EEXIST;
 import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.ENOENT;
@@ -18,6 +19,7 @@ import dev.cascade.os.fs.Volume;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -55,10 +57,9 @@ final class PathCalls {
     on(Call.OPEN, task -> open(task, path(task, 0), task.intArgument(1), task.intArgument(2)));
     on(Call.OPENAT, task -> open(task, pathAt(task, 0), task.intArgument(2), task.intArgument(3)));
     on(Call.CREAT, task -> open(task, path(task, 0), create, task.intArgument(1)));
-    onDone(Call.ACCESS, task -> access(path(task, 0), task.intArgument(1)));
-    onDone(Call.FACCESSAT, task -> access(pathAt(task, 0), task.intArgument(2)));
-    onDone(
-        Call.STAT, task -> task.memory.put(task.argument(1), Status.of(tree.find(path(task, 0)))));
+    onDone(Call.ACCESS, task -> access(task, path(task, 0), task.intArgument(1)));
+    onDone(Call.FACCESSAT, task -> access(task, pathAt(task, 0), task.intArgument(2)));
+    onDone(Call.STAT, task -> task.memory.put(task.argument(1), statusOf(task, path(task, 0))));
     onDone(Call.LSTAT, task -> task.memory.put(task.argument(1), Status.of(itself(path(task, 0)))));
     onDone(Call.NEWFSTATAT, this::putStatus);
     onDone(Call.MKDIR, task -> tree.makeFolder(onDisk(path(task, 0)), task.intArgument(1) & 01777));
@@ -187,9 +188,14 @@ final class PathCalls {
     return tree.find(path, path.endsWith("/"));
   }
 
-  private void access(String path, int rights) {
+  private void access(Task task, String path, int rights) {
     EINVAL.failIf((rights & ~7) != 0);
-    if (SharedFiles.contains(FileTree.normal(path) + "/")) {
+    Optional<Description> behind = Disk.descriptorAt(task, path);
+    if (behind.isPresent()) {
+      UnsupportedCall.refuseIf(
+          rights != 0 && behind.get() instanceof DiskFile, "the rights of a descriptor as a path");
+      EACCES.failIf((rights & 1) != 0);
+    } else if (SharedFiles.contains(FileTree.normal(path) + "/")) {
       SharedFiles.requireRights(tree.find(path), rights);
     } else {
       tree.access(path, rights);
@@ -213,12 +219,20 @@ final class PathCalls {
     return task.process.descriptors.add(disk.open(task, path, flags, mode), flags);
   }
 
+  private byte[] statusOf(Task task, String path) {
+    return Disk.descriptorAt(task, path)
+        .map(Description::status)
+        .orElseGet(() -> Status.of(tree.find(path)));
+  }
+
   private void putStatus(Task task) {
     int flags = task.intArgument(3);
     boolean isOfDescriptor =
         (flags & EMPTY_PATH) != 0 && task.memory.get(task.argument(1), 1)[0] == 0;
     byte[] status;
-    if (!isOfDescriptor) {
+    if (!isOfDescriptor && (flags & ~(EMPTY_PATH | NO_AUTOMOUNT)) == 0) {
+      status = statusOf(task, pathAt(task, 0));
+    } else if (!isOfDescriptor) {
       status = Status.of(nodeAt(task, flags & ~EMPTY_PATH));
     } else if (task.intArgument(0) == Disk.CURRENT_FOLDER) {
       status = Status.of(task.process.folder);
