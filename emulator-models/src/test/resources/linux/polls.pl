@@ -35,6 +35,9 @@ probe pipes_and_sockets_have_own_numbers => sub {
   my @numbers = map { join ' ', (stat $_)[0, 1] } my @all = (channel(), channel(), pair());
   map { yes($numbers[$_] eq $numbers[$_ + 1]) } 0 .. 4;
 };
+probe pipe_as_a_path => sub {
+  `echo a | { echo b | diff /dev/fd/3 /dev/stdin | wc -l; } 3<&0; test -e /dev/fd/9 || echo none`;
+};
 probe poll_of_odd_descriptors => sub {
   my $f = file('a');
   my $entries = pack '(i s s)3', -1, 1, 9, 99, 1, 9, fileno $f, 5, 9;

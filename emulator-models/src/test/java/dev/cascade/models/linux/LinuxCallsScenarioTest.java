@@ -184,9 +184,9 @@ class LinuxCallsScenarioTest {
 
   private List<String> outcomesAfterACrashOf(String target, int hosts) {
     String crash = "{at: 3500ms, action: crash, target: %s, duration: 1s}".formatted(target);
-    return linesOf(
-        emulation(perl(resource("power-cut.pl")), hosts, null)
-            .with(DrawnSteps.adding(List.of(crash))));
+    Command command =
+        new Command(List.of(PERL, "-e", resource("power-cut.pl")), ENVIRONMENT, List.of(), 1);
+    return linesOf(emulation(command, hosts, null).with(DrawnSteps.adding(List.of(crash))));
   }
 
   /** The rules are those of docs/reference/test-kit/jvm-disk.md. */
