@@ -116,7 +116,7 @@ probe mask_of_a_poll => sub {
 };
 probe alarms => sub {
   alarm 100;
-  alarm(0), alarm(0), status(child(sub { timer(0.01); sleep 5 }));
+  yes(alarm(0) > 90), alarm(0), status(child(sub { timer(0.01); sleep 5 }));
 };
 probe alarm_outlasts_exec => sub { status(child(sub { timer(0.05); exec 'sleep', 5 })) };
 probe broken_pipe => sub {

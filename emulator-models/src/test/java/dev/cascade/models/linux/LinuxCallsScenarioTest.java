@@ -69,7 +69,7 @@ class LinuxCallsScenarioTest {
   private Emulation emulation(Command command, int hosts, @Nullable DiskSpace space) {
     return Emulation.of(
         Scenario.named("linux")
-            .duration(Duration.ofSeconds(120))
+            .duration(Duration.ofMinutes(2))
             .entry(
                 "box",
                 new CommandModel(command, lines::add),
