@@ -129,7 +129,7 @@ final class Processes {
     Group process = new Group(nextId, machine.disk.tree.find(Disk.HOME));
     process.group = 1; // so that it can begin a session
     process.session = 1;
-    Task task = add(process, Spawn.process(machine.tracer));
+    Task task = add(process, Spawn.process(machine.tracer, Calls.ABSENT));
     first = process;
     process.descriptors.add(machine.disk.open(task, "/dev/null", 0, 0), 0);
     Description output = new Output(machine);

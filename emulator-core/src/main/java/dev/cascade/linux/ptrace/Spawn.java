@@ -3,6 +3,7 @@ package dev.cascade.linux.ptrace;
 import dev.cascade.os.Errno;
 import java.io.File;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -36,18 +37,24 @@ public final class Spawn {
   private static final int FOURTH_ARGUMENT = 40;
   private static final int X86_64 = 0xc000003e;
   private static final int KILL = 0x80000000;
+  private static final int FAIL = 0x50000;
   private static final int TRACE = 0x7ff00000;
   private static final int ALLOW = 0x7fff0000;
 
   private Spawn() {}
 
-  /** Returns a process without descriptors, which waits for its {@link Exec}. */
-  public static Tracee process(Tracer tracer) {
+  /**
+   * Returns a process without descriptors, which waits for its {@link Exec}.
+   *
+   * @param absent calls that give ENOSYS without a stop. A container's filter refuses some of them
+   *     before any stop, and the program would then differ from one outside
+   */
+  public static Tracee process(Tracer tracer, List<Call> absent) {
     int id = startSleep(tracer);
     Tracee first = new Tracee(tracer, id, id);
     try {
       seize(first);
-      prepare(first);
+      prepare(first, absent);
       return first;
     } catch (RuntimeException refused) {
       Tracee.kill(List.of(first));
@@ -83,7 +90,7 @@ public final class Spawn {
     first.ptrace(SETSIGMASK, Long.BYTES, first.tracer.address);
   }
 
-  private static void prepare(Tracee first) {
+  private static void prepare(Tracee first, List<Call> absent) {
     Exec.mapScratch(first);
     for (String open : Objects.requireNonNull(new File("/proc/" + first.id + "/fd").list())) {
       first.require(Call.CLOSE, Integer.parseInt(open));
@@ -93,7 +100,7 @@ public final class Spawn {
     limit(first, RLIMIT_CORE, 0);
     first.require(Call.PRCTL, PR_SET_NO_NEW_PRIVS, 1);
     first.require(Call.PRCTL, PR_SET_TSC, PR_TSC_SIGSEGV);
-    byte[] filter = filter();
+    byte[] filter = filter(absent);
     first.memory.put(Exec.SCRATCH, Struct.ofLongs(filter.length / 8, Exec.SCRATCH + 16));
     first.memory.put(Exec.SCRATCH + 16, filter);
     first.require(Call.SECCOMP, SET_MODE_FILTER, 0, Exec.SCRATCH);
@@ -105,14 +112,16 @@ public final class Spawn {
     var unused = first.inject(Call.SETRLIMIT, resource, Exec.SCRATCH);
   }
 
-  /** Every call stops, except those on private memory, whose results the layout fixes. */
-  private static byte[] filter() {
+  /** Every other call stops, except those on private memory, whose results the layout fixes. */
+  private static byte[] filter(List<Call> absent) {
     int harmless = Exec.MAP_FIXED | Exec.MAP_NORESERVE | Exec.MAP_STACK;
-    int[][] program = {
+    int[][] start = {
       {LOAD, 0, 0, ARCHITECTURE},
       {JUMP_IF_EQUAL, 1, 0, X86_64},
       {RETURN, 0, 0, KILL},
-      {LOAD, 0, 0, NUMBER},
+      {LOAD, 0, 0, NUMBER}
+    };
+    int[][] end = {
       {JUMP_IF_EQUAL, 6, 0, Call.MUNMAP.number},
       {JUMP_IF_EQUAL, 5, 0, Call.MPROTECT.number},
       {JUMP_IF_EQUAL, 0, 3, Call.MMAP.number},
@@ -122,7 +131,13 @@ public final class Spawn {
       {RETURN, 0, 0, TRACE},
       {RETURN, 0, 0, ALLOW}
     };
-    ByteBuffer all = Struct.ofSize(8 * program.length);
+    List<int[]> program = new ArrayList<>(List.of(start));
+    for (Call call : absent) {
+      program.add(new int[] {JUMP_IF_EQUAL, 0, 1, call.number});
+      program.add(new int[] {RETURN, 0, 0, FAIL | Errno.ENOSYS.number});
+    }
+    program.addAll(List.of(end));
+    ByteBuffer all = Struct.ofSize(8 * program.size());
     for (int[] line : program) {
       all.putShort((short) line[0]).put((byte) line[1]).put((byte) line[2]).putInt(line[3]);
     }
