@@ -19,8 +19,12 @@ roles: []
 # Installed extensions that the database has before the scripts run. (a list, each a text)
 extensions: []
 
-# Settings of postgresql.conf. (a mapping by name, each a text)
+# Settings of PostgreSQL, which the server gets as arguments. (a mapping by name, each a text)
 settings: {}
+
+# Whether a commit waits for the standby that a failover would promote. It needs two replicas or
+# more. (true or false)
+synchronous: false
 
 # Folder that has bin/postgres. If absent, the one in the variable CASCADE_POSTGRES, on the PATH, or
 # the newest of the system. (a text)

@@ -17,6 +17,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.WireMessage;
+import dev.cascade.node.internal.MovingName;
 import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
 import dev.cascade.schedule.ScheduleCounts;
@@ -686,6 +687,16 @@ public final class Engine implements AutoCloseable {
   /** Removes a host permanently after a delay. */
   public void terminate(String host, Duration delay) {
     changeFleet(new FleetChange.Terminate(host), delay);
+  }
+
+  /** Returns null if the entry's name stands for all its hosts. */
+  public @Nullable MovingName movingName(String entry) {
+    return shard().directory().movingName(entry);
+  }
+
+  /** Moves an entry's name, before any further turn. */
+  public void moveName(String entry, MovingName name) {
+    changeFleet(new FleetChange.Point(entry, name), Duration.ZERO);
   }
 
   /** Hands a message to a process after a delay, over its host's loopback. */

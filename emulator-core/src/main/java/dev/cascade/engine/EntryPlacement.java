@@ -9,6 +9,7 @@ import dev.cascade.node.HostSpec;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.SessionLimit;
+import dev.cascade.node.internal.MovingName;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -76,6 +77,12 @@ public final class EntryPlacement {
     void kernel(Function<Env<Object>, HostKernel> factory) {
       if (shard != null) {
         shard.machines().kernels.put(entry(), factory);
+      }
+    }
+
+    void movingName(String host) {
+      if (shard != null && isFirst()) {
+        shard.directory().point(entry(), new MovingName(host, 0, null));
       }
     }
 

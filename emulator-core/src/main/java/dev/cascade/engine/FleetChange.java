@@ -3,14 +3,15 @@ package dev.cascade.engine;
 import dev.cascade.engine.census.Lineage;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.internal.MovingName;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The launch or termination of a host. Every shard applies it at the same time, so that all know
- * the same hosts.
+ * A change of the hosts or of their names. Every shard applies it at the same time, so that all
+ * know the same hosts.
  */
 sealed interface FleetChange {
   /**
@@ -27,6 +28,9 @@ sealed interface FleetChange {
 
   /** A host is gone for good. */
   record Terminate(String name) implements FleetChange {}
+
+  /** An entry's name moves, or gets a host to move to. */
+  record Point(String entry, MovingName name) implements FleetChange {}
 
   /** One shard's copy of the change. */
   final class Copy extends Parcel {

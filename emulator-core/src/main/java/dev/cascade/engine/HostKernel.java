@@ -6,11 +6,14 @@ import dev.cascade.node.HostInfo;
 import dev.cascade.node.Placement;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
+import dev.cascade.node.internal.MovingName;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An actor that lives as long as its host has power; no fault kills or pauses it. It shares the
@@ -30,6 +33,13 @@ public abstract class HostKernel {
   public static void place(Placement<?> placement, Function<Env<Object>, HostKernel> factory) {
     if (placement instanceof EntryPlacement.View<?> ofShard) {
       ofShard.kernel(factory);
+    }
+  }
+
+  /** Lets the entry's name stand for one of its hosts, until a failover moves it. */
+  public static void placeMovingName(Placement<?> placement, String host) {
+    if (placement instanceof EntryPlacement.View<?> ofShard) {
+      ofShard.movingName(host);
     }
   }
 
@@ -74,6 +84,20 @@ public abstract class HostKernel {
   /** The hosts that exist now, with or without power. */
   public final List<HostInfo> hosts() {
     return env.runtime().shard().directory().hosts();
+  }
+
+  /** Returns null if the entry's name stands for all its hosts. */
+  public final @Nullable MovingName movingName(String entry) {
+    return env.runtime().shard().directory().movingName(entry);
+  }
+
+  /** Offers this host for the next move of its entry's name, unless that has moved since. */
+  public final void offerToTake(MovingName name) {
+    HostInfo own = env.host();
+    MovingName offered = new MovingName(name.host(), name.term(), own.name());
+    env.runtime()
+        .shard()
+        .changeFleet(env.runtime(), new FleetChange.Point(own.entry(), offered), Duration.ZERO);
   }
 
   /** The addresses at which an entry serves now. */

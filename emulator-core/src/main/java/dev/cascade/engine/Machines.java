@@ -64,10 +64,12 @@ final class Machines {
     unbooted = List.of();
   }
 
-  /** Launches or terminates a host; every shard applies the same change. */
+  /** Every shard applies the same change. */
   void apply(FleetChange change) {
     if (change instanceof FleetChange.Launch launch) {
       launch(launch);
+    } else if (change instanceof FleetChange.Point point) {
+      shard.directory().point(point.entry(), point.name());
     } else if (change instanceof FleetChange.Terminate terminate) {
       shard.directory().remove(terminate.name());
       HostRuntime host = hosts.get(terminate.name());

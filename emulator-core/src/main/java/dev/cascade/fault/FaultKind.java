@@ -52,11 +52,13 @@ public record FaultKind(
     /** The hosts of an entry restart gracefully, one after the other. */
     ROLLING_RESTART,
     /** An entry gets one more host. */
-    JOIN;
+    JOIN,
+    /** The primary of an entry loses power, and a standby takes its place and the entry's name. */
+    FAILOVER;
 
     /** Whether it is an action, which only some models offer. */
     public boolean isAction() {
-      return this == ROLLING_RESTART || this == JOIN;
+      return this == ROLLING_RESTART || this == JOIN || this == FAILOVER;
     }
 
     /** Whether its hosts count as failed, for {@link FaultSpace#atOnce}. */
@@ -65,7 +67,8 @@ public record FaultKind(
           || this == CRASH
           || this == KILL
           || this == PARTITION
-          || this == ROLLING_RESTART;
+          || this == ROLLING_RESTART
+          || this == FAILOVER;
     }
 
     /** Whether it acts on the links between two sides. */
@@ -168,6 +171,11 @@ public record FaultKind(
   /** {@link Type#JOIN} of these entries, or of any whose model offers it. */
   public static FaultKind joins(String... entries) {
     return on(Type.JOIN, entries);
+  }
+
+  /** {@link Type#FAILOVER} of these entries, or of any that has standbys. */
+  public static FaultKind failovers(String... entries) {
+    return on(Type.FAILOVER, entries);
   }
 
   /** Returns a copy whose faults last at most this long. */

@@ -114,7 +114,7 @@ public final class Images {
         installSystem(host.volume, recipe.command.software());
       }
       recipe.files.forEach((path, text) -> write(machine.disk.tree, path, text));
-      tracer.run(machine.processes::start);
+      tracer.run(() -> machine.processes.start(machine.command));
       while (!machine.processes.hasEnded() && host.nowNanos < TIME_MAX.toNanos()) {
         host.nowNanos = tracer.call(machine::turn);
         progress.run();

@@ -15,6 +15,8 @@ import dev.cascade.os.net.IpSocket;
 import dev.cascade.os.net.NetworkNamespace;
 import dev.cascade.os.net.OpenSockets;
 import dev.cascade.random.RandomStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
@@ -39,13 +41,14 @@ public final class LinuxLaunch {
   private final Tracer tracer = new Tracer();
   private final Machine machine;
   private final Runnable cancelCleanUp;
-  private boolean hasStarted;
+  private final List<Command> unstarted = new ArrayList<>();
   private boolean isOver;
 
   /** Starts it in a later turn. A host without files first gets those of an image. */
   public LinuxLaunch(Env<Object> env, Images.Recipe image, Command command, Observer observer) {
     this.env = env;
     this.observer = observer;
+    unstarted.add(command);
     Image files = Images.of(image, () -> Watchdog.noteProgress(env));
     this.disk = new HostDisk(env);
     disk.advance();
@@ -71,10 +74,8 @@ public final class LinuxLaunch {
     long nextNanos =
         tracer.call(
             () -> {
-              if (!hasStarted) {
-                hasStarted = true;
-                machine.processes.start();
-              }
+              unstarted.forEach(machine.processes::start);
+              unstarted.clear();
               return machine.turn();
             });
     if (machine.processes.hasEnded()) {
@@ -90,6 +91,14 @@ public final class LinuxLaunch {
     turn();
     if (!isOver) {
       machine.signals.send(machine.processes.first(), Signals.info(number, Signals.SI_USER, 0, 0));
+    }
+  }
+
+  /** Runs a further command beside the first, in a later turn, as {@code docker exec} does. */
+  public void startBeside(Command command) {
+    if (!isOver) {
+      unstarted.add(command);
+      alarm.ringAt(env.monotonicNanos());
     }
   }
 

@@ -124,18 +124,18 @@ final class Processes {
     return (status & 0x7f) != 0;
   }
 
-  /** Starts the machine's command, with no input and with its output in the log. */
-  void start() {
+  /** Starts a command, with no input and with its output in the log. */
+  void start(Command command) {
     Group process = new Group(nextId, machine.disk.tree.find(Disk.HOME));
     process.group = 1; // so that it can begin a session
     process.session = 1;
     Task task = add(process, Spawn.process(machine.tracer, Calls.ABSENT));
-    first = process;
+    first = first == null ? process : first;
     process.descriptors.add(machine.disk.open(task, "/dev/null", 0, 0), 0);
     Description output = new Output(machine);
     process.descriptors.add(output, 0);
     process.descriptors.add(output, 0);
-    binaries.start(task, machine.command);
+    binaries.start(task, command);
   }
 
   private Task add(Group process, Tracee real) {

@@ -5,15 +5,19 @@ import dev.cascade.fault.Target;
 import dev.cascade.node.Action;
 import dev.cascade.node.JoinHost;
 import dev.cascade.node.RollingRestart;
+import dev.cascade.node.internal.Failover;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
 
 /** Finds the actions of a scenario's models that stand for kinds of fault. */
 public record DrawableActions(Scenario scenario) {
-  /** Whether the model of an entry has the action of a kind. */
+  /** Whether the model of an entry has the action of a kind. A failover also needs a standby. */
   public boolean offers(String entry, FaultKind.Type kind) {
-    return entry(entry).flatMap(found -> action(found, kind)).isPresent();
+    return entry(entry)
+        .filter(found -> kind != FaultKind.Type.FAILOVER || found.replicas() > 1)
+        .flatMap(found -> action(found, kind))
+        .isPresent();
   }
 
   /** The {@link RollingRestart#downtime} of an entry or its host; zero if it has no such action. */
@@ -43,7 +47,12 @@ public record DrawableActions(Scenario scenario) {
   }
 
   private static <C> Optional<Action<C, ?>> action(TopologyEntry<C> entry, FaultKind.Type kind) {
-    Class<?> type = kind == FaultKind.Type.JOIN ? JoinHost.class : RollingRestart.class;
+    Class<?> type =
+        switch (kind) {
+          case JOIN -> JoinHost.class;
+          case FAILOVER -> Failover.class;
+          default -> RollingRestart.class;
+        };
     return entry.model().actions().stream()
         .filter(action -> type.isInstance(action) && action.name().equals(kind.toString()))
         .findFirst();

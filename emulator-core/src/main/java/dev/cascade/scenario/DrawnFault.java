@@ -8,6 +8,7 @@ import dev.cascade.fault.Target;
 import dev.cascade.node.JoinHost;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.RollingRestart;
+import dev.cascade.node.internal.Failover;
 import dev.cascade.random.DurationText;
 import dev.cascade.scenario.config.RecordWriter;
 import dev.cascade.scenario.config.Tree;
@@ -103,9 +104,24 @@ public record DrawnFault(
         isCued);
   }
 
+  /** A failover. It names no host, as earlier ones decide which is the primary. */
+  public static DrawnFault failover(Duration at, Duration length, String entry, boolean isCued) {
+    return new DrawnFault(
+        FaultKind.Type.FAILOVER,
+        at,
+        length,
+        entry,
+        List.of(),
+        List.of(),
+        Direction.BOTH,
+        0,
+        0,
+        isCued);
+  }
+
   /** The fault that its step injects, or the keys of its action. */
   private Record content() {
-    Target target = Target.ofHosts(hosts);
+    Target target = hosts.isEmpty() ? Target.of(entry) : Target.ofHosts(hosts);
     Target other = against.isEmpty() ? null : Target.ofHosts(against);
     Duration time = Duration.ofNanos(amount);
     return switch (kind) {
@@ -121,6 +137,7 @@ public record DrawnFault(
       case DISK -> new Fault.Disk(target, time, length);
       case ROLLING_RESTART -> new RollingRestart.Keys(hosts, length);
       case JOIN -> new JoinHost.Keys((int) amount);
+      case FAILOVER -> new Failover.Keys(length);
     };
   }
 
@@ -187,6 +204,9 @@ public record DrawnFault(
     if (operate.parameters() instanceof RollingRestart.Keys keys && !keys.order().isEmpty()) {
       return Optional.ofNullable(keys.within())
           .map(within -> rollingRestart(at, within, entry, keys.order(), false));
+    }
+    if (operate.parameters() instanceof Failover.Keys keys) {
+      return Optional.of(failover(at, keys.duration(), entry, false));
     }
     return operate.parameters() instanceof JoinHost.Keys keys
         ? Optional.ofNullable(keys.number()).map(number -> join(at, entry, number, false))
@@ -257,6 +277,7 @@ public record DrawnFault(
           case PAUSE, CRASH, KILL, JOIN ->
               kind + " of " + own + (afterEffects == null ? "" : " inside a turn");
           case ROLLING_RESTART -> "rolling restart of " + own;
+          case FAILOVER -> "failover of " + entry;
           case PARTITION -> "partition " + links;
           case LOSS -> amount + " % loss " + links;
           case DUPLICATE -> amount + " % duplicates " + links;

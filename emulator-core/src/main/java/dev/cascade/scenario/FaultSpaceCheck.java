@@ -98,8 +98,10 @@ record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems proble
     if (offering.isEmpty()) {
       problems.error(
           at,
-          "No entry has a model that offers the kind (%s) to a search. Maybe leave it out? See docs/reference/test-kit/fault-search.md."
-              .formatted(kind.kind()));
+          kind.kind() == FaultKind.Type.FAILOVER
+              ? "The kind (failover) needs an entry with standbys. Maybe give a postgres entry two replicas?"
+              : "No entry has a model that offers the kind (%s) to a search. Maybe leave it out? See docs/reference/test-kit/fault-search.md."
+                  .formatted(kind.kind()));
       return;
     }
     Duration period = space.period(scenario.timing().measured());

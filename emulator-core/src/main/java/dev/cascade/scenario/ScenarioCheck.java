@@ -11,6 +11,7 @@ import dev.cascade.node.JoinHost;
 import dev.cascade.node.Reference;
 import dev.cascade.node.RollingRestart;
 import dev.cascade.node.Suggestion;
+import dev.cascade.node.internal.Failover;
 import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.Expression;
 import dev.cascade.property.ExpressionException;
@@ -315,6 +316,11 @@ final class ScenarioCheck {
     }
     if (operate.parameters() instanceof RollingRestart.Keys keys) {
       checkOrder(keys.order(), entry.name(), Objects.requireNonNull(name), section, step);
+    } else if (operate.parameters() instanceof Failover.Keys && entry.replicas() < 2) {
+      problems.error(
+          where.of(section, step.name(), "target"),
+          "The entry (%s) has no standby to fail over to. Maybe give it two replicas?"
+              .formatted(name));
     }
     @SuppressWarnings("unchecked") // the reader takes actions from the model of the target's entry
     C config = (C) entry.configFor(operate.action(), operate.target().process());

@@ -6,6 +6,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Reference;
 import dev.cascade.node.SessionLimit;
+import dev.cascade.node.internal.MovingName;
 import dev.cascade.random.Hash64;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,6 +25,7 @@ public final class Directory {
   private final Map<String, List<Address>> fixed = new TreeMap<>(); // by service
   private final Map<String, Address> registries = new TreeMap<>(); // by the entry they list
   private final Map<String, SessionLimit> sessions = new TreeMap<>(); // by entry or service
+  private final Map<String, MovingName> movingNames = new TreeMap<>(); // by entry
   private final Map<String, Map<String, List<Address>>> addresses =
       new HashMap<>(); // by entry, until its hosts change, and by the name that was asked for
 
@@ -64,6 +66,16 @@ public final class Directory {
 
   public @Nullable SessionLimit sessions(String name) {
     return sessions.get(name);
+  }
+
+  /** Lets an entry's name stand for one host, unless a later term has begun. */
+  public void point(String entry, MovingName name) {
+    movingNames.merge(entry, name, (old, given) -> given.term() < old.term() ? old : given);
+  }
+
+  /** Returns null if the entry's name stands for all its hosts. */
+  public @Nullable MovingName movingName(String entry) {
+    return movingNames.get(entry);
   }
 
   /**

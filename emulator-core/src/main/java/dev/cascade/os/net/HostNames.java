@@ -1,6 +1,7 @@
 package dev.cascade.os.net;
 
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.internal.MovingName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,12 +17,16 @@ public final class HostNames {
     this.network = network;
   }
 
-  /** Returns none for an unknown name. An entry's name stands for all its hosts. */
+  /**
+   * Returns none for an unknown name. An entry's name stands for all its hosts, unless it moves.
+   */
   public List<Integer> addressesOf(String name) {
-    String wanted =
-        (name.endsWith(".") ? name.substring(0, name.length() - 1) : name).toLowerCase(Locale.ROOT);
+    String wanted = plain(name);
+    MovingName moving = network.movingName(wanted);
     if (wanted.equals(LOCALHOST)) {
       return List.of(Ipv4.LOOPBACK);
+    } else if (moving != null) {
+      return List.of(Ipv4.ofHost(moving.host()));
     }
     List<Integer> found = new ArrayList<>();
     for (HostInfo host : network.hosts()) {
@@ -32,6 +37,15 @@ public final class HostNames {
       }
     }
     return found;
+  }
+
+  boolean moves(String name) {
+    return network.movingName(plain(name)) != null;
+  }
+
+  private static String plain(String name) {
+    return (name.endsWith(".") ? name.substring(0, name.length() - 1) : name)
+        .toLowerCase(Locale.ROOT);
   }
 
   public Optional<String> nameAt(int ip) {

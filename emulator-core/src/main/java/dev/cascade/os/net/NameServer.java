@@ -27,6 +27,9 @@ final class NameServer {
   /** As long as the JDK keeps an address by default. */
   private static final int TTL_SECONDS = 30;
 
+  /** That of a cluster's endpoint in Amazon Aurora, by its handbook for administrators. */
+  private static final int MOVING_TTL_SECONDS = 5;
+
   /** The size that RFC 6891 suggests. It also holds without EDNS, as no client can turn to TCP. */
   private static final int REPLY_BYTES_MAX = 4096;
 
@@ -75,7 +78,8 @@ final class NameServer {
         records.isEmpty()
             ? Label.decoded("DNS failed", "DNS failed: no host " + query.name, Caption.Role.DRAWN)
             : ANSWER;
-    String reply = reply(query, reverse.isPresent() ? PTR : A, records);
+    int ttlSeconds = host.names().moves(query.name) ? MOVING_TTL_SECONDS : TTL_SECONDS;
+    String reply = reply(query, reverse.isPresent() ? PTR : A, records, ttlSeconds);
     host.env()
         .send(
             datagram.sender(),
@@ -130,7 +134,7 @@ final class NameServer {
   }
 
   /** A known name without a record of the wanted type, such as AAAA, gets an empty answer. */
-  private static String reply(Query query, int type, List<byte[]> records) {
+  private static String reply(Query query, int type, List<byte[]> records, int ttlSeconds) {
     int flags = RESPONSE | AUTHORITATIVE | RECURSION_AVAILABLE | (query.flags & RECURSION_DESIRED);
     flags |= records.isEmpty() ? NO_SUCH_NAME : 0;
     ByteBuffer out =
@@ -142,7 +146,7 @@ final class NameServer {
         break;
       }
       putShorts(out, POINTER_TO_QUESTION, type, INTERNET);
-      out.putInt(TTL_SECONDS).putShort((short) data.length).put(data);
+      out.putInt(ttlSeconds).putShort((short) data.length).put(data);
       count++;
     }
     putShorts(out.flip(), query.id, flags, 1, count);

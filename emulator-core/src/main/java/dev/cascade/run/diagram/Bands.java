@@ -3,6 +3,7 @@ package dev.cascade.run.diagram;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.internal.Failover;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Blueprint;
 import dev.cascade.run.JournalEntry;
@@ -52,7 +53,22 @@ final class Bands {
             .findFirst()
             .orElse(null);
     DrawnFault drawn = step == null ? null : DrawnFault.of(step).orElse(null);
-    if (drawn != null && drawn.kind().isAction()) {
+    if (step != null
+        && step.deed() instanceof MethodStep.Operate<?, ?> operate
+        && operate.parameters() instanceof Failover.Keys keys) {
+      return new Band(
+          DrawnFault.failover(
+                  Duration.ofNanos(from),
+                  keys.duration(),
+                  String.valueOf(operate.target().name()),
+                  false)
+              .words(),
+          from,
+          from + keys.duration().toNanos(),
+          processes.stream().filter(one -> Labels.host(one).equals(reached)).toList(),
+          false,
+          true);
+    } else if (drawn != null && drawn.kind().isAction()) {
       return new Band(
           drawn.words(),
           from,

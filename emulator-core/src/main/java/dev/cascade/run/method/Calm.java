@@ -2,6 +2,7 @@ package dev.cascade.run.method;
 
 import dev.cascade.fault.Fault;
 import dev.cascade.node.RollingRestart;
+import dev.cascade.node.internal.Failover;
 import dev.cascade.scenario.DrawableActions;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
@@ -36,6 +37,10 @@ final class Calm {
       Duration downtime = actions.downtime(String.valueOf(operate.target().name()));
       lastChangeNanos =
           Math.max(lastChangeNanos, nowNanos + keys.within().plus(downtime).toNanos());
+    }
+    if (step.deed() instanceof MethodStep.Operate<?, ?> operate
+        && operate.parameters() instanceof Failover.Keys keys) {
+      lastChangeNanos = Math.max(lastChangeNanos, nowNanos + keys.duration().toNanos());
     }
     if (!(step.deed() instanceof MethodStep.Inject inject)) {
       return;

@@ -42,7 +42,7 @@ final class FailedHosts {
     }
   }
 
-  /** The hosts that count for {@code atOnce}, beside one for each rolling restart. */
+  /** The hosts that count for {@code atOnce}, beside one for each rolling restart and failover. */
   Set<String> at(long nowNanos) {
     return failed(nowNanos, wereReady);
   }
@@ -60,9 +60,9 @@ final class FailedHosts {
                     && !fault.kind().isAction()
                     && FaultChoice.endOf(fault) >= nowNanos);
     if (space.atOnce() != null) {
-      List<String> rolling = new ArrayList<>(rolling(nowNanos));
+      List<String> counted = new ArrayList<>(underAction(nowNanos));
       for (HostInfo host : unready(hostsOf(fault -> fault.kind().failsHosts()), seenReady)) {
-        if (!failed.contains(host.name()) && !rolling.remove(host.entry())) {
+        if (!failed.contains(host.name()) && !counted.remove(host.entry())) {
           failed.add(host.name());
         }
       }
@@ -85,23 +85,26 @@ final class FailedHosts {
   int room(FaultKind.Type type, long nowNanos, Set<String> failed, List<HostInfo> hosts) {
     return space.atOnce() == null || !type.failsHosts()
         ? hosts.size()
-        : space.atOnce() - failed.size() - rolling(nowNanos).size();
+        : space.atOnce() - failed.size() - underAction(nowNanos).size();
   }
 
   static boolean fits(HostInfo host, int room, Set<String> failed) {
     return room > 0 || (room == 0 && failed.contains(host.name()));
   }
 
-  /** The entries of which a rolling restart may keep one host down at this time or later. */
-  List<String> rolling(long timeNanos) {
+  /** The entries of which an action may keep one host down at this time or later. */
+  List<String> underAction(long timeNanos) {
     return drawn.stream()
-        .filter(
-            fault ->
-                fault.kind() == FaultKind.Type.ROLLING_RESTART
-                    && FaultChoice.endOf(fault) + actions.downtime(fault.entry()).toNanos()
-                        >= timeNanos)
+        .filter(fault -> fault.kind().isAction() && fault.kind().failsHosts())
+        .filter(fault -> FaultChoice.endOf(fault) + lastRestartNanos(fault) >= timeNanos)
         .map(DrawnFault::entry)
         .toList();
+  }
+
+  private long lastRestartNanos(DrawnFault fault) {
+    return fault.kind() == FaultKind.Type.ROLLING_RESTART
+        ? actions.downtime(fault.entry()).toNanos()
+        : 0;
   }
 
   Set<String> hostsOf(Predicate<DrawnFault> test) {

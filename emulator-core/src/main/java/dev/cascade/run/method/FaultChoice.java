@@ -7,6 +7,7 @@ import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.JoinHost;
+import dev.cascade.node.internal.MovingName;
 import dev.cascade.random.RandomStream;
 import dev.cascade.scenario.DrawableActions;
 import dev.cascade.scenario.DrawnFault;
@@ -38,6 +39,9 @@ final class FaultChoice {
   /** Joins in one run: two can race, and more only make it slower. */
   private static final int JOINS_MAX = 2;
 
+  /** Failovers in one run: two bring a name back, and each costs a copy of the files. */
+  private static final int FAILOVERS_MAX = 2;
+
   /** The length of a fault that is meant for one message and those right behind it. */
   private static final long BRIEF_NANOS = 1_000_000;
 
@@ -62,6 +66,7 @@ final class FaultChoice {
   private final FaultSpace space;
   private final DrawableActions actions;
   private final Calm calm;
+  private final Engine engine;
   private final FailedHosts failures;
   private final long periodNanos;
   private final long untilNanos;
@@ -98,6 +103,7 @@ final class FaultChoice {
     this.actions = new DrawableActions(scenario);
     this.random = random;
     this.calm = calm;
+    this.engine = engine;
     this.failures = new FailedHosts(scenario, engine, drawn);
     this.periodNanos = periodNanos;
     this.untilNanos = untilNanos;
@@ -207,7 +213,7 @@ final class FaultChoice {
     Set<String> failed = failures.at(nowNanos);
     int room = failures.room(type, nowNanos, failed, hosts);
     if (type.isAction()) {
-      DrawnFault action = room > 0 ? action(kind, nowNanos, hosts, suspects) : null;
+      DrawnFault action = room > 0 ? action(kind, nowNanos, length, hosts, suspects) : null;
       if (action != null) {
         drawn.add(action);
       }
@@ -343,7 +349,11 @@ final class FaultChoice {
   }
 
   private @Nullable DrawnFault action(
-      FaultKind kind, long nowNanos, List<HostInfo> hosts, List<String> suspects) {
+      FaultKind kind,
+      long nowNanos,
+      long lengthNanos,
+      List<HostInfo> hosts,
+      List<String> suspects) {
     List<HostInfo> free =
         hosts.stream()
             .filter(host -> kind.mayHit(host) && actions.offers(host.entry(), kind.kind()))
@@ -352,9 +362,25 @@ final class FaultChoice {
       return null;
     }
     HostInfo first = first(free, suspects);
-    return kind.kind() == FaultKind.Type.JOIN
-        ? join(nowNanos, first.entry(), hosts, !suspects.isEmpty())
-        : rollingRestart(kind, nowNanos, first, free, !suspects.isEmpty());
+    boolean isCued = !suspects.isEmpty();
+    return switch (kind.kind()) {
+      case JOIN -> join(nowNanos, first.entry(), hosts, isCued);
+      case FAILOVER -> failover(kind, nowNanos, lengthNanos, first.entry(), isCued);
+      default -> rollingRestart(kind, nowNanos, first, free, isCued);
+    };
+  }
+
+  private @Nullable DrawnFault failover(
+      FaultKind kind, long nowNanos, long lengthNanos, String entry, boolean isCued) {
+    long rest = kind.longest() == null ? 0 : kind.longest().toNanos();
+    MovingName name = Objects.requireNonNull(engine.movingName(entry));
+    long earlier = drawn.stream().filter(fault -> fault.kind() == kind.kind()).count();
+    return name.next() == null
+            || earlier == FAILOVERS_MAX
+            || failures.underAction(nowNanos - rest).contains(entry)
+        ? null
+        : DrawnFault.failover(
+            Duration.ofNanos(nowNanos), Duration.ofNanos(lengthNanos), entry, isCued);
   }
 
   private @Nullable DrawnFault join(
@@ -376,7 +402,7 @@ final class FaultChoice {
     long downtime = actions.downtime(first.entry()).toNanos();
     long rest = kind.longest() == null ? 0 : kind.longest().toNanos();
     long most = Math.min(untilNanos - nowNanos - downtime, rest > 0 ? rest : periodNanos / 2);
-    if (most <= 0 || failures.rolling(nowNanos - rest).contains(first.entry())) {
+    if (most <= 0 || failures.underAction(nowNanos - rest).contains(first.entry())) {
       return null;
     }
     List<String> shuffled =
@@ -526,7 +552,7 @@ final class FaultChoice {
   private long amount(FaultKind kind, long endNanos) {
     long most = kind.upTo() == null ? periodNanos / 2 : kind.upTo().toNanos();
     return switch (kind.kind()) {
-      case PAUSE, CRASH, KILL, PARTITION, ROLLING_RESTART, JOIN -> 0;
+      case PAUSE, CRASH, KILL, PARTITION, ROLLING_RESTART, JOIN, FAILOVER -> 0;
       case LOSS -> random.pick(List.of(5, 20, 50, 80));
       case DUPLICATE -> random.pick(List.of(20, 50, 100));
       case DISK -> time(random, most, 0.25);

@@ -8,6 +8,8 @@ import dev.cascade.metrics.Readings;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Operation;
 import dev.cascade.node.Reconfigurable;
+import dev.cascade.node.internal.Failover;
+import dev.cascade.node.internal.MovingName;
 import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.MonitorState;
 import dev.cascade.property.Occurrence;
@@ -315,7 +317,7 @@ public final class Method {
     }
     engine.beginStep(step.name());
     if (step.deed() instanceof MethodStep.Inject inject) {
-      inject(now, step, inject.fault());
+      inject(now, step, inject.fault(), inject.fault().action());
     } else if (step.deed() instanceof MethodStep.Operate<?, ?> operate) {
       operate(now, step, operate);
     } else if (step.deed() instanceof MethodStep.Configure configure) {
@@ -367,7 +369,7 @@ public final class Method {
     return ((Reconfigurable<C>) model).reconfigure(operation, after.config());
   }
 
-  private void inject(long now, MethodStep step, Fault fault) {
+  private void inject(long now, MethodStep step, Fault fault, String action) {
     Injection injection =
         new Injection(
             engine,
@@ -386,7 +388,7 @@ public final class Method {
     noteStep(
         now,
         step,
-        fault.action(),
+        action,
         injection.footprint().names(),
         whyMissed,
         injection.footprint().controlPlanes());
@@ -400,7 +402,7 @@ public final class Method {
             watches.ended(injection.footprint());
             engine.beginUndo(step.name());
             injection.undo();
-            journal.note(over, JournalEntry.Kind.UNDO, step.name(), "action", fault.action());
+            journal.note(over, JournalEntry.Kind.UNDO, step.name(), "action", action);
           });
     }
   }
@@ -422,6 +424,12 @@ public final class Method {
     C config = (C) entry.configFor(operate.action(), operate.target().process());
     EngineOperation<C> console =
         new EngineOperation<>(engine, targets, step.name(), entry.name(), operate.target(), config);
+    if (operate.parameters() instanceof Failover.Keys keys) {
+      if (moveName(now, step, operate.action().name(), entry.name(), keys)) {
+        operate.action().perform(console, operate.parameters());
+      }
+      return;
+    }
     operate.action().perform(console, operate.parameters());
     misses.operated(now, step, operate.action().name(), entry.name());
     noteStep(
@@ -433,6 +441,20 @@ public final class Method {
                 + (service == null ? "" : "/" + service)),
         null,
         List.of());
+  }
+
+  /** Takes an entry's name and the power from its primary; false if there is no standby yet. */
+  private boolean moveName(
+      long now, MethodStep step, String action, String entry, Failover.Keys keys) {
+    MovingName name = Objects.requireNonNull(engine.movingName(entry));
+    String next = name.next();
+    if (next == null) {
+      noteStep(now, step, action, List.of(), misses.foundNoStandby(now, step, action), List.of());
+      return false;
+    }
+    inject(now, step, new Fault.Crash(Target.of(name.host()), keys.duration()), action);
+    engine.moveName(entry, new MovingName(next, name.term() + 1, null));
+    return true;
   }
 
   /**

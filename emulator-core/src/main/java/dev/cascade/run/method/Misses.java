@@ -43,6 +43,11 @@ final class Misses {
           "its target had no further send, write or sync within its duration",
           "Maybe a lower `afterEffects`, or a longer `duration`?");
 
+  private static final Miss NO_STANDBY =
+      new Miss(
+          "no standby had a copy of the primary yet",
+          "Maybe a later time, also after an earlier failover?");
+
   /** The event by which a model says that an action changed nothing; its field is the reason. */
   private static final String SKIPPED = "operation-skipped";
 
@@ -120,6 +125,11 @@ final class Misses {
         && step.deed() instanceof MethodStep.Inject inject) {
       add(at.time().toNanos(), step, inject.fault().action(), NO_EFFECT);
     }
+  }
+
+  /** Records a failover that had no host to move the name to, and returns the reason. */
+  String foundNoStandby(long nowNanos, MethodStep step, String action) {
+    return add(nowNanos, step, action, NO_STANDBY).reason();
   }
 
   /** Notes an action, whose model may report that it changed nothing. */

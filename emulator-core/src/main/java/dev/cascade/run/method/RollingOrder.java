@@ -49,7 +49,7 @@ enum RollingOrder {
 
   private static boolean startsHosts(FaultKind.Type kind) {
     return switch (kind) {
-      case CRASH, KILL, ROLLING_RESTART, JOIN -> true;
+      case CRASH, KILL, ROLLING_RESTART, JOIN, FAILOVER -> true;
       case PAUSE, PARTITION, LOSS, DUPLICATE, LATENCY, CLOCK, DISK -> false;
     };
   }

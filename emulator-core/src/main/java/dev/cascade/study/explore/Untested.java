@@ -76,7 +76,7 @@ final class Untested {
       case DUPLICATE -> "datagram";
       case DISK -> "disk wait";
       case CLOCK -> "clock reading";
-      case PAUSE, CRASH, KILL, ROLLING_RESTART, JOIN -> null;
+      case PAUSE, CRASH, KILL, ROLLING_RESTART, JOIN, FAILOVER -> null;
     };
   }
 

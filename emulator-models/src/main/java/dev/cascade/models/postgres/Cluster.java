@@ -42,6 +42,7 @@ record Cluster(String database, PostgresConfig config, Installation installation
   private static final String FILL =
       """
       set -e
+      cp $PGDATA/postgresql.conf /data/plain.conf
       cat /data/settings.conf >> $PGDATA/postgresql.conf
       pg_ctl start --silent --timeout=600 -o "-h '' -c fsync=off -c synchronous_standby_names= -c log_min_messages=log"
       run() { psql --quiet --no-psqlrc --set=ON_ERROR_STOP=1 --output=/dev/null --file="$1"; }
@@ -51,6 +52,7 @@ record Cluster(String database, PostgresConfig config, Installation installation
       cd /data/schema
       for script; do run "$script"; done
       pg_ctl stop --silent --timeout=600
+      mv /data/plain.conf $PGDATA/postgresql.conf
       """;
 
   /**
@@ -58,13 +60,18 @@ record Cluster(String database, PostgresConfig config, Installation installation
    * service under test, so this removes them, as an operator would.
    */
   private static final String SERVE =
-      "rm -f $PGDATA/postmaster.pid $PGHOST/.s.PGSQL.%d.lock; exec postgres"
+      "rm -f $PGDATA/postmaster.pid $PGHOST/.s.PGSQL.%d.lock; exec postgres \"$@\""
           .formatted(Postgres.PORT);
 
-  /** All entries of one installation share the first step, which takes longest. */
-  Images.Recipe image() {
+  /**
+   * All entries of one installation share the first step, which takes longest.
+   *
+   * @param before commands that run before the scripts
+   */
+  Images.Recipe image(String before) {
     Map<String, String> files = new TreeMap<>();
-    List<String> arguments = new ArrayList<>(List.of("/bin/sh", "-c", FILL, "sh", database));
+    List<String> arguments =
+        new ArrayList<>(List.of("/bin/sh", "-c", before + FILL, "sh", database));
     scripts()
         .forEach(
             (name, text) -> {
@@ -74,14 +81,27 @@ record Cluster(String database, PostgresConfig config, Installation installation
     files.put("/data/settings.conf", settings());
     files.put("/data/create.sql", creation());
     return new Images.Recipe(
-        new Images.Recipe(
-            null, Map.of(), installation.command(List.of("/bin/sh", "-c", INITIALIZE))),
+        new Images.Recipe(null, Map.of(), shell(INITIALIZE)),
         files,
         installation.command(arguments));
   }
 
-  Command server() {
-    return installation.command(List.of("/bin/sh", "-c", SERVE));
+  /**
+   * The server has its settings as arguments, so that a {@code configure} step changes them.
+   *
+   * @param before commands that run first
+   * @param defaults settings that those of the user override
+   */
+  Command server(String before, Map<String, String> defaults) {
+    List<String> arguments = new ArrayList<>(List.of("/bin/sh", "-c", before + SERVE, "sh"));
+    Stream.of(defaults, config.settings())
+        .flatMap(settings -> settings.entrySet().stream())
+        .forEach(one -> arguments.addAll(List.of("-c", one.getKey() + "=" + one.getValue())));
+    return installation.command(arguments);
+  }
+
+  Command shell(String commands) {
+    return installation.command(List.of("/bin/sh", "-c", commands));
   }
 
   private String settings() {

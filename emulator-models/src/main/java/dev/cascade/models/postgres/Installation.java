@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 /** The folder of an installed PostgreSQL. To find it starts nothing. */
 record Installation(Path folder) {
   private static final String VARIABLE = "CASCADE_POSTGRES";
-  private static final List<String> PROGRAMS = List.of("postgres", "initdb", "pg_ctl", "psql");
+  private static final List<String> PROGRAMS =
+      List.of("postgres", "initdb", "pg_ctl", "psql", "pg_basebackup", "pg_resetwal");
 
   /**
    * Returns the one that some settings name, or else that of the machine.

@@ -13,8 +13,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The real PostgreSQL on the host {@code <name>-1}, with a database of that name. Each role can log
- * in with any password; the first is {@code postgres}. It needs Linux on x86-64. Immutable.
+ * The real PostgreSQL on the host {@code <name>-1}, with a database of that name, and perhaps with
+ * standbys. Each role can log in with any password; the first is {@code postgres}. It needs Linux
+ * on x86-64. Immutable.
  *
  * <pre>{@code
  * Postgres db = Postgres.named("db").schema("schema.sql");
@@ -26,15 +27,17 @@ public final class Postgres {
 
   private final String name;
   private final PostgresConfig config;
+  private final int hosts;
 
-  private Postgres(String name, PostgresConfig config) {
+  private Postgres(String name, PostgresConfig config, int hosts) {
     this.name = name;
     this.config = config;
+    this.hosts = hosts;
   }
 
   /** An empty database. */
   public static Postgres named(String name) {
-    return new Postgres(name, Settings.defaults(PostgresConfig.class));
+    return new Postgres(name, Settings.defaults(PostgresConfig.class), 1);
   }
 
   /**
@@ -67,11 +70,25 @@ public final class Postgres {
     return with(copy().extensions(plus(config.extensions(), extension)));
   }
 
-  /** Changes a setting of postgresql.conf. */
+  /** Changes a setting of PostgreSQL; the server gets it as an argument. */
   public Postgres setting(String key, String value) {
     Map<String, String> all = new TreeMap<>(config.settings());
     all.put(key, Objects.requireNonNull(value, key));
     return with(copy().settings(all));
+  }
+
+  /** Adds up to four standbys, on the hosts from {@code <name>-2} on. */
+  public Postgres standbys(int count) {
+    if (count < 0) {
+      throw new IllegalArgumentException(
+          "The number of standbys (%d) is negative.".formatted(count));
+    }
+    return new Postgres(name, config, count + 1);
+  }
+
+  /** Lets each commit wait for the standby that a failover would promote. */
+  public Postgres synchronous() {
+    return with(copy().synchronous(true));
   }
 
   /** Uses the PostgreSQL in a folder that has {@code bin/postgres}. */
@@ -84,14 +101,17 @@ public final class Postgres {
     return with(copy().diskSpace(new DiskSpace(size, new Size(0))));
   }
 
-  /** Returns the URL for PostgreSQL's driver. Further settings follow after an {@code &}. */
+  /**
+   * Returns the primary's URL for PostgreSQL's driver. Further settings follow after an {@code &}.
+   */
   public String postgresUrl() {
-    return "jdbc:postgresql://%s-1:%d/%s?sslmode=disable".formatted(name, PORT, name);
+    return "jdbc:postgresql://%s:%d/%s?sslmode=disable".formatted(name, PORT, name);
   }
 
   /** Returns an entry for {@code ScenarioBuilder.entry}. */
   public TopologyEntry<PostgresConfig> entry() {
-    return new TopologyEntry<>(name, new PostgresModel(), config, 1, List.of(), new TreeMap<>());
+    return new TopologyEntry<>(
+        name, new PostgresModel(), config, hosts, List.of(), new TreeMap<>());
   }
 
   private PostgresConfigCopy copy() {
@@ -99,7 +119,7 @@ public final class Postgres {
   }
 
   private Postgres with(PostgresConfigCopy changed) {
-    return new Postgres(name, changed.build());
+    return new Postgres(name, changed.build(), hosts);
   }
 
   private static <T> List<T> plus(List<T> old, T added) {

@@ -26,7 +26,12 @@ public record PostgresConfig(
         List<String> roles,
     @JsonPropertyDescription("Installed extensions that the database has before the scripts run.")
         List<String> extensions,
-    @JsonPropertyDescription("Settings of postgresql.conf.") Map<String, String> settings,
+    @JsonPropertyDescription("Settings of PostgreSQL, which the server gets as arguments.")
+        Map<String, String> settings,
+    @JsonPropertyDescription(
+            "Whether a commit waits for the standby that a failover would promote. It needs two replicas or more.")
+        @JsonProperty(defaultValue = "false")
+        boolean synchronous,
     @JsonPropertyDescription(
             "Folder that has bin/postgres. If absent, the one in the variable CASCADE_POSTGRES, on the PATH, or the newest of the system.")
         @Nullable String installedIn,

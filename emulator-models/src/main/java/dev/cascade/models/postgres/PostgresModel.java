@@ -24,7 +24,7 @@ import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The installed PostgreSQL on the host of an entry. */
+/** The installed PostgreSQL on the hosts of an entry. */
 public final class PostgresModel implements ProgramModel<PostgresConfig> {
   /** PostgreSQL sizes nothing by them. */
   static final int CORES = 2;
@@ -69,6 +69,10 @@ public final class PostgresModel implements ProgramModel<PostgresConfig> {
     PostgresConfig config = placement.config();
     String entry = placement.entry();
     HostNetwork.placeWith(placement, any -> ModelBridge.NONE);
+    Replication replication = new Replication(entry, placement.replicas(), config.synchronous());
+    if (replication.hosts() > 1) {
+      HostNetwork.placeMovingName(placement, replication.primary(0));
+    }
     ProcessSpec<Object> process =
         Supervisor.spec(
             KIND,
@@ -76,7 +80,8 @@ public final class PostgresModel implements ProgramModel<PostgresConfig> {
             config.lifecycle(),
             others,
             null,
-            supervisor -> new PostgresServer(supervisor, () -> clusterOf(entry, config)));
+            supervisor ->
+                new PostgresServer(supervisor, replication, () -> clusterOf(entry, config)));
     placement.template(
         TEMPLATE,
         HostSpec.cores(CORES).diskSpace(config.diskSpace()),
@@ -99,14 +104,25 @@ public final class PostgresModel implements ProgramModel<PostgresConfig> {
               .formatted(entry, guarded));
       return;
     }
-    if (others.replicas(entry) != 1) {
+    int hosts = others.replicas(entry);
+    if (hosts < 1 || hosts > Replication.HOSTS_MAX) {
       others.problem(
           entry,
           "replicas",
-          "The entry (%s) must have one replica, as standbys are not emulated.".formatted(entry));
+          "The entry (%s) must have 1 to %d replicas: a primary and its standbys."
+              .formatted(entry, Replication.HOSTS_MAX));
+    } else if (hosts == 1 && config.synchronous()) {
+      others.problem(
+          entry,
+          "synchronous",
+          "The entry (%s) is synchronous, but has no standby. Maybe give it two replicas?"
+              .formatted(entry));
     }
     for (String key : config.settings().keySet()) {
-      if (!SETTING.matcher(key).matches() || OWN_SETTINGS.contains(key.toLowerCase(Locale.ROOT))) {
+      String plain = key.toLowerCase(Locale.ROOT);
+      if (!SETTING.matcher(key).matches()
+          || OWN_SETTINGS.contains(plain)
+          || (hosts > 1 && Replication.OWN_SETTINGS.contains(plain))) {
         others.problem(
             entry,
             key,
@@ -140,7 +156,8 @@ public final class PostgresModel implements ProgramModel<PostgresConfig> {
   public List<Action<PostgresConfig, ?>> actions() {
     return List.of(
         new RestartAction<PostgresConfig>(
-            "Shuts the server down in its fast mode, and starts it again."));
+            "Shuts the server down in its fast mode, and starts it again."),
+        new Replication.Promotion());
   }
 
   @Override

@@ -1,8 +1,14 @@
 package dev.cascade.models.postgres;
 
+import dev.cascade.linux.Command;
+import dev.cascade.linux.Images;
 import dev.cascade.linux.LinuxLaunch;
 import dev.cascade.models.program.Guest;
+import dev.cascade.models.program.LifecycleRules;
 import dev.cascade.models.program.Supervisor;
+import dev.cascade.node.internal.MovingName;
+import dev.cascade.os.net.HostNetwork;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,11 +19,16 @@ final class PostgresServer implements Guest, LinuxLaunch.Observer {
   private static final int SIGINT = 2;
 
   private final Supervisor supervisor;
+  private final Replication replication;
   private final Supplier<Cluster> clusters;
   private @Nullable LinuxLaunch running;
 
-  PostgresServer(Supervisor supervisor, Supplier<Cluster> clusters) {
+  /** The entry's name as it was when this host took its role; null without standbys. */
+  private @Nullable MovingName known;
+
+  PostgresServer(Supervisor supervisor, Replication replication, Supplier<Cluster> clusters) {
     this.supervisor = supervisor;
+    this.replication = replication;
     this.clusters = clusters;
   }
 
@@ -29,7 +40,59 @@ final class PostgresServer implements Guest, LinuxLaunch.Observer {
   @Override
   public void launch() {
     Cluster cluster = clusters.get();
-    running = new LinuxLaunch(supervisor.env(), cluster.image(), cluster.server(), this);
+    known = nameNow();
+    Command server =
+        known == null
+            ? cluster.server("", Map.of())
+            : cluster.server(
+                known.host().equals(host()) ? "" : replication.follow(known),
+                replication.settings(host()));
+    Images.Recipe image = cluster.image(known == null ? "" : Replication.SMALL_SEGMENTS);
+    running = new LinuxLaunch(supervisor.env(), image, server, this);
+    if (known != null && known.term() > 0 && known.host().equals(host())) {
+      running.startBeside(cluster.shell(Replication.PROMOTE));
+    }
+  }
+
+  @Override
+  public boolean handle(Object message) {
+    if (!(message instanceof Replication.Moved)) {
+      return false;
+    }
+    MovingName name = Objects.requireNonNull(nameNow());
+    if (running == null || known == null || known.term() == name.term()) {
+      return true; // its next start takes the role
+    } else if (name.host().equals(host())) {
+      known = name;
+      running.startBeside(clusters.get().shell(Replication.PROMOTE));
+    } else {
+      supervisor.terminate(); // its files may be ahead of the new primary's
+    }
+    return true;
+  }
+
+  @Override
+  public LifecycleRules rules() {
+    return new LifecycleRules() {
+      @Override
+      public void serves() {
+        offerToTakeOver();
+      }
+    };
+  }
+
+  private void offerToTakeOver() {
+    if (known != null && replication.primary(known.term() + 1).equals(host())) {
+      HostNetwork.of(supervisor.env()).offerToTake(known);
+    }
+  }
+
+  private @Nullable MovingName nameNow() {
+    return HostNetwork.of(supervisor.env()).movingName(replication.entry());
+  }
+
+  private String host() {
+    return supervisor.env().host().name();
   }
 
   @Override

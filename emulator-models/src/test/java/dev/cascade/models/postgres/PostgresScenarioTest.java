@@ -9,6 +9,7 @@ import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.jvm.MessageCheck;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
+import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.testkit.EmulationAssertions;
 import java.io.File;
@@ -56,11 +57,18 @@ class PostgresScenarioTest {
   }
 
   private static Emulation notes(Postgres db) {
+    return notes(db, 2);
+  }
+
+  static Emulation notes(Postgres db, int writers) {
     return Emulation.of(
         Scenario.named("notes")
             .duration(Duration.ofSeconds(60))
             .entry(db.entry())
-            .entry(JvmProgram.of("writer", 2).main(Clients.Writer.class, db.postgresUrl()).entry())
+            .entry(
+                JvmProgram.of("writer", writers)
+                    .main(Clients.Writer.class, db.postgresUrl())
+                    .entry())
             .entry(
                 JvmProgram.of("audit", 1)
                     .main(Clients.Audit.class, db.postgresUrl())
@@ -137,6 +145,16 @@ class PostgresScenarioTest {
     assertThat(
             answersOf(sessions(db, "show work_mem\nset role \"Owner\"\nselect 'a'::citext = 'A'")))
         .containsExactly("s1> 7MB", "s1> done 0", "s1> t");
+  }
+
+  @Test
+  void configureStepChangesASetting() {
+    String step =
+        "{at: 5s, action: configure, target: db, set: {settings: {log_line_prefix: 'new '}}}";
+
+    assertThat(logOf(sessions(DB).with(DrawnSteps.adding(List.of(step)))))
+        .anyMatch(
+            line -> line.endsWith("new LOG:  database system is ready to accept connections"));
   }
 
   @Test

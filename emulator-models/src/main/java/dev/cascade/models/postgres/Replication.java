@@ -1,0 +1,104 @@
+package dev.cascade.models.postgres;
+
+import dev.cascade.node.Caption;
+import dev.cascade.node.Operation;
+import dev.cascade.node.WireMessage;
+import dev.cascade.node.internal.Failover;
+import dev.cascade.node.internal.MovingName;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What an operator does for an entry with standbys. Its hosts form a ring, in which only the one
+ * after the primary is promoted or synchronous.
+ */
+record Replication(String entry, int hosts, boolean isSynchronous) {
+  /** Each host has real processes and a copy of the files; a guess at what a run can bear. */
+  static final int HOSTS_MAX = 5;
+
+  static final List<String> OWN_SETTINGS =
+      List.of("hot_standby", "primary_conninfo", "synchronous_standby_names");
+
+  /** Those of CloudNativePG 1.24, but for the retry, which is a guess. */
+  private static final Map<String, String> DEFAULTS =
+      Map.of(
+          "wal_keep_size", "512MB",
+          "wal_receiver_timeout", "5s",
+          "wal_sender_timeout", "5s",
+          "wal_retrieve_retry_interval", "1s");
+
+  /** Each copy of the files fills up a segment of the log, which takes 16 MB by default. */
+  static final String SMALL_SEGMENTS = "pg_resetwal --wal-segsize=1 $PGDATA || exit\n";
+
+  /** Waits until the standby accepts connections, and promotes it. */
+  static final String PROMOTE =
+      """
+      while [ -e $PGDATA/standby.signal ]; do
+        psql --no-psqlrc --command='select pg_promote()' >/dev/null 2>&1 || sleep 0.1
+      done
+      """;
+
+  /**
+   * Makes the files a copy of the term's primary, unless they are. In the first term all hosts have
+   * the same files. It works in the background, so that SIGINT ends the shell at once.
+   */
+  private static final String FOLLOW =
+      """
+      trap 'exit 0' INT
+      term=%d
+      primary='host=%s target_session_attrs=primary connect_timeout=5 keepalives_idle=2 keepalives_interval=1 keepalives_count=3'
+      copy() {
+        echo 'copies the files of the new primary'
+        rm -rf $PGDATA && pg_basebackup --dbname="$primary" --pgdata=$PGDATA --checkpoint=fast --no-sync --no-manifest
+      }
+      until [ -e /data/term-$term ]; do
+        psql --no-psqlrc --command= "$primary" 2>/dev/null && { [ $term = 0 ] || copy; } &&
+          : > $PGDATA/standby.signal && sync && : > /data/term-$term && sync || sleep 0.5
+      done &
+      wait $!
+      """;
+
+  /** Tells a host that the entry's name has moved. */
+  record Moved() implements WireMessage {
+    @Override
+    public Caption caption() {
+      return Caption.folded("failover");
+    }
+  }
+
+  /** The step {@code failover}. */
+  record Promotion() implements Failover<PostgresConfig> {
+    @Override
+    public String summary() {
+      return "Cuts the primary's power, promotes the next standby, and moves the entry's name to it.";
+    }
+
+    @Override
+    public void perform(Operation<PostgresConfig> operation, Keys keys) {
+      operation
+          .programs(operation.entry())
+          .forEach(program -> operation.command(program, new Moved(), Duration.ZERO));
+    }
+  }
+
+  /** The primary of a term. */
+  String primary(int term) {
+    return entry + "-" + (term % hosts + 1);
+  }
+
+  /** The commands that precede a standby's server. */
+  String follow(MovingName name) {
+    return FOLLOW.formatted(name.term(), entry);
+  }
+
+  /** The settings of a host, which hold as primary and as standby. */
+  Map<String, String> settings(String host) {
+    int number = Integer.parseInt(host.substring(entry.length() + 1));
+    Map<String, String> all = new TreeMap<>(DEFAULTS);
+    all.put("primary_conninfo", "host=%s application_name=%s".formatted(entry, host));
+    all.put("synchronous_standby_names", isSynchronous ? '"' + primary(number) + '"' : "");
+    return all;
+  }
+}
