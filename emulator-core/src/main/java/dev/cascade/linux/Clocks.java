@@ -156,8 +156,12 @@ final class Clocks {
     return UPTIME_NANOS;
   }
 
+  /**
+   * A read is no progress. Yet it takes no longer than other calls, as a thread that computes may
+   * read the clock for each row, and would then meet timeouts.
+   */
   long read(Task task, int clock) {
-    machine.idle(task);
+    task.idleCalls++;
     return CPU.contains(clock) ? task.process.cpuNanos : machine.nowNanos + offsetOf(clock);
   }
 

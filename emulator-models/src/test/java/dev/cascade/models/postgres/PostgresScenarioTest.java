@@ -100,6 +100,15 @@ class PostgresScenarioTest {
             "s1> db 2026-01-01", "s1> hello ZOË", "s1> ", "s1> 3", "s1> done 0", "s1> error 57014");
   }
 
+  /** A plain server takes about a millisecond. */
+  @Test
+  void queryThatReadsTheClockForEachRowDoesNotTimeOut() {
+    String script =
+        "set statement_timeout = '100ms'\nselect count(clock_timestamp()) from generate_series(1, 2000)";
+
+    assertThat(answersOf(sessions(DB, script))).containsExactly("s1> done 0", "s1> 2000");
+  }
+
   @Test
   void reportsADeadlockToOneSession() {
     String crossing =
