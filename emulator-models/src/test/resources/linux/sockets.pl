@@ -167,3 +167,31 @@ probe udp_refusal => sub {
   connect $y, getsockname $other;
   put($x, 'a'), events(broken($x)), get($x), receive($x, 1, MSG_DONTWAIT);
 };
+probe interfaces => sub {
+  my ($s, $entries) = (udp(), "\0" x 4000);
+  my @lists = (pack('i x4 p', 79, $entries), pack 'i x12', 0);
+  my @names = map { pack 'a40', $_ } 'lo', 'missing';
+  (map { call(16, fileno $s, 0x8912, $_) } @lists), unpack('i', $lists[0]), unpack('Z16 H16', $entries),
+    yes(unpack('i', $lists[1]) >= 40), (map { call(16, fileno $s, 0x8927, $_) } @names), unpack 'x16 S H12', $names[0];
+};
+
+sub impatient { setsockopt $_[0], IPPROTO_TCP, 18, $_[1] or die $!; $_[0] }
+
+probe tcp_user_timeout_is_inherited => sub {
+  my $l = impatient(listener(), 700);
+  connect my $s = tcp(), getsockname $l;
+  option($s, 18, IPPROTO_TCP), option(accepted($l), 18, IPPROTO_TCP), ok(setsockopt $s, IPPROTO_TCP, 18, -1);
+};
+probe tcp_user_timeout_ends_a_connect => sub {
+  my $l = listener(0);
+  connect my $first = tcp(), getsockname $l;
+  my $start = now();
+  ok(connect impatient(tcp(), 100), getsockname readable($l)), yes(now() - $start >= 1);
+};
+probe tcp_user_timeout_ends_the_wait_for_a_window => sub {
+  my ($x, $y) = linked();
+  my $start = now();
+  impatient($x, 300);
+  1 while syswrite $x, 'x' x 1e6;
+  error(), yes(now() - $start >= 0.5);
+};

@@ -38,7 +38,7 @@ final class InternetSocket extends Socket {
     return new IpPort(fields.getInt(4), fields.getChar(2));
   }
 
-  private static byte[] bytesOf(IpPort address) {
+  static byte[] bytesOf(IpPort address) {
     return ByteBuffer.allocate(ADDRESS_BYTES)
         .put(0, (byte) INTERNET)
         .putChar(2, (char) address.port())

@@ -8,6 +8,7 @@ import dev.cascade.linux.ptrace.Struct;
 import dev.cascade.os.Errno;
 import dev.cascade.os.net.IpSocket;
 import dev.cascade.os.net.Option;
+import dev.cascade.os.net.TcpSocket;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,9 +34,6 @@ final class SocketOption {
   /** IP_RECVERR is harmless for a connected socket, which gets its errors anyway. */
   private static final Key RECEIVE_ERRORS = new Key(IP, 11);
 
-  /** TCP_USER_TIMEOUT, of which only the default is emulated. */
-  private static final Key USER_TIMEOUT = new Key(TCP, 18);
-
   private static final List<Option> SWITCHES =
       List.of(
           Option.SO_REUSEADDR,
@@ -59,6 +57,7 @@ final class SocketOption {
     NUMBERS.put(new Key(TCP, 5), Option.TCP_KEEPINTERVAL);
     NUMBERS.put(new Key(TCP, 6), Option.TCP_KEEPCOUNT);
     NUMBERS.put(new Key(TCP, 12), Option.TCP_QUICKACK);
+    NUMBERS.put(new Key(TCP, 18), Option.TCP_USER_TIMEOUT);
   }
 
   private final Task task;
@@ -87,7 +86,13 @@ final class SocketOption {
       internet().set(Option.SO_LINGER, value == 0 ? -1 : 0);
     } else if (key.equals(RECEIVE_ERRORS)) {
       socket.queuesErrors = value != 0;
-    } else if (!key.equals(USER_TIMEOUT) || value != 0) {
+    } else {
+      UnsupportedCall.refuseIf(
+          option() == Option.TCP_USER_TIMEOUT
+              && internet() instanceof TcpSocket tcp
+              && tcp.isConnecting()
+              && value != tcp.get(option()),
+          "a new user timeout during a connect");
       internet().set(option(), SWITCHES.contains(option()) && value != 0 ? 1 : value);
     }
   }
@@ -118,8 +123,6 @@ final class SocketOption {
       return socket.type;
     } else if (key.equals(DOMAIN)) {
       return socket.family;
-    } else if (key.equals(USER_TIMEOUT)) {
-      return 0;
     }
     Option option = option();
     return internet().get(option)

@@ -10,7 +10,6 @@ import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
-import java.nio.ByteBuffer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +21,6 @@ public final class InterfaceHooks {
   private static final String LOOPBACK = "lo";
   private static final int LOOPBACK_MTU_BYTES = 65_536;
   private static final int ETHERNET_MTU_BYTES = 1500;
-
-  /** The start of a locally administered MAC address; the IP address follows. */
-  private static final short MAC_PREFIX = 0x0242;
 
   private InterfaceHooks() {}
 
@@ -118,11 +114,6 @@ public final class InterfaceHooks {
 
   @Hook(at = INSTEAD, of = TYPE + "getMacAddr0")
   public static byte @Nullable [] macAddress(byte[] address, String name) {
-    return isLoopback(name)
-        ? null
-        : ByteBuffer.allocate(Short.BYTES + Integer.BYTES)
-            .putShort(MAC_PREFIX)
-            .putInt(NetCalls.network().namespace().ip())
-            .array();
+    return isLoopback(name) ? null : Ipv4.hardwareAddressOf(NetCalls.network().namespace().ip());
   }
 }

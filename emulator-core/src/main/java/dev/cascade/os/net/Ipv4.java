@@ -16,6 +16,9 @@ public final class Ipv4 {
 
   private static final int NETWORK = 10;
 
+  /** The start of a locally administered MAC address; the IP address follows. */
+  private static final short MAC_PREFIX = 0x0242;
+
   /** The hosts whose addresses differ only in the last byte, which is never 0 or 255. */
   private static final int BLOCK = 250;
 
@@ -34,6 +37,11 @@ public final class Ipv4 {
 
   public static InetAddress toInet(@Nullable String name, int ip) throws UnknownHostException {
     return InetAddress.getByAddress(name, ByteBuffer.allocate(Integer.BYTES).putInt(ip).array());
+  }
+
+  /** Returns the MAC address of the interface eth0 with an address. */
+  public static byte[] hardwareAddressOf(int ip) {
+    return ByteBuffer.allocate(Short.BYTES + Integer.BYTES).putShort(MAC_PREFIX).putInt(ip).array();
   }
 
   public static boolean isLoopback(int ip) {

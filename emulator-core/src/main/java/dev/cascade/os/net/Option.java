@@ -26,7 +26,9 @@ public enum Option {
   TCP_KEEPIDLE(Keepalive.DEFAULTS.idleSeconds()),
   TCP_KEEPINTERVAL(Keepalive.DEFAULTS.intervalSeconds()),
   TCP_NODELAY(0),
-  TCP_QUICKACK(1);
+  TCP_QUICKACK(1),
+  /** In milliseconds. The JDK lacks it. */
+  TCP_USER_TIMEOUT(0);
 
   /** Half of SOCK_MIN_RCVBUF; the least send buffer is twice as large. */
   private static final int BUFFER_BYTES_MIN = 1152;
@@ -47,6 +49,7 @@ public enum Option {
       case IP_MULTICAST_TTL -> value == -1 ? initial : within(value, 0, 0xff);
       case TCP_KEEPCOUNT -> within(value, 1, Byte.MAX_VALUE);
       case TCP_KEEPIDLE, TCP_KEEPINTERVAL -> within(value, 1, Short.MAX_VALUE);
+      case TCP_USER_TIMEOUT -> within(value, 0, Integer.MAX_VALUE);
       default -> value;
     };
   }

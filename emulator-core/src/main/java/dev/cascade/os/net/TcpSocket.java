@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class TcpSocket extends IpSocket {
   private static final byte[] END = {};
 
+  /** Linux's TCP_TIMEOUT_INIT. No user timeout ends a connect before that. */
+  private static final long FIRST_SYN_NANOS = 1_000_000_000;
+
   private final Conversation conversation;
   private @Nullable Socket connection;
   private @Nullable Backlog backlog;
@@ -108,9 +111,24 @@ public final class TcpSocket extends IpSocket {
         model == null ? network.tcp.connect(peer, local, remote) : network.connectToModel(model);
     attach(socket);
     cancelTimer =
-        network.tcp.afterJiffies(Socket.CONNECT_NANOS, () -> socket.fail(Socket.Failure.TIMED_OUT))
+        network.tcp.afterJiffies(connectNanos(), () -> socket.fail(Socket.Failure.TIMED_OUT))
             ::cancel;
     return false;
+  }
+
+  private long connectNanos() {
+    return userTimeoutNanos() == 0
+        ? Socket.CONNECT_NANOS
+        : Math.min(Socket.CONNECT_NANOS, Math.max(FIRST_SYN_NANOS, userTimeoutNanos()));
+  }
+
+  private long userTimeoutNanos() {
+    return TimeUnit.MILLISECONDS.toNanos(get(Option.TCP_USER_TIMEOUT));
+  }
+
+  /** Whether its connect is under way. */
+  public boolean isConnecting() {
+    return isConnecting;
   }
 
   private void requireUnconnected() {
@@ -198,6 +216,7 @@ public final class TcpSocket extends IpSocket {
     Socket socket = connection;
     if (socket != null) {
       sizeBuffers(socket);
+      socket.setUserTimeout(userTimeoutNanos());
       if (!isConnecting) {
         keepAlive(socket);
       }

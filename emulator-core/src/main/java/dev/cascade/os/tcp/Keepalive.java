@@ -36,7 +36,9 @@ public final class Keepalive {
     long quiet = socket.isFlushed() ? socket.idleNanos() : 0;
     if (quiet < idle) {
       cancel = kernel.afterJiffies(idle - quiet, () -> check(0))::cancel;
-    } else if (unanswered >= times.probes()) {
+    } else if (socket.userTimeoutNanos() == 0
+        ? unanswered >= times.probes()
+        : unanswered > 0 && quiet >= socket.userTimeoutNanos()) {
       socket.fail(Socket.Failure.TIMED_OUT);
     } else {
       socket.probe();

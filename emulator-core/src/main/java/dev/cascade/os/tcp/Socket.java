@@ -118,6 +118,11 @@ public final class Socket {
   private long unconfirmedBytes;
   private long armedNanos;
   private long roundTripNanos;
+  private long userTimeoutNanos;
+
+  /** When it has begun to repeat a segment or to probe a window, for the user timeout; else -1. */
+  private long stalledNanos = -1;
+
   private int resent;
   private boolean isConnected;
   private boolean hasSentFin;
@@ -162,6 +167,15 @@ public final class Socket {
     hasWindow = true;
     sendBufferBytes = sendBytes;
     receiveBufferBytes = receiveBytes;
+  }
+
+  /** Replaces the limits on retransmissions and probes by a time (TCP_USER_TIMEOUT); 0 for none. */
+  public void setUserTimeout(long nanos) {
+    userTimeoutNanos = nanos;
+  }
+
+  long userTimeoutNanos() {
+    return userTimeoutNanos;
   }
 
   /** Whether its connect has succeeded; throws if it has failed. */
@@ -247,8 +261,8 @@ public final class Socket {
     }
     if (retransmission == null && !inFlight.isEmpty()) {
       armedNanos = kernel.nowNanos();
-      retransmission =
-          kernel.afterJiffies(TcpTimers.dataWaitNanos(resent, roundTripNanos), this::retransmit);
+      long wait = TcpTimers.dataWaitNanos(Math.min(resent, TcpTimers.RESENDS), roundTripNanos);
+      retransmission = kernel.afterJiffies(Math.min(wait, userTimeLeftNanos()), this::retransmit);
     }
   }
 
@@ -270,12 +284,25 @@ public final class Socket {
 
   private void retransmit() {
     retransmission = null;
-    if (++resent > (isClosed ? TcpTimers.ORPHAN_RESENDS : TcpTimers.RESENDS)) {
+    resent++;
+    if (stalledNanos < 0 && (resent > 1 || isPeerFull)) { // the tail loss probe does not count
+      stalledNanos = kernel.nowNanos();
+    }
+    if (userTimeoutNanos > 0
+        ? userTimeLeftNanos() == 0
+        : resent > (isClosed ? TcpTimers.ORPHAN_RESENDS : TcpTimers.RESENDS)) {
       fail(Failure.TIMED_OUT);
     } else {
       kernel.send(peer, inFlight.element());
       transmit();
     }
+  }
+
+  /** As tcp_clamp_rto_to_user_timeout in Linux's net/ipv4/tcp_timer.c. */
+  private long userTimeLeftNanos() {
+    return userTimeoutNanos == 0 || stalledNanos < 0
+        ? Long.MAX_VALUE
+        : Math.max(0, stalledNanos + userTimeoutNanos - kernel.nowNanos());
   }
 
   private boolean hears(Packet packet) {
@@ -315,6 +342,7 @@ public final class Socket {
       inFlight.forEach(lost -> kernel.send(peer, lost));
     }
     resent = 0;
+    stalledNanos = -1;
     disarm();
     transmit();
     forgetIfDone();

@@ -128,7 +128,7 @@ class LinuxCallsScenarioTest {
           mknodat      | POSIX::mkfifo('a', 0600)
           fcntl        | fcntl(file('a'), F_SETLK, my $lock = pack('s x30', F_WRLCK))
           setrlimit    | call(160, 1, pack('q2', 10, 10))
-          setsockopt   | setsockopt(tcp(), 6, 18, 500)
+          setsockopt   | setsockopt(tcp(), 6, 3, 1)
           socket       | socket(my $s, AF_UNIX, SOCK_DGRAM, 0)
           sendmsg      | my @s = pair(); call(46, fileno $s[0], pack('x40 q x8', 24), 0)
           recvfrom     | my @s = pair(); syswrite $s[1], 'a'; recv($s[0], my $b, 2, MSG_PEEK + MSG_WAITALL)
@@ -270,6 +270,47 @@ class LinuxCallsScenarioTest {
 
     assertThat(linesOf(emulation(perl(script), 2, null)))
         .containsExactly("box-2", "127.0.0.1", "yes");
+  }
+
+  /**
+   * The timeout is 5 s. For data it counts from the first retransmission, after 0.4 s. For probes
+   * it counts from the peer's last packet, 2 s before the start, and replaces their count of one.
+   * Timers are up to an eighth late.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          put($s, 'x')                                                          | 5.4 | 6.1
+          setsockopt $s, 6, $_, 1 for 4 .. 6; setsockopt $s, 1, SO_KEEPALIVE, 1 | 3.0 | 3.4
+          """)
+  void userTimeoutEndsAConnectionToASilentHost(String action, double least, double most) {
+    String script =
+        """
+        my $s = tcp();
+        if ((POSIX::uname())[1] eq 'box-2') {
+          bind $s, pack_sockaddr_in(7000, INADDR_ANY);
+          listen $s, 1;
+          sleep;
+        }
+        sleep 1;
+        setsockopt $s, IPPROTO_TCP, 18, 5000;
+        connect $s, pack_sockaddr_in(7000, scalar gethostbyname 'box-2');
+        sleep 2;
+        my $start = now();
+        %s;
+        print get($s), "\\n", now() - $start, "\\n";
+        sleep;
+        """
+            .formatted(action);
+    String cut = "{at: 2500ms, action: partition, target: box-2, duration: 1m}";
+
+    List<String> results =
+        linesOf(emulation(perl(script), 2, null).with(DrawnSteps.adding(List.of(cut))));
+
+    assertThat(results).hasSize(2).startsWith("ETIMEDOUT");
+    assertThat(Double.parseDouble(results.get(1))).isBetween(least, most);
   }
 
   @Test

@@ -167,6 +167,20 @@ class PostgresScenarioTest {
   }
 
   @Test
+  void makesUuidsFromItsHardwareAddressAndTakesAUserTimeout() {
+    String script =
+        """
+        create extension "uuid-ossp"
+        select substr(uuid_generate_v1()::text, 25, 6)
+        set tcp_user_timeout = '2s'
+        show tcp_user_timeout
+        """;
+
+    assertThat(answersOf(sessions(DB, script)))
+        .containsExactly("s1> done 0", "s1> 02420a", "s1> done 0", "s1> 2000");
+  }
+
+  @Test
   void failedSchemaEndsTheRunWithItsLineAndNoVerdict(@TempDir Path folder) throws IOException {
     Path schema = Files.writeString(folder.resolve("typo.sql"), "select 1;\ncreate tabel t ();\n");
 
