@@ -86,3 +86,15 @@ probe robust_lock_of_a_dead_owner => sub {
     kill KILL => $$;
   })), sprintf '%x', unpack 'L', peek($at + 32, 4);
 };
+probe private_mapping_follows_its_file => sub {
+  my $f = file('a', 'x' x 8192);
+  my $at = call(9, 0, 12288, 3, 2, fileno $f, 0);
+  poke($at, 'own');
+  put($f, 'y' x 9000), (map { peek($at + $_, 4) } 0, 4096, 8998), call(28, $at, 4096, 4), peek($at, 4),
+    ok(truncate $f, 2), peek($at, 4), ok(truncate 'a', 1), peek($at, 4),
+    map { status(child(sub { peek($at, 1) })), opens('a', O_WRONLY | O_TRUNC) } 1, 2;
+};
+probe growing_mapping_of_a_file => sub {
+  my $f = file('a', 'x' x 4096 . 'abc');
+  peek(call(25, call(9, 0, 1, 3, 2, fileno $f, 0), 1, 9000, 1) + 4096, 4);
+};

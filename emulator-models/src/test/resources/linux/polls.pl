@@ -92,3 +92,10 @@ probe event_counters => sub {
   } 0, 1;
 };
 probe unknown_flags => sub { call(290, 0, 4), call(289, -1, "\0" x 8, 8, 4), call(41, 1, 0x101, 0), call(318, 0, 0, 64) };
+probe bad_address_leaves_the_bytes_of_a_stream => sub {
+  my @both = ([channel()], [pair()]);
+  put($_->[1], 'abc') for @both;
+  my $counter = call(290, 2, O_NONBLOCK);
+  (map { call(0, fileno $_, 8, 2), get($_) } file('a', 'abc'), map { $_->[0] } @both),
+    call(0, $counter, 8, 8), call(0, $counter, my $b = "\0" x 8, 8);
+};

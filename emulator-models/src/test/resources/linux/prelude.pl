@@ -67,6 +67,12 @@ sub readable { events($_[0], 1, 5000); $_[0] }
 sub peek { unpack "P$_[1]", pack 'Q', $_[0] }
 sub poke { my ($r, $w) = channel(); put($w, $_[1]); call(0, fileno $r, $_[0], length $_[1]) }
 
+# Loads machine code, given in hex, and returns its address and a function that runs it.
+sub code {
+  poke(my $at = call(9, 0, 4096, 7, 0x22, -1, 0), pack 'H*', $_[0] =~ s/#.*|\s//gr);
+  $at, DynaLoader::dl_install_xsub("code$at", $at);
+}
+
 sub child { my $pid = fork // die $!; return $pid if $pid; $_[0]->(); POSIX::_exit(0) }
 sub status { waitpid $_[0], 0; $? & 127 ? 'signal ' . ($? & 127) : 'exit ' . ($? >> 8) }
 

@@ -147,3 +147,18 @@ probe handler_ends_a_spin => sub {
   1 until $done;
   'ended';
 };
+probe handler_has_its_own_vector_registers => sub {
+  my ($at, $run) = code('
+    4c8d05f9000000 41c700807f0000    # r8 = start + 256; [r8] = a mode that rounds to zero
+    410fae10 66410f6e28              # ldmxcsr [r8]; movd xmm5, [r8]
+    b827000000 0f05 89c7 be0a000000 b83e000000 0f05    # kill(getpid(), SIGUSR1)
+    410fae18 66410f7e6804 c3         # stmxcsr [r8]; movd [r8 + 4], xmm5; ret
+    4c8d05c2000000                   # the handler, at 55: r8 = start + 256
+    410fae5808 66410f7e680c          # stmxcsr [r8 + 8]; movd [r8 + 12], xmm5
+    660f76ed c3                      # pcmpeqd xmm5, xmm5; ret
+    b80f000000 0f05                  # its restorer, at 78: rt_sigreturn()
+  ');
+  call(13, SIGUSR1, pack('Q4', $at + 55, 0x4000000, $at + 78, 0), 0, 8);
+  $run->();
+  map { sprintf '%x', $_ } unpack 'L4', peek($at + 256, 16);
+};

@@ -195,3 +195,19 @@ probe tcp_user_timeout_ends_the_wait_for_a_window => sub {
   1 while syswrite $x, 'x' x 1e6;
   error(), yes(now() - $start >= 0.5);
 };
+probe udp_keeps_the_order => sub {
+  my ($x, $y) = (udp(), udp());
+  send $x, $_, 0, getsockname $y for 1 .. 50;
+  map { get($y) } 1 .. 50;
+};
+probe udp_arrives_within_the_call => sub {
+  my ($x, $y) = (udp(), udp());
+  connect $x, getsockname $y;
+  put($x, 'a'), receive($y, 9, MSG_DONTWAIT), ok(close $y), put($x, 'b'), put($x, 'c');
+};
+probe bad_address_drops_only_a_datagram => sub {
+  my ($x, $y, $u) = (linked(), udp());
+  put($x, 'abc');
+  send $u, 'abc', 0, getsockname $u;
+  map { call(0, fileno $_, 8, 2), receive($_, 9, MSG_DONTWAIT) } $y, $u;
+};

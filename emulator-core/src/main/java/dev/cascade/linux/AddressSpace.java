@@ -7,7 +7,6 @@ import dev.cascade.linux.ptrace.Memory;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What the emulation must know of a process's memory: the end of its heap, and the shared parts.
@@ -22,8 +21,7 @@ final class AddressSpace {
   /** Bounds the heap; a guess. */
   private static final int MAPPINGS_MAX = 1_000_000;
 
-  /** A private copy of a file has no start. */
-  private record Shared(long bytes, @Nullable Place start) {}
+  private record Shared(long bytes, Place start) {}
 
   long heapEnd = Exec.HEAP;
 
@@ -44,8 +42,8 @@ final class AddressSpace {
     return copy;
   }
 
-  /** Returns the address for a new shared mapping or, without a start, for the copy of a file. */
-  long share(long bytes, @Nullable Place start) {
+  /** Returns the address for a new shared mapping. */
+  long share(long bytes, Place start) {
     ENOMEM.failIf(bytes > AREA_BYTES);
     UnsupportedCall.refuseIf(
         shared.size() == MAPPINGS_MAX || nextShared + bytes > Exec.SHARED + AREA_BYTES,
@@ -60,19 +58,12 @@ final class AddressSpace {
     return address >= Exec.SHARED && address < nextShared;
   }
 
-  boolean isCopy(long address) {
-    Map.Entry<Long, Shared> found = shared.floorEntry(address);
-    return found != null && found.getValue().start == null && isShared(address);
-  }
-
   Place placeOf(long address) {
     Map.Entry<Long, Shared> found = shared.floorEntry(address);
     if (found == null || address >= found.getKey() + found.getValue().bytes) {
       return new Place(this, address);
     }
     Place start = found.getValue().start;
-    return start == null
-        ? new Place(this, address)
-        : new Place(start.owner, start.offset + address - found.getKey());
+    return new Place(start.owner, start.offset + address - found.getKey());
   }
 }

@@ -4,6 +4,7 @@ import static dev.cascade.os.Errno.EINVAL;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.cascade.linux.ptrace.Memory;
+import dev.cascade.os.Errno;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -19,6 +20,8 @@ final class Buffers {
 
   /** An address and a length for each part. */
   private final long[] parts;
+
+  private boolean hasMovedBytes;
 
   private Buffers(Memory memory, long... parts) {
     this.memory = memory;
@@ -56,13 +59,40 @@ final class Buffers {
 
   byte[] gather() {
     if (parts.length == 2) {
-      return memory.get(parts[0], size());
+      return get(parts[0], size());
     }
     ByteBuffer all = ByteBuffer.allocate(size());
     for (int i = 0; i < parts.length; i += 2) {
-      all.put(memory.get(parts[i], (int) Math.min(parts[i + 1], all.remaining())));
+      all.put(get(parts[i], (int) Math.min(parts[i + 1], all.remaining())));
     }
     return all.array();
+  }
+
+  private byte[] get(long at, int length) {
+    try {
+      byte[] bytes = memory.get(at, length);
+      hasMovedBytes |= length > 0;
+      return bytes;
+    } catch (Errno.Failure bad) {
+      throw partOrNothing(() -> memory.get(at, 1));
+    }
+  }
+
+  private void put(long at, byte[] bytes) {
+    try {
+      memory.put(at, bytes);
+      hasMovedBytes |= bytes.length > 0;
+    } catch (Errno.Failure bad) {
+      throw partOrNothing(() -> memory.put(at, Arrays.copyOf(bytes, 1)));
+    }
+  }
+
+  /** If only its end is bad, the result depends on the kind of file and on Linux's pages. */
+  private UnsupportedCall partOrNothing(Runnable moveFirstByte) {
+    if (!hasMovedBytes) {
+      moveFirstByte.run(); // fails with EFAULT
+    }
+    return new UnsupportedCall("a buffer that reaches into a bad address");
   }
 
   /** Stores bytes behind those that it has had before, and returns their number. */
@@ -70,8 +100,7 @@ final class Buffers {
   int fill(byte[] bytes) {
     for (int i = 0, done = 0; done < bytes.length; i += 2) {
       int count = (int) Math.min(parts[i + 1], (long) bytes.length - done);
-      memory.put(
-          parts[i], count == bytes.length ? bytes : Arrays.copyOfRange(bytes, done, done + count));
+      put(parts[i], count == bytes.length ? bytes : Arrays.copyOfRange(bytes, done, done + count));
       parts[i] += count;
       parts[i + 1] -= count;
       done += count;

@@ -84,6 +84,11 @@ abstract class Description {
     throw EINVAL.failure();
   }
 
+  /** Whether a read into a bad address leaves the bytes unread. It must then be able to peek. */
+  boolean isStream() {
+    return false;
+  }
+
   /** Returns the number of bytes that it has taken; 0 if the caller must wait. */
   int write(Task task, byte[] bytes) {
     throw EINVAL.failure();

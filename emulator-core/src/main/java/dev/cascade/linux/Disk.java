@@ -70,6 +70,7 @@ final class Disk {
   private static final Pattern DESCRIPTOR = Pattern.compile("/(?:dev|proc/self)/fd/(\\d{1,9})");
 
   final FileTree tree;
+  final FileCopies copies;
 
   /** The holders of flock(2), each with whether it excludes others. */
   final Map<DiskFile, Boolean> locks = new LinkedHashMap<>();
@@ -78,6 +79,7 @@ final class Disk {
 
   Disk(Machine machine) {
     this.machine = machine;
+    this.copies = new FileCopies(machine);
     this.tree =
         new FileTree(
             machine.host.volume(), machine.host.disk(), new Software(machine), Machine.USER);
@@ -157,6 +159,9 @@ final class Disk {
       find(path, !named.contains(Flag.NOFOLLOW)).ifPresent(node -> requireFit(path, node, flags));
     }
     OpenFile open = tree.open(path, named, mode & 07777);
+    if (named.contains(Flag.TRUNC)) {
+      copies.resized(open.node);
+    }
     return new DiskFile(machine, open, named, (flags & ~NO_TERMINAL) | LARGE_FILE);
   }
 

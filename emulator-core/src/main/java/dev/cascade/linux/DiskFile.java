@@ -1,5 +1,6 @@
 package dev.cascade.linux;
 
+import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Inode;
 import dev.cascade.os.fs.OpenFile;
 import dev.cascade.os.fs.OpenFile.Flag;
@@ -28,7 +29,13 @@ final class DiskFile extends Description {
   }
 
   long readAt(long at, Buffers buffers) {
-    return machine.host.withDisk(() -> buffers.fill(open.read(at, buffers.size())));
+    long before = open.position();
+    try {
+      return machine.host.withDisk(() -> buffers.fill(open.read(at, buffers.size())));
+    } catch (Errno.Failure failure) {
+      open.seek(before);
+      throw failure;
+    }
   }
 
   long writeAt(Task task, long at, Buffers buffers) {
@@ -40,6 +47,8 @@ final class DiskFile extends Description {
     return machine.host.withDisk(
         () -> {
           int count = open.write(at, buffers.gather());
+          long start = open.startOfWrite(at, count);
+          machine.disk.copies.written(node(), start, start + count);
           return count > 0 && open.has(Flag.DSYNC)
               ? machine.disk.await(task, open.syncOfWrite(at, count), count)
               : count;

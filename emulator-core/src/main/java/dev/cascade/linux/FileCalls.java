@@ -126,6 +126,7 @@ final class FileCalls {
     return machine.host.withDisk(
         () -> {
           file(task, Errno.EINVAL).open.resize(task.argument(1));
+          machine.disk.copies.resized(file(task, Errno.EINVAL).node());
           return 0;
         });
   }

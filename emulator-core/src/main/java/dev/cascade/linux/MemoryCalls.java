@@ -33,8 +33,8 @@ final class MemoryCalls {
   /** The first advice after Linux 4.4. */
   private static final int WIPE_ON_FORK = 18;
 
-  /** A private copy of a host's file; a guess that bounds the heap. */
-  private static final long COPY_BYTES_MAX = 256 << 20;
+  /** The pages in one answer of mincore(2), which bounds the heap. */
+  private static final long PAGES_MAX = 256 << 20;
 
   private final Machine machine;
 
@@ -49,8 +49,7 @@ final class MemoryCalls {
         Call.MREMAP,
         task -> {
           UnsupportedCall.refuseIf(
-              task.process.space.isShared(task.argument(0)),
-              "the move of a mapping that is shared or of its host's disk");
+              task.process.space.isShared(task.argument(0)), "the move of a shared mapping");
           return task.real.inject(
               Call.MREMAP, IntStream.range(0, 5).mapToLong(task::argument).toArray());
         });
@@ -98,7 +97,7 @@ final class MemoryCalls {
     long result = checkRange(task);
     if (result == 0) {
       long pages = Memory.wholePages(task.argument(1)) / Memory.PAGE_BYTES;
-      UnsupportedCall.refuseIf(pages > COPY_BYTES_MAX, "a range of over 1 TiB");
+      UnsupportedCall.refuseIf(pages > PAGES_MAX, "a range of over 1 TiB");
       byte[] resident = new byte[(int) pages];
       Arrays.fill(resident, (byte) 1);
       task.memory.put(task.argument(2), resident);
@@ -110,9 +109,6 @@ final class MemoryCalls {
     int advice = task.intArgument(2);
     EINVAL.failIf(advice == FREE || advice >= WIPE_ON_FORK);
     if (advice == DONT_NEED) {
-      UnsupportedCall.refuseIf(
-          task.process.space.isCopy(task.argument(0)),
-          "MADV_DONTNEED on a file of its host's disk");
       return task.real.inject(Call.MADVISE, task.argument(0), task.argument(1), advice);
     }
     UnsupportedCall.refuseIf(!HINTS.contains(advice), "the advice " + advice);
@@ -144,16 +140,11 @@ final class MemoryCalls {
     if (!(open instanceof DiskFile file) || file.node().kind != Inode.Kind.FILE) {
       throw new UnsupportedCall("the mapping of something that is no file");
     }
-    if (file.node() instanceof RealFile) {
-      return new Request(task.argument(0), bytes, task.argument(2), flags, offset)
-          .mapReal(task, file.node().path(), false);
-    }
-    UnsupportedCall.refuseIf(isShared, "a shared mapping of a file on its host's disk");
-    UnsupportedCall.refuseIf(bytes > COPY_BYTES_MAX, "a private mapping of over 256 MiB");
-    long at =
-        (flags & Exec.MAP_FIXED) != 0 ? task.argument(0) : task.process.space.share(bytes, null);
-    Request request = new Request(at, bytes, task.argument(2), flags | Exec.MAP_FIXED, offset);
-    return machine.host.withDisk(() -> request.mapCopy(task, file.open.read(offset, (int) bytes)));
+    boolean isReal = file.node() instanceof RealFile;
+    UnsupportedCall.refuseIf(isShared && !isReal, "a shared mapping of a file on its host's disk");
+    String path = isReal ? file.node().path() : machine.disk.copies.pathOf(file.node());
+    return new Request(task.argument(0), bytes, task.argument(2), flags, offset)
+        .mapReal(task, path, false);
   }
 
   private static long placeShared(Task task, Object owner) {
@@ -172,16 +163,6 @@ final class MemoryCalls {
           task.real.require(Call.OPEN, Exec.SCRATCH, mayWrite ? Description.READ_WRITE : 0);
       long result = task.real.inject(Call.MMAP, at, bytes, protection, flags, descriptor, offset);
       task.real.require(Call.CLOSE, descriptor);
-      return result;
-    }
-
-    long mapCopy(Task task, byte[] content) {
-      long result =
-          task.real.inject(Call.MMAP, at, bytes, Exec.READ_WRITE, flags | Exec.MAP_ANONYMOUS, -1);
-      if (result > 0) {
-        task.memory.put(result, content);
-        task.real.require(Call.MPROTECT, result, bytes, protection);
-      }
       return result;
     }
   }

@@ -103,6 +103,7 @@ final class PathCalls {
           OpenFile file = tree.open(onDisk(path(task, 0)), EnumSet.of(Flag.WRONLY), 0);
           try {
             file.resize(task.argument(1));
+            disk.copies.resized(file.node);
           } finally {
             file.close();
           }

@@ -54,6 +54,8 @@ final class PipeEnd extends Description {
   byte @Nullable [] read(Task task, int length, boolean peeks) {
     if (unread.size() == 0 && !other.isClosed) {
       return null;
+    } else if (peeks) {
+      return unread.peek(length);
     }
     other.changed();
     for (int left = Math.min(length, unread.size()); left > 0; ) {
@@ -89,6 +91,11 @@ final class PipeEnd extends Description {
     unread.add(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));
     other.changed();
     return count;
+  }
+
+  @Override
+  boolean isStream() {
+    return true;
   }
 
   @Override

@@ -252,6 +252,7 @@ final class Processes {
     all.forEach(Processes::killReal);
     all.forEach(process -> process.descriptors.abandon());
     machine.sharedFiles.close();
+    machine.disk.copies.close();
     byId.clear();
     machine.tasks.clear();
   }

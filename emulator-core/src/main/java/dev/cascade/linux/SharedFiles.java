@@ -110,8 +110,13 @@ final class SharedFiles {
     byte[] read(Task task, int length, boolean peeks) {
       byte[] bytes =
           file.memory.read(position, (int) Math.max(0, Math.min(length, file.size - position)));
-      position += bytes.length;
+      position += peeks ? 0 : bytes.length;
       return bytes;
+    }
+
+    @Override
+    boolean isStream() {
+      return true;
     }
 
     @Override

@@ -45,6 +45,12 @@ final class SignalFrames {
   /** The state of XSAVE up to AVX-512 and PKRU. No program gets leave to use AMX, which follows. */
   private static final int VECTOR_BYTES_MAX = 2696;
 
+  /**
+   * The state of XSAVE with which a handler begins: the default x87 and SSE controls, and zeros.
+   */
+  private static final byte[] CLEAN_VECTORS =
+      Struct.ofSize(520).putShort(0, (short) 0x37f).putInt(24, 0x1f80).putLong(512, 3).array();
+
   private static final int RED_ZONE_BYTES = 128;
   private static final long DIRECTION_FLAG = 0x400;
   private static final int SS_ONSTACK = 1;
@@ -71,6 +77,7 @@ final class SignalFrames {
     frame.putLong(action.restorer()).put(Struct.bytesOf(context)).put(info);
     frame.put((int) (vectorAt - frameAt), Arrays.copyOf(real.vectorState(), VECTOR_BYTES_MAX));
     task.memory.put(frameAt, Struct.bytesOf(frame));
+    real.setVectorState(CLEAN_VECTORS);
 
     real.set(Register.RSP, frameAt);
     real.set(Register.RIP, action.handler());

@@ -58,6 +58,11 @@ abstract class Socket extends Description {
   abstract @Nullable Errno takeError();
 
   @Override
+  boolean isStream() {
+    return type == STREAM;
+  }
+
+  @Override
   final byte[] status() {
     return Status.ofNameless(Inode.Kind.SOCKET.bits, number);
   }

@@ -54,11 +54,15 @@ final class Transfers {
           if (done.getAsLong() > 0 && hasError(task, source) && source.available() == 0) {
             return done.getAsLong();
           }
-          byte[] bytes = source.read(task, buffers.size(), (flags & PEEK) != 0);
+          boolean peeks = (flags & PEEK) != 0;
+          byte[] bytes = source.read(task, buffers.size(), peeks || source.isStream());
           if (bytes == null) {
             return Wait.GOES_ON;
           }
           buffers.fill(bytes);
+          if (!peeks && source.isStream() && bytes.length > 0) {
+            var unused = source.read(task, bytes.length, false);
+          }
           afterPart.run();
           boolean wantsMore = (flags & (WAIT_ALL | PEEK)) == WAIT_ALL && buffers.size() > 0;
           return wantsMore && bytes.length > 0 ? Wait.GOES_ON : done.getAsLong();

@@ -221,12 +221,14 @@ public final class Tracee {
     ptrace(GETREGSET, XSTATE, tracer.address);
     byte[] state = new byte[(int) tracer.buffer.getLong(8)];
     tracer.buffer.get(DATA, state);
+    tracer.vectorBytes = state.length;
     return state;
   }
 
   /** Takes the start of such a state, and fills it up with zeros. */
   public void setVectorState(byte[] start) {
-    byte[] state = Arrays.copyOf(start, vectorState().length);
+    byte[] state =
+        Arrays.copyOf(start, tracer.vectorBytes > 0 ? tracer.vectorBytes : vectorState().length);
     tracer.buffer.put(DATA, state).putLong(0, tracer.address + DATA).putLong(8, state.length);
     ptrace(SETREGSET, XSTATE, tracer.address);
   }

@@ -43,6 +43,9 @@ public final class Tracer implements Guard.Deputy, Thread.UncaughtExceptionHandl
       ByteBuffer.allocateDirect(DATA + DATA_BYTES).order(ByteOrder.LITTLE_ENDIAN);
   final long address = Libc.addressOf(buffer);
 
+  /** The size of this CPU's state in XSAVE; 0 until it is known. */
+  int vectorBytes;
+
   /** The real thread that runs now. */
   volatile @Nullable Tracee running;
 

@@ -115,6 +115,14 @@ public abstract class Inode {
     throw Errno.EISDIR.failure();
   }
 
+  /** Does the same as {@link #read} on a mount with noatime. */
+  public final int peek(long at, byte[] into) {
+    long accessedNanos = attributes.accessedNanos();
+    int count = read(at, into);
+    attributes = attributes.withTimes(accessedNanos, attributes.modifiedNanos());
+    return count;
+  }
+
   /** Takes a write to a device. */
   protected void accept(byte[] data) {
     throw Errno.EROFS.failure();

@@ -96,9 +96,14 @@ public final class OpenFile {
     return count;
   }
 
+  /** Returns the offset at which the latest write has stored its bytes. */
+  public long startOfWrite(long at, int count) {
+    return has(Flag.APPEND) ? node.size() - count : at == HERE ? position - count : at;
+  }
+
   /** Begins the sync that O_SYNC or O_DSYNC adds to the latest write. */
   public Optional<Volume.Sync> syncOfWrite(long at, int count) {
-    long start = has(Flag.APPEND) ? node.size() - count : at == HERE ? position - count : at;
+    long start = startOfWrite(at, count);
     return node.isMounted()
         ? Optional.empty()
         : Optional.of(tree.volume.beginSync(node, start, start + count, has(Flag.SYNC)));

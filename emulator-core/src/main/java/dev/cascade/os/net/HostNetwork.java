@@ -138,19 +138,35 @@ public final class HostNetwork extends HostKernel {
   }
 
   private void deliver(Packet.Datagram datagram) {
-    List<UdpSocket> open = namespace.udpPorts.at(datagram.to(), one -> one.wants(datagram));
-    boolean isForAll = Ipv4.isGroup(datagram.to().ip());
+    List<UdpSocket> open = receiversOf(datagram);
     boolean isTaken = false;
-    for (UdpSocket socket :
-        isForAll ? open : Ports.choose(open, datagram.from()).stream().toList()) {
+    for (UdpSocket socket : open) {
       isTaken |= socket.offer(datagram);
     }
     if (!isTaken) {
       env().dropped(datagram, open.isEmpty() ? "closed" : "receive-buffer-full");
     }
-    if (open.isEmpty() && !isForAll) {
+    if (open.isEmpty() && !Ipv4.isGroup(datagram.to().ip())) {
       env().send(datagram.sender(), new Packet.Unreachable(datagram.to(), datagram.from()));
     }
+  }
+
+  /** Delivers a datagram of this host, or refuses it, within the call that sends it. */
+  void deliverAtOnce(Packet.Datagram datagram) {
+    List<UdpSocket> open = receiversOf(datagram);
+    for (UdpSocket socket : open) {
+      var unused = socket.offer(datagram);
+    }
+    if (open.isEmpty() && !Ipv4.isGroup(datagram.to().ip())) {
+      handle(new Packet.Unreachable(datagram.to(), datagram.from()));
+    }
+  }
+
+  private List<UdpSocket> receiversOf(Packet.Datagram datagram) {
+    List<UdpSocket> open = namespace.udpPorts.at(datagram.to(), one -> one.wants(datagram));
+    return Ipv4.isGroup(datagram.to().ip())
+        ? open
+        : Ports.choose(open, datagram.from()).stream().toList();
   }
 
   /** Finds the host with an address, and refuses one that two hosts have. */

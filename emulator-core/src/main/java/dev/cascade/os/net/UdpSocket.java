@@ -34,6 +34,7 @@ public final class UdpSocket extends IpSocket {
   private int multicastInterface = IpPort.ANY;
   private int usedBytes;
   private boolean isRefused;
+  private boolean skipsLoopback;
 
   UdpSocket(NetworkNamespace namespace, OpenSockets process) {
     super(namespace, process);
@@ -54,6 +55,14 @@ public final class UdpSocket extends IpSocket {
     local = sourceFor(target);
     remote = target;
     return true;
+  }
+
+  /**
+   * Lets datagrams reach the sockets of its own host within the call, and so in order, as on Linux.
+   * The engine's loopback can reorder them, but shows them to faults and diagrams.
+   */
+  public void skipLoopback() {
+    skipsLoopback = true;
   }
 
   public void disconnect() {
@@ -165,7 +174,15 @@ public final class UdpSocket extends IpSocket {
                     bytes.length,
                     source.port() < target.port(),
                     Math.min(source.port(), target.port())));
-    receivers.forEach(receiver -> process.env.send(receiver, datagram));
+    for (Address receiver : receivers) {
+      if (skipsLoopback
+          && receiver.equals(network.env().self())
+          && !target.equals(NameServer.ADDRESS)) {
+        network.deliverAtOnce(datagram);
+      } else {
+        process.env.send(receiver, datagram);
+      }
+    }
   }
 
   @Override

@@ -133,8 +133,8 @@ class LinuxCallsScenarioTest {
           sendmsg      | my @s = pair(); call(46, fileno $s[0], pack('x40 q x8', 24), 0)
           recvfrom     | my @s = pair(); syswrite $s[1], 'a'; recv($s[0], my $b, 2, MSG_PEEK + MSG_WAITALL)
           mmap         | my $f = file('a', 'x'); call(9, 0, 1, 3, 1, fileno $f, 0)
-          madvise      | my $f = file('a', 'x'); call(28, call(9, 0, 1, 3, 2, fileno $f, 0), 4096, 4)
-          mremap       | my $f = file('a', 'x' x 9000); call(25, call(9, 0, 1, 3, 2, fileno $f, 0), 1, 9000, 1)
+          mremap       | call(25, call(9, 0, 1, 3, 0x21, -1, 0), 1, 9000, 1)
+          read         | my $at = call(9, 0, 8192, 3, 0x22, -1, 0); call(11, $at + 4096, 1); poke($at + 4095, 'ab')
           mkdir        | mkdir '/dev/shm/a'
           ftruncate    | open my $f, '>', '/dev/shm/a'; truncate $f, 2**40
           getdents64   | mkdir 'a'; file('a/b'); chmod 0400, 'a'; names('a')
@@ -344,6 +344,7 @@ class LinuxCallsScenarioTest {
             get($real);
             open my $shared, '>', '/dev/shm/a';
             shmget(0, 1, 0600);
+            call(9, 0, 1, 1, 2, fileno(my $mapped = file('a', 'x')), 0);
             child(sub { POSIX::setsid(); child(sub { sleep }); sleep });
             sleep 1;
             call(253);
