@@ -158,7 +158,8 @@ final class Rules {
               "dev.cascade.jvm.jdk.ThreadHooks",
               "really waits for a lock that a real thread holds"),
           Map.entry(
-              "dev.cascade.linux.ptrace.Tracer", "the thread that owns a program's real processes"),
+              "dev.cascade.linux.ptrace.Tracer",
+              "the thread that owns a program's real processes, and watches them in real time"),
           Map.entry(PROGRAMS + ".SelfTestProgram", "a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".sql.Locks", "part of a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".sql.SqlMain", "part of a program, whose calls are emulated"),

@@ -3,6 +3,7 @@ package dev.cascade.linux;
 import static dev.cascade.os.Errno.EINTR;
 
 import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.linux.ptrace.Footprint;
 import dev.cascade.linux.ptrace.Register;
 import dev.cascade.linux.ptrace.Tracee;
 import dev.cascade.linux.ptrace.Tracer;
@@ -253,6 +254,10 @@ final class Machine {
           throw refusal(
               "The program (%s) computes or spins for a long time without a system call, and so no time passes for it. Maybe give it less work?"
                   .formatted(task.name));
+      case OVERSIZED ->
+          throw refusal(
+              "The program (%s) and its other processes take over %d MiB of real memory. Maybe give it less work, or raise the system property %s?"
+                  .formatted(task.name, tracer.footprint.limitMiB, Footprint.PROPERTY));
     }
   }
 

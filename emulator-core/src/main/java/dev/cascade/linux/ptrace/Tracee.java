@@ -24,7 +24,9 @@ public final class Tracee {
     /** It is in a loop that only another thread can end. */
     SPIN,
     /** It has used too much time without a call, and may never make one. */
-    OVERDUE
+    OVERDUE,
+    /** The processes of its program have too large a {@link Footprint}. */
+    OVERSIZED
   }
 
   // The requests of ptrace(2)
@@ -78,6 +80,7 @@ public final class Tracee {
     this.id = id;
     this.group = group;
     this.memory = new Memory(tracer, id);
+    tracer.footprint.processes.add(group);
   }
 
   public long get(Register register) {
@@ -119,7 +122,9 @@ public final class Tracee {
       while (true) {
         load();
         isBeforeCall = status == AT_FILTER;
-        if (isBeforeCall) {
+        if (tracer.isOversized) {
+          return Stop.OVERSIZED;
+        } else if (isBeforeCall) {
           return Stop.CALL;
         } else if (FAULTS.contains(status)) {
           return Stop.FAULT;
@@ -213,6 +218,7 @@ public final class Tracee {
         threads.get(i).await();
       }
     }
+    threads.get(0).tracer.footprint.processes.remove(threads.get(0).group);
   }
 
   /** The floating-point and vector registers, in the layout of XSAVE. */

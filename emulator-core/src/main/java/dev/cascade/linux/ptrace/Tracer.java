@@ -36,8 +36,13 @@ public final class Tracer implements Guard.Deputy, Thread.UncaughtExceptionHandl
    */
   private static final long LOOK_MICROS = Long.getLong("cascade.lookMicros", 20_000);
 
+  /** The real time between two samples of the memory. A program can take some 200 MB in it. */
+  private static final long SAMPLE_NANOS = 100_000_000;
+
   private static final int CPU_SET_BYTES = 128;
   private static final AtomicInteger STARTED = new AtomicInteger();
+
+  public final Footprint footprint = new Footprint();
 
   final ByteBuffer buffer =
       ByteBuffer.allocateDirect(DATA + DATA_BYTES).order(ByteOrder.LITTLE_ENDIAN);
@@ -54,6 +59,9 @@ public final class Tracer implements Guard.Deputy, Thread.UncaughtExceptionHandl
   /** The latest of these that has used up its time. */
   volatile long overdueResume = -1;
 
+  volatile boolean isOversized;
+
+  private long nextSampleNanos = System.nanoTime() + SAMPLE_NANOS;
   private final ExecutorService thread = Executors.newSingleThreadExecutor(this::newThread);
   private volatile @Nullable Thread engine;
 
@@ -92,6 +100,7 @@ public final class Tracer implements Guard.Deputy, Thread.UncaughtExceptionHandl
     Thread caller = Thread.currentThread();
     ClassLoader loader = caller.getContextClassLoader();
     engine = caller;
+    sampleMemory();
     Future<T> result =
         thread.submit(
             () -> {
@@ -105,6 +114,7 @@ public final class Tracer implements Guard.Deputy, Thread.UncaughtExceptionHandl
         try {
           return result.get(watch.pauseMicros, TimeUnit.MICROSECONDS);
         } catch (TimeoutException busy) {
+          sampleMemory();
           watch.look();
         } catch (InterruptedException later) {
           wasInterrupted = true; // the engine must not go on beside the work
@@ -125,7 +135,16 @@ public final class Tracer implements Guard.Deputy, Thread.UncaughtExceptionHandl
     }
   }
 
-  /** The same without a result. */
+  /** Pauses longer after a slow sample, so that samples take at most a tenth of the time. */
+  private void sampleMemory() {
+    long startNanos = System.nanoTime();
+    if (startNanos - nextSampleNanos >= 0) {
+      isOversized = footprint.exceedsLimit();
+      nextSampleNanos = startNanos + Math.max(SAMPLE_NANOS, 10 * (System.nanoTime() - startNanos));
+    }
+  }
+
+  /** Does the same as {@link #call}, without a result. */
   public void run(Runnable work) {
     var unused = call(Executors.callable(work, true));
   }

@@ -3,8 +3,10 @@ package dev.cascade.models.linux;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.engine.RunFailure;
 import dev.cascade.linux.Command;
 import dev.cascade.linux.LinuxPlatform;
+import dev.cascade.linux.ptrace.Footprint;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Size;
 import dev.cascade.run.Emulation;
@@ -147,6 +149,36 @@ class LinuxCallsScenarioTest {
     assertThat(CannotEmulateException.caused(run.end().failure())).isTrue();
     assertThat(Objects.requireNonNull(run.end().failure()).message())
         .contains("The program (perl)", "(%s), which is not emulated".formatted(call));
+  }
+
+  /**
+   * Eight processes touch 16 MiB each. The counting lasts longer than the pause between samples.
+   */
+  @Test
+  void limitOfRealMemoryCoversAllProcessesAndCountsASharedPageOnce() {
+    String script =
+        """
+        open my $zero, '<', '/dev/zero';
+        for (['shared', 0x21, 1e7], ['private', 0x22, 1e12]) {
+          my ($name, $flags, $count) = @$_;
+          my $at = call(9, 0, 16 << 20, 3, $flags, -1, 0);
+          child(sub { call(0, fileno $zero, $at, 16 << 20); sleep }) for 1 .. 8;
+          sleep 1;
+          1 while $count--;
+          print "$name\\n";
+        }
+        """;
+    RunFailure failure;
+    System.setProperty(Footprint.PROPERTY, "100");
+    try {
+      failure = emulation(perl(script), 1, null).run().end().failure();
+    } finally {
+      System.clearProperty(Footprint.PROPERTY);
+    }
+
+    assertThat(lines).containsExactly("shared");
+    assertThat(CannotEmulateException.caused(failure)).isTrue();
+    assertThat(Objects.requireNonNull(failure).message()).contains("over 100 MiB of real memory");
   }
 
   @Test
