@@ -341,9 +341,18 @@ public final class Inspection {
     return operations.invoke(client, operation, alive);
   }
 
-  /** Chains each {@link WireMessage#bytesHash}; 0 without a schedule, which every search has. */
+  /**
+   * Chains each {@link WireMessage#bytesHash} and each {@link LowLevel#requireInRepeat}; 0 without
+   * a schedule, which every search has.
+   */
   public long bytesHash() {
     return bytesHash;
+  }
+
+  void requireInRepeat(String text) {
+    if (shard instanceof ExploringShard) {
+      bytesHash = Hash64.combine(bytesHash, Hash64.of(text));
+    }
   }
 
   void sent(Message message) {

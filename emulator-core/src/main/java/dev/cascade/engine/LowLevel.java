@@ -14,6 +14,9 @@ public interface LowLevel {
   /** Adds a line to the run's log of programs. That changes no run. */
   void print(String line);
 
+  /** Adds a text to the bytes that a search compares with those of its repeat. */
+  void requireInRepeat(String text);
+
   /**
    * Tells explanations that this host's turns mix the work of many messages. That changes no run.
    */

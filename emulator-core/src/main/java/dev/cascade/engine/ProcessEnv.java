@@ -751,6 +751,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   }
 
   @Override
+  public void requireInRepeat(String text) {
+    shard.inspection().requireInRepeat(text);
+  }
+
+  @Override
   public void markProgramHost() {
     shard.programHosts.add(self.hostKey());
   }

@@ -156,6 +156,7 @@ public final class LinuxLaunch {
     @Override
     public void printed(String line) {
       if (!isOver) {
+        ((LowLevel) env).requireInRepeat(line); // it may hold numbers from RDRAND
         observer.printed(line);
       }
     }

@@ -100,7 +100,8 @@ public record Checks(
    * Hashes of the values that the trace hash omits. Compare them only within one version.
    *
    * @param resultsHash covers the results of the recorded operations
-   * @param bytesHash covers the serialized data in messages, if the run has a schedule
+   * @param bytesHash covers the serialized data in messages and the output of Linux programs, if
+   *     the run has a schedule
    * @param statesHash covers the published states
    */
   public record Contents(long resultsHash, long bytesHash, long statesHash) {

@@ -47,7 +47,7 @@ public final class Repeatability {
     }
     if (contents.bytesHash() != first.contents().bytesHash()
         && bytesKeepChanging(search, first.plan())) {
-      return Optional.of("the bytes that it sends or stores differ each time");
+      return Optional.of("the bytes that it sends, stores or prints differ each time");
     }
     return Optional.empty();
   }
