@@ -38,7 +38,9 @@ final class Binaries {
    * No trap catches the instructions RDRAND and RDSEED, so OpenSSL must not learn of them; see
    * OPENSSL_ia32cap(3).
    */
-  private static final String WITHOUT_REAL_CHANCE = "OPENSSL_ia32cap=~0x4000000000000000:~0x40000";
+  private static final String CPU_MASK = "OPENSSL_ia32cap=";
+
+  private static final String WITHOUT_REAL_CHANCE = CPU_MASK + "~0x4000000000000000:~0x40000";
 
   private final Machine machine;
 
@@ -57,10 +59,7 @@ final class Binaries {
           task,
           path,
           bytesOf(command.arguments().stream()),
-          bytesOf(
-              Stream.concat(
-                  variables.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue()),
-                  Stream.of(WITHOUT_REAL_CHANCE))));
+          bytesOf(variables.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue())));
       task.real.set(Register.RAX, 0);
     } catch (Errno.Failure | UnsupportedCall failure) {
       throw Machine.refusal(
@@ -122,7 +121,8 @@ final class Binaries {
     long result =
         Exec.run(
             task.real,
-            new Exec.Start(file.path(), all, environment, Machine.USER, machine.randomBytes(16)));
+            new Exec.Start(
+                file.path(), all, masked(environment), Machine.USER, machine.randomBytes(16)));
     if (result < 0) {
       throw new UnsupportedCall(
           "a binary (%s) that the real Linux refuses with errno %d".formatted(path, -result));
@@ -131,6 +131,22 @@ final class Binaries {
     task.name = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX));
     task.process.binary = Software.realPathOf(file.path());
     reset(task);
+  }
+
+  /** Each environment gets the mask, even that of env -i. */
+  private static List<byte[]> masked(List<byte[]> environment) {
+    List<String> masks =
+        environment.stream()
+            .map(one -> new String(one, StandardCharsets.ISO_8859_1))
+            .filter(one -> one.startsWith(CPU_MASK))
+            .toList();
+    UnsupportedCall.refuseIf(
+        !masks.stream().allMatch(WITHOUT_REAL_CHANCE::equals), "its own OPENSSL_ia32cap");
+    List<byte[]> all = new ArrayList<>(environment);
+    if (masks.isEmpty()) {
+      all.add(WITHOUT_REAL_CHANCE.getBytes(StandardCharsets.ISO_8859_1));
+    }
+    return all;
   }
 
   private Inode executable(Task task, String path) {

@@ -1,6 +1,8 @@
 package dev.cascade.models.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.RunFailure;
@@ -13,6 +15,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.testkit.EmulationAssertions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -141,6 +144,7 @@ class LinuxCallsScenarioTest {
           ftruncate    | open my $f, '>', '/dev/shm/a'; truncate $f, 2**40
           getdents64   | mkdir 'a'; file('a/b'); chmod 0400, 'a'; names('a')
           kill         | kill STOP => $$
+          execve       | $ENV{OPENSSL_ia32cap} = 0; exec 'true'
           """)
   void unsupportedCallEndsTheRunWithItsProgramAndNoVerdict(String call, String script) {
     RunResult run = emulation(perl(script + "; print 'survived'"), 1, null).run();
@@ -365,6 +369,36 @@ class LinuxCallsScenarioTest {
     assertThat(first).hasSizeGreaterThan(800);
     assertThat(linesOf(command)).isEqualTo(first);
     assertThat(linesOf(emulation(command, 1, null).withSeed(2)).get(1)).isNotEqualTo(first.get(1));
+  }
+
+  @Test
+  void everyEnvironmentHidesTheRandomNumbersOfTheCpuFromOpenSsl() {
+    assertThat(linesOf(perl("exec qw(env -i A=b env env)")))
+        .containsExactly("A=b", "OPENSSL_ia32cap=~0x4000000000000000:~0x40000");
+  }
+
+  /** The number has a fixed length, so the trace is the same. */
+  @ParameterizedTest
+  @ValueSource(strings = {"print \"$number\\n\"", "put($client, $number)"})
+  void searchFailsIfARandomNumberOfTheCpuReachesTheLogOrASocket(String use) throws IOException {
+    assumeThat(Files.readString(Path.of("/proc/cpuinfo"))).contains(" rdrand");
+    String script =
+        """
+        my ($at, $draw) = code('480fc7f0 488905f5000000 c3'); # rdrand rax; [start + 256] = rax; ret
+        $draw->();
+        my $number = unpack 'H*', peek($at + 256, 8);
+        my ($server, $client) = (tcp(), tcp());
+        listen $server, 1;
+        connect $client, getsockname $server;
+        %s;
+        sleep;
+        """
+            .formatted(use);
+    var search = EmulationAssertions.assertThat(emulation(perl(script), 1, null)).under();
+
+    assertThat(catchThrowable(() -> search.holdsIn(1)))
+        .message()
+        .containsIgnoringWhitespaces("does not repeat: the bytes that it sends, stores or prints");
   }
 
   @Test
