@@ -45,6 +45,7 @@ public final class Jvms implements AutoCloseable {
     for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
       if (option.startsWith("-X")
           || option.startsWith("-Dcascade.")
+          || option.startsWith("--enable-native-access")
           || option.startsWith("--sun-misc-unsafe-memory-access")) {
         command.add(option);
       }

@@ -58,6 +58,7 @@ public final class ChildJvm {
     }
     if (Runtime.version().feature() >= 24) {
       command.add("--sun-misc-unsafe-memory-access=allow"); // as the launcher does
+      command.add("--enable-native-access=ALL-UNNAMED");
     }
     command.add("-Dfile.encoding=UTF-8");
     command.add("-Dcascade.home=" + System.getProperty("cascade.home", "."));
