@@ -215,3 +215,30 @@ probe devices => sub {
   put($null, 'abc'), get($null), get($zero, 3), mode('/dev/null'), (stat $null)[6], yes(-t $null),
     0 + sysseek $null, 5, 0;
 };
+probe full_device_and_missing_terminal => sub {
+  open my $full, '+<', '/dev/full';
+  POSIX::setsid();
+  put($full, 'a'), get($full, 2), opens('/dev/tty', O_RDWR), map { mode($_), (stat)[6] } '/dev/full', '/dev/tty';
+};
+probe listings_show_mounts => sub {
+  (grep { /^(usr|bin|dev)$/ } split /,/, names('/')), (grep { /^(null|shm|fd|stdin)$/ } split /,/, names('/dev')),
+    readlink '/dev/fd';
+};
+probe links_in_installed_software => sub {
+  symlink '/usr/bin', 'l';
+  (map { readlink($_) // error() } '/bin', '/bin/sh', 'l/sh', '/usr/bin/awk', '/usr'), mode('/bin/sh'),
+    ok(unlink 'l'), ok(chdir '/bin'), POSIX::getcwd(), ok(chdir '..'), POSIX::getcwd();
+};
+probe dots_in_installed_software => sub {
+  (map { opens($_, O_RDONLY) } '/usr/../tmp', '/usr/missing/../bin', '/bin/sh/a', '/dev/null/..'),
+    ok(chdir '/usr'), ok(chdir '../dev/shm'), ok(chdir '..'), POSIX::getcwd();
+};
+probe deleted_working_folder => sub {
+  mkdir $_ for 'd', 'd/e';
+  file('a', 'kept');
+  chdir 'd/e';
+  rmdir $_ for '../e', '../../d';
+  mkdir '../../d';
+  (stat '.')[3], (stat '..')[3], opens('.', O_RDONLY), ok(mkdir 'b'), ok(rename '../../a', 'a'),
+    text('../../a'), ok(chdir '.'), ok(chdir '..'), ok(POSIX::getcwd()), ok(chdir '..'), names('.');
+};

@@ -122,7 +122,12 @@ final class Binaries {
         Exec.run(
             task.real,
             new Exec.Start(
-                file.path(), all, masked(environment), Machine.USER, machine.randomBytes(16)));
+                file.path(),
+                given,
+                all,
+                masked(environment),
+                Machine.USER,
+                machine.randomBytes(16)));
     if (result < 0) {
       throw new UnsupportedCall(
           "a binary (%s) that the real Linux refuses with errno %d".formatted(path, -result));

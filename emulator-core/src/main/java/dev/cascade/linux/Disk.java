@@ -66,9 +66,10 @@ final class Disk {
           | LARGE_FILE;
 
   private static final int PATH_BYTES_MAX = 4096;
-  private static final List<String> STREAMS = List.of("/dev/stdin", "/dev/stdout", "/dev/stderr");
+  static final List<String> STREAMS = List.of("/dev/stdin", "/dev/stdout", "/dev/stderr");
   private static final Pattern DESCRIPTOR = Pattern.compile("/(?:dev|proc/self)/fd/(\\d{1,9})");
 
+  final Software software;
   final FileTree tree;
   final FileCopies copies;
 
@@ -80,9 +81,8 @@ final class Disk {
   Disk(Machine machine) {
     this.machine = machine;
     this.copies = new FileCopies(machine);
-    this.tree =
-        new FileTree(
-            machine.host.volume(), machine.host.disk(), new Software(machine), Machine.USER);
+    this.software = new Software(machine);
+    this.tree = new FileTree(machine.host.volume(), machine.host.disk(), software, Machine.USER);
   }
 
   static String textAt(Task task, long at) {
@@ -107,8 +107,7 @@ final class Disk {
               ? task.process.folder
               : task.process.descriptors.get(folder, DiskFile.class, Errno.ENOTDIR).node();
       ENOTDIR.failIf(start.kind != Inode.Kind.FOLDER);
-      ENOENT.failIf(start.linkCount() == 0);
-      whole = start.path() + "/" + path;
+      whole = tree.pathTo(start) + "/" + path;
     }
     if (path.endsWith("/")) {
       ENOTDIR.failIf(find(whole).filter(node -> node.kind != Inode.Kind.FOLDER).isPresent());
@@ -171,7 +170,7 @@ final class Disk {
     EISDIR.failIf(
         (flags & (Description.CREATE | Description.TRUNCATE)) != 0
             && node.kind == Inode.Kind.FOLDER);
-    ENXIO.failIf(node.kind == Inode.Kind.SOCKET);
+    ENXIO.failIf(node.kind == Inode.Kind.SOCKET || Software.isTerminal(node));
     UnsupportedCall.refuseIf(node instanceof SharedFiles.Content, "a link into /dev/shm");
     if ((flags & Description.TRUNCATE) != 0 && node.kind == Inode.Kind.FILE) {
       tree.access(path, WRITE);

@@ -157,9 +157,17 @@ final class FileCalls {
     ENOENT.failIf(folder.node().kind == Inode.Kind.FOLDER && folder.node().linkCount() == 0);
     List<String> names = folder.listing;
     if (names == null) {
-      names = Stream.concat(Stream.of(".", ".."), folder.node().names().stream()).toList();
+      names =
+          Stream.of(
+                  List.of(".", ".."),
+                  folder.node().names(),
+                  machine.disk.software.rootsIn(folder.node()))
+              .flatMap(List::stream)
+              .distinct()
+              .toList();
       folder.listing = names;
     }
+    folder.node().accessed(machine.host.wallNanos());
     ByteBuffer entries =
         Struct.ofSize(
             (int) Math.min(Integer.toUnsignedLong(task.intArgument(2)), LISTING_BYTES_MAX));

@@ -142,6 +142,7 @@ final class MemoryCalls {
     }
     boolean isReal = file.node() instanceof RealFile;
     UnsupportedCall.refuseIf(isShared && !isReal, "a shared mapping of a file on its host's disk");
+    file.node().accessed(machine.host.wallNanos());
     String path = isReal ? file.node().path() : machine.disk.copies.pathOf(file.node());
     return new Request(task.argument(0), bytes, task.argument(2), flags, offset)
         .mapReal(task, path, false);

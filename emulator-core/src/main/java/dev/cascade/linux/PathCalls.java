@@ -248,16 +248,18 @@ final class PathCalls {
     if (!asFolder && SharedFiles.contains(FileTree.normal(path))) {
       machine.sharedFiles.remove(FileTree.normal(path));
     } else {
-      tree.remove(path, asFolder);
+      tree.remove(onDisk(path), asFolder);
     }
   }
 
   private void rename(String source, String target, int flags) {
     EINVAL.failIf((flags & ~NO_REPLACE) != 0); // as on a file system without the others
-    Inode node = tree.find(onDisk(source), false);
-    EEXIST.failIf(flags == NO_REPLACE && disk.find(target, false).isPresent());
-    ENOTDIR.failIf(
-        (source.endsWith("/") || target.endsWith("/")) && node.kind != Inode.Kind.FOLDER);
+    Optional<Inode> node = disk.find(onDisk(source), false).filter(one -> !one.isMounted());
+    if (node.isPresent()) {
+      EEXIST.failIf(flags == NO_REPLACE && disk.find(target, false).isPresent());
+      ENOTDIR.failIf(
+          (source.endsWith("/") || target.endsWith("/")) && node.get().kind != Inode.Kind.FOLDER);
+    }
     tree.rename(source, onDisk(target));
   }
 
@@ -275,7 +277,7 @@ final class PathCalls {
 
   private void enter(Task task, Inode folder) {
     ENOTDIR.failIf(folder.kind != Inode.Kind.FOLDER);
-    tree.access(folder.path(), 1);
+    tree.access(tree.pathTo(folder), 1);
     task.process.folder = folder;
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.linux;
 
+import dev.cascade.os.Errno;
 import dev.cascade.os.fs.FileTree;
 import dev.cascade.os.fs.HostDisk;
 import dev.cascade.os.fs.Inode;
@@ -8,38 +9,78 @@ import dev.cascade.random.Hash64;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The paths outside a host's disk: installed software, which is only read, and devices. A link
- * shows as its target.
- */
+/** The paths outside a host's disk: installed software, which is only read, and devices. */
 final class Software implements FileTree.Mounts {
-  /** What programs of a distribution need. Of /etc they get only the loader's list of libraries. */
+  /**
+   * What programs of a distribution need. Of /etc they get only the lists of libraries and
+   * commands.
+   */
   static final List<String> OF_SYSTEM =
-      List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/ld.so.cache");
+      List.of("/usr", "/bin", "/sbin", "/lib", "/lib64", "/etc/ld.so.cache", "/etc/alternatives");
 
   private static final List<String> DEVICES =
-      List.of("/dev/null", "/dev/zero", "/dev/random", "/dev/urandom");
+      List.of("/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", "/dev/full", "/dev/tty");
 
   /** Their numbers, from Linux's Documentation/admin-guide/devices.txt. */
-  private static final List<Integer> DEVICE_NUMBERS = List.of(0x103, 0x105, 0x108, 0x109);
+  private static final List<Integer> DEVICE_NUMBERS =
+      List.of(0x103, 0x105, 0x108, 0x109, 0x107, 0x500);
+
+  /**
+   * Like the three streams, it is a link into /proc, which is missing. See {@link
+   * Disk#descriptorAt}.
+   */
+  private static final String DESCRIPTORS = "/dev/fd";
+
+  /** Bounds the heap; a guess. */
+  private static final int KNOWN_MAX = 10_000;
 
   private final Machine machine;
   private final List<String> roots = new ArrayList<>(OF_SYSTEM);
+
+  /** The results of real lookups, as each path needs one for each of its names. */
+  private final Map<String, Optional<Inode>> known = new HashMap<>();
 
   Software(Machine machine) {
     this.machine = machine;
     roots.addAll(machine.command.software());
     roots.addAll(DEVICES);
+    roots.addAll(Disk.STREAMS);
+    roots.add(DESCRIPTORS);
     roots.add(SharedFiles.FOLDER);
   }
 
   /** Returns 0 for a file that is no device. */
   static int deviceNumberOf(Inode node) {
     return node instanceof Device ? DEVICE_NUMBERS.get(DEVICES.indexOf(node.path())) : 0;
+  }
+
+  /** No process has a controlling terminal, so none can open it. */
+  static boolean isTerminal(Inode node) {
+    return node instanceof Device && node.path().equals("/dev/tty");
+  }
+
+  /** The names that it adds to the listing of a folder. Some may not exist. */
+  List<String> rootsIn(Inode folder) {
+    return roots.stream()
+        .map(File::new)
+        .filter(root -> folder.path().equals(root.getParent()))
+        .map(File::getName)
+        .toList();
+  }
+
+  @Override
+  public boolean isWalked() {
+    return true;
   }
 
   static String realPathOf(String path) {
@@ -61,18 +102,65 @@ final class Software implements FileTree.Mounts {
     return false;
   }
 
-  /** The loader knows a library by its number, so all names of a file have the same one. */
   @Override
   public @Nullable Inode find(String path) {
     if (DEVICES.contains(path)) {
       return new Device(path);
     } else if (SharedFiles.contains(path + "/")) {
       return machine.sharedFiles.find(path);
+    } else if (Disk.STREAMS.contains(path)) {
+      return new Link(path, "/proc/self/fd/" + Disk.STREAMS.indexOf(path));
+    } else if (path.equals(DESCRIPTORS)) {
+      return new Link(path, "/proc/self/fd");
     }
+    if (known.size() == KNOWN_MAX) {
+      known.clear();
+    }
+    return known
+        .computeIfAbsent(path, any -> linkAt(path).or(() -> Optional.ofNullable(fileAt(path))))
+        .orElse(null);
+  }
+
+  /** A link that leads out of the software shows as its target, since it could not be followed. */
+  private Optional<Inode> linkAt(String path) {
+    File real = new File(path);
+    String target;
+    try {
+      target = Files.readSymbolicLink(real.toPath()).toString();
+    } catch (IOException | InvalidPathException noLink) {
+      return Optional.empty();
+    }
+    String next = FileTree.normal(target.startsWith("/") ? target : path + "/../" + target);
+    return covers(next) && (!real.exists() || realPathOf(next).equals(realPathOf(path)))
+        ? Optional.of(new Link(path, target))
+        : Optional.empty();
+  }
+
+  /** The loader knows a library by its number, so all names of a file have the same one. */
+  private static @Nullable Inode fileAt(String path) {
     File real = new File(path);
     return real.isFile() || real.isDirectory()
         ? new RealFile(real, Hash64.of(realPathOf(path)) >>> 2, real.canExecute() ? 0755 : 0644)
         : null;
+  }
+
+  private static final class Link extends Inode {
+    private final String target;
+
+    Link(String path, String target) {
+      super(Kind.LINK, path, Hash64.of(path) >>> 2, 0777, HostDisk.START_NANOS);
+      this.target = target;
+    }
+
+    @Override
+    public String target() {
+      return target;
+    }
+
+    @Override
+    public long size() {
+      return target.getBytes(StandardCharsets.UTF_8).length;
+    }
   }
 
   private final class Device extends Inode {
@@ -94,6 +182,8 @@ final class Software implements FileTree.Mounts {
     }
 
     @Override
-    protected void accept(byte[] data) {}
+    protected void accept(byte[] data) {
+      Errno.ENOSPC.failIf(path().equals("/dev/full"));
+    }
   }
 }

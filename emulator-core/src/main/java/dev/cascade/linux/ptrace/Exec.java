@@ -64,11 +64,17 @@ public final class Exec {
   /**
    * What a program finds on its stack; texts have no closing zero.
    *
+   * @param name the path that the caller has given, with its links
    * @param random 16 bytes
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Start(
-      String path, List<byte[]> arguments, List<byte[]> environment, int user, byte[] random) {}
+      String path,
+      String name,
+      List<byte[]> arguments,
+      List<byte[]> environment,
+      int user,
+      byte[] random) {}
 
   private final Tracee thread;
   private final List<Mapping> mappings;
@@ -191,7 +197,7 @@ public final class Exec {
     }
     AT_IDS.forEach(type -> vector.put(type, (long) start.user));
     vector.put(AT_SECURE, 0L);
-    vector.put(AT_EXECFN, push(Struct.ofText(start.path)));
+    vector.put(AT_EXECFN, push(Struct.ofText(start.name)));
     List<Long> variables = pushAll(start.environment);
     List<Long> words = new ArrayList<>(List.of((long) start.arguments.size()));
     words.addAll(pushAll(start.arguments));

@@ -22,7 +22,9 @@ import dev.cascade.os.fs.OpenFile.Flag;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -69,6 +71,14 @@ public final class FileTree {
     boolean covers(String path);
 
     @Nullable Inode find(String path);
+
+    /**
+     * Whether paths lead through it name by name, as its links need. The folders above its paths
+     * must then be on the disk. Otherwise dots are removed from a path before any look.
+     */
+    default boolean isWalked() {
+      return false;
+    }
   }
 
   /** A name in a folder, and its file if it has one. Mounted paths have no folder. */
@@ -108,6 +118,10 @@ public final class FileTree {
   final Host host;
   private final Mounts mounts;
   private final int user;
+
+  /** The deleted folders that {@link #pathTo} has named last, by their stand-ins for a name. */
+  private final Map<String, Inode> deleted = new LinkedHashMap<>();
+
   private int umask = 022;
 
   /** Creates one for root. */
@@ -146,6 +160,23 @@ public final class FileTree {
     return "/" + String.join("/", kept);
   }
 
+  /**
+   * Returns a path to a folder. That of a deleted one holds a zero, as no name does, and lasts for
+   * one call with two paths.
+   */
+  public String pathTo(Inode folder) {
+    if (folder.linkCount() > 0) {
+      return folder.path();
+    }
+    String name = "\0" + folder.number;
+    deleted.remove(name);
+    deleted.put(name, folder);
+    if (deleted.size() > 2) {
+      deleted.remove(deleted.keySet().iterator().next());
+    }
+    return "/" + name;
+  }
+
   private static List<String> namesIn(String path) {
     return Stream.of(path.split("/", -1)).filter(name -> !name.isEmpty()).toList();
   }
@@ -158,17 +189,22 @@ public final class FileTree {
 
   private Place place(String path, boolean followsLast, int followed) {
     ELOOP.failIf(followed > LINKS_MAX);
-    String normal = normal(path);
-    if (mounts.covers(normal)) {
-      return new Place(null, normal, mounts.find(normal));
+    if (!mounts.isWalked()) {
+      String normal = normal(path);
+      if (mounts.covers(normal)) {
+        return mounted(normal);
+      }
     }
     Place place = new Place(volume.root, ".", volume.root);
     List<String> names = namesIn(path);
     for (int i = 0; i < names.size(); i++) {
-      place = step(place.existing(), names.get(i));
-      if (place.node instanceof Inode.Link link && (followsLast || i < names.size() - 1)) {
+      Inode folder = place.existing();
+      place = step(folder, names.get(i));
+      Inode link = place.node;
+      if (link != null && link.kind == Inode.Kind.LINK && (followsLast || i < names.size() - 1)) {
+        link.accessed(volume.wallNanos);
         String target =
-            link.target.startsWith("/") ? link.target : place.writable().pathOf(link.target);
+            link.target().startsWith("/") ? link.target() : folder.path() + "/" + link.target();
         return place(
             target + "/" + String.join("/", names.subList(i + 1, names.size())),
             followsLast,
@@ -179,16 +215,26 @@ public final class FileTree {
   }
 
   private Place step(Inode from, String name) {
+    ENOTDIR.failIf(from.kind != Inode.Kind.FOLDER);
     if (!(from instanceof Folder folder)) {
-      throw ENOTDIR.failure();
+      String path = normal(from.path() + "/" + name);
+      return mounts.covers(path) ? mounted(path) : place(path + "/.", true, 0);
     }
-
     requireRights(folder, EXECUTE);
     return switch (name) {
       case "." -> new Place(folder, name, folder);
       case ".." -> new Place(folder, name, folder.parent == null ? folder : folder.parent);
-      default -> new Place(folder, name, folder.entries.get(name));
+      default -> {
+        ENOENT.failIf(folder.parent != null && folder.links == 0);
+        yield mounts.isWalked() && mounts.covers(folder.pathOf(name))
+            ? mounted(folder.pathOf(name))
+            : new Place(folder, name, folder.entries.getOrDefault(name, deleted.get(name)));
+      }
     };
+  }
+
+  private Place mounted(String path) {
+    return new Place(null, path, mounts.find(path));
   }
 
   public Inode find(String path) {
@@ -272,16 +318,17 @@ public final class FileTree {
   }
 
   public String readLink(String path) {
-    if (find(path, false) instanceof Inode.Link link) {
-      return link.target;
-    }
-    throw EINVAL.failure();
+    Inode link = find(path, false);
+    String target = link.target();
+    link.accessed(volume.wallNanos);
+    return target;
   }
 
   public void link(String existing, String path) {
     Inode node = find(existing, false);
     Place place = place(path, false);
     EEXIST.failIf(place.node != null);
+    EROFS.failIf(place.folder == null);
     place.checkName();
     EXDEV.failIf(node.isMounted());
     EPERM.failIf(node.kind == Inode.Kind.FOLDER);
@@ -298,7 +345,7 @@ public final class FileTree {
   public void remove(String path, boolean asFolder) {
     Place place = place(path, false);
     EINVAL.failIf(asFolder && place.name.equals("."));
-    EROFS.failIf(place.folder == null && place.node != null);
+    EROFS.failIf(place.folder == null && (place.node != null || mounts.isWalked()));
     requireRemovable(place.existing(), asFolder);
     requireRights(place.writable(), WRITE);
     change(place.path(), place.existing(), () -> bind(place, null));
@@ -312,7 +359,9 @@ public final class FileTree {
   public void rename(String source, String target) {
     Place from = place(source, false);
     Place to = place(target, false);
+    EXDEV.failIf((from.folder == null) != (to.folder == null));
     EBUSY.failIf(from.isDots() || to.isDots());
+    EROFS.failIf(from.folder == null);
     Inode node = from.existing();
     EINVAL.failIf(to.writable().isWithin(node));
     ENOTEMPTY.failIf(from.writable().isWithin(to.node));

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A file of any kind, apart from its names. */
@@ -123,6 +124,22 @@ public abstract class Inode {
     return count;
   }
 
+  /** Notes a read, by the rules of the mount option relatime. A read-only mount notes none. */
+  public final void accessed(long wallNanos) {
+    long last = attributes.accessedNanos();
+    boolean isStale =
+        last <= Math.max(changedNanos, attributes.modifiedNanos())
+            || wallNanos - last >= TimeUnit.DAYS.toNanos(1);
+    if (isStale && !isMounted()) {
+      attributes = attributes.withTimes(wallNanos, attributes.modifiedNanos());
+    }
+  }
+
+  /** The path that a symbolic link holds. */
+  public String target() {
+    throw Errno.EINVAL.failure();
+  }
+
   /** Takes a write to a device. */
   protected void accept(byte[] data) {
     throw Errno.EROFS.failure();
@@ -235,6 +252,11 @@ public abstract class Inode {
     Link(Volume volume, String target) {
       super(Kind.LINK, volume, 0777);
       this.target = target;
+    }
+
+    @Override
+    public String target() {
+      return target;
     }
 
     @Override

@@ -91,9 +91,7 @@ final class RegularFile extends Inode {
 
   @Override
   public int read(long at, byte[] into) {
-    if (attributes.accessedNanos() <= changedNanos) { // the mount option relatime
-      attributes = attributes.withTimes(volume.wallNanos, attributes.modifiedNanos());
-    }
+    accessed(volume.wallNanos);
     if (at < size()) {
       collect(at, at + into.length);
     }

@@ -218,6 +218,57 @@ class LinuxCallsScenarioTest {
     assertThat(software.toFile().list()).containsExactly("real");
   }
 
+  /** The results are those of Linux with a read-only mount, on which mv relies to copy. */
+  @Test
+  void installedSoftwareIsAnotherReadOnlyFileSystem(@TempDir Path software) throws IOException {
+    Files.writeString(software.resolve("real"), "");
+    String script =
+        """
+        my $s = 'SOFTWARE';
+        file('a');
+        print join(' ', ok(rename "$s/real", 'b'), ok(rename 'a', "$s/b"), ok(rename "$s/no", 'b'),
+          ok(rename "$s/real", "$s/b"), ok(rename "$s/no", "$s/b"), ok(link "$s/real", 'b'),
+          ok(link 'a', "$s/b"), ok(link "$s/real", "$s/b"), call(87, "$s/no"), call(87, "$s/no/a"),
+          ok(mkdir "$s/real"), ok(mkdir "$s/no/a")), "\\n";
+        """
+            .replace("SOFTWARE", software.toString());
+
+    assertThat(linesOf(perl(script, software.toString())))
+        .containsExactly(
+            "EXDEV EXDEV EXDEV EROFS EROFS EXDEV EROFS EROFS EROFS ENOENT EEXIST ENOENT");
+  }
+
+  @Test
+  void linkThatLeadsOutOfTheSoftwareShowsAsItsTarget(@TempDir Path folder) throws IOException {
+    Path software = Files.createDirectory(folder.resolve("software"));
+    Files.createSymbolicLink(software.resolve("out"), Files.writeString(folder.resolve("a"), "a"));
+    Files.createSymbolicLink(software.resolve("in"), Path.of("out"));
+    Files.createSymbolicLink(software.resolve("broken"), Path.of("missing"));
+    String script =
+        "chdir '%s'; print readlink($_) // error(), ' ', text($_), \"\\n\" for qw(out in broken)";
+
+    assertThat(linesOf(perl(script.formatted(software), software.toString())))
+        .containsExactly("EINVAL a", "out a", "missing ENOENT");
+  }
+
+  /** The results are those of ext4 with relatime, which a real machine need not have. */
+  @Test
+  void firstReadAfterAChangeSetsTheTimeOfAccess() {
+    String script =
+        """
+        sub accessed { call(6, $_[0], my $s = "\\0" x 144); join '.', unpack 'x72 q2', $s }
+        sub moves { my ($path, $read) = @_; map { my $old = accessed($path); nap(); $read->(); yes($old ne accessed($path)) } 1, 2 }
+        my ($f) = map { file($_, 'x') } 'a', 'b', 'c';
+        utime time + 50, time + 99, 'c';
+        symlink 'b', $_ for 'l', 'm';
+        print join(' ', moves('a', sub { call(9, 0, 1, 1, 2, fileno $f, 0) }), moves('b', sub { text('b') }),
+          moves('c', sub { text('c') }), moves('l', sub { readlink 'l' }), moves('m', sub { stat 'm' }),
+          moves('.', sub { names('.') })), "\\n";
+        """;
+
+    assertThat(linesOf(perl(script))).containsExactly("yes no yes no yes yes yes no yes no yes no");
+  }
+
   private List<String> outcomesAfterACrashOf(String target, int hosts) {
     String crash = "{at: 3500ms, action: crash, target: %s, duration: 1s}".formatted(target);
     Command command =
