@@ -192,7 +192,7 @@ final class FileCalls {
 
   private @Nullable Inode entryOf(Inode folder, String name) {
     try {
-      return machine.disk.tree.find(folder.path() + "/" + name, false);
+      return machine.disk.tree.findIn(folder, name);
     } catch (Errno.Failure gone) {
       UnsupportedCall.refuseIf(gone.errno == Errno.EACCES, "a folder that it may not search");
       return null;

@@ -245,6 +245,11 @@ public final class FileTree {
     return place(path, followsLink).existing();
   }
 
+  /** Looks up one name in a folder, and follows no link. */
+  public Inode findIn(Inode folder, String name) {
+    return step(folder, name).existing();
+  }
+
   public String realPath(String path) {
     Place place = place(path, true);
     return place.existing().isMounted() ? place.name : place.path();
