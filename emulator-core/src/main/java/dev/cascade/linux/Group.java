@@ -41,6 +41,9 @@ final class Group {
 
   AddressSpace space = new AddressSpace();
 
+  /** Its real descriptor lasts through fork and exec. */
+  MemoryCalls.@Nullable Library latestLibrary;
+
   /** When its SIGALRM is due. */
   long alarmNanos = Wait.NEVER;
 
@@ -81,6 +84,7 @@ final class Group {
     this.refusesPrivileges = parent.refusesPrivileges;
     this.folder = parent.folder;
     this.binary = parent.binary;
+    this.latestLibrary = parent.latestLibrary;
     this.space = sharesMemory ? parent.space : parent.space.copy();
     this.descriptors = parent.descriptors.copy();
     this.actions = parent.actions.clone();

@@ -143,9 +143,28 @@ final class MemoryCalls {
     boolean isReal = file.node() instanceof RealFile;
     UnsupportedCall.refuseIf(isShared && !isReal, "a shared mapping of a file on its host's disk");
     file.node().accessed(machine.host.wallNanos());
-    String path = isReal ? file.node().path() : machine.disk.copies.pathOf(file.node());
-    return new Request(task.argument(0), bytes, task.argument(2), flags, offset)
-        .mapReal(task, path, false);
+    Request request = new Request(task.argument(0), bytes, task.argument(2), flags, offset);
+    return isReal
+        ? request.map(task, descriptorOfSoftware(task, file.node().path()))
+        : request.mapReal(task, machine.disk.copies.pathOf(file.node()), false);
+  }
+
+  /** The loader maps a library some four times, so the real process keeps the latest one open. */
+  private static long descriptorOfSoftware(Task task, String path) {
+    Library latest = task.process.latestLibrary;
+    if (latest == null || !latest.path.equals(path)) {
+      if (latest != null) {
+        task.real.require(Call.CLOSE, latest.descriptor);
+      }
+      latest = new Library(path, openReal(task, path, false));
+      task.process.latestLibrary = latest;
+    }
+    return latest.descriptor;
+  }
+
+  private static long openReal(Task task, String path, boolean mayWrite) {
+    task.memory.put(Exec.SCRATCH, Struct.ofText(path));
+    return task.real.require(Call.OPEN, Exec.SCRATCH, mayWrite ? Description.READ_WRITE : 0);
   }
 
   private static long placeShared(Task task, Object owner) {
@@ -155,16 +174,21 @@ final class MemoryCalls {
         task.argument(1), new AddressSpace.Place(owner, task.argument(5)));
   }
 
+  /** An installed file, and the real descriptor with which a process can read it. */
+  record Library(String path, long descriptor) {}
+
   /** The arguments of mmap(2), without the descriptor. */
   record Request(long at, long bytes, long protection, int flags, long offset) {
     /** The real process has a descriptor only during this call. */
     long mapReal(Task task, String path, boolean mayWrite) {
-      task.memory.put(Exec.SCRATCH, Struct.ofText(path));
-      long descriptor =
-          task.real.require(Call.OPEN, Exec.SCRATCH, mayWrite ? Description.READ_WRITE : 0);
-      long result = task.real.inject(Call.MMAP, at, bytes, protection, flags, descriptor, offset);
+      long descriptor = openReal(task, path, mayWrite);
+      long result = map(task, descriptor);
       task.real.require(Call.CLOSE, descriptor);
       return result;
+    }
+
+    private long map(Task task, long descriptor) {
+      return task.real.inject(Call.MMAP, at, bytes, protection, flags, descriptor, offset);
     }
   }
 }
