@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,7 +48,7 @@ final class Software implements FileTree.Mounts {
   private final List<String> roots = new ArrayList<>(OF_SYSTEM);
 
   /** The results of real lookups, as each path needs one for each of its names. */
-  private final Map<String, Optional<Inode>> known = new HashMap<>();
+  private final Map<String, Optional<Inode>> known = new LinkedHashMap<>();
 
   Software(Machine machine) {
     this.machine = machine;
