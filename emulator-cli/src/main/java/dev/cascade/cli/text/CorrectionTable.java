@@ -750,6 +750,11 @@ public final class CorrectionTable {
           new Row(
               SIXTH,
               "a program's surroundings",
+              "Access times follow all rules of relatime, also for symbolic links.",
+              run -> programs(run).noSetting()),
+          new Row(
+              SIXTH,
+              "a program's surroundings",
               "A JVM program sees Linux in os.name on macOS too.",
               run -> programs(run).noSetting()),
           new Row(

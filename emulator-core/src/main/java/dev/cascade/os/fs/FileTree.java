@@ -364,7 +364,7 @@ public final class FileTree {
   public void rename(String source, String target) {
     Place from = place(source, false);
     Place to = place(target, false);
-    EXDEV.failIf((from.folder == null) != (to.folder == null));
+    EXDEV.failIf(mounts.isWalked() && (from.folder == null) != (to.folder == null));
     EBUSY.failIf(from.isDots() || to.isDots());
     EROFS.failIf(from.folder == null);
     Inode node = from.existing();
