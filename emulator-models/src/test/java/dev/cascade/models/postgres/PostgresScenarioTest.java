@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.fault.FaultKind;
+import dev.cascade.fault.FaultSpace;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.jvm.MessageCheck;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.testkit.EmulationAssertions;
 import java.io.File;
 import java.io.IOException;
@@ -19,7 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -247,20 +249,28 @@ class PostgresScenarioTest {
   /** A run that stayed in the heap would hold over 100 kB, and one descriptor at least. */
   @Test
   @Tag("long")
-  void repeatsGiveTheSameBytesAndLeaveNothingBehind() {
+  void repeatsOnBusyCoresGiveTheSameBytesAndLeaveNothingBehind() {
     int repeats = 200;
-    Supplier<List<String>> run =
-        () -> logOf(sessions(DB, Clients.RANDOM_WORK, Clients.RANDOM_WORK));
-    List<String> first = run.get();
+    long first = bytesOfRandomWork();
     long heapBytes = usedHeapBytes();
-    int descriptors = openDescriptors();
+    int descriptors = namesIn("/proc/self/fd").size();
+    int files = ownRealFiles().size();
 
-    for (int i = 0; i < repeats; i++) {
-      assertThat(run.get()).as("repeat %d", i).isEqualTo(first);
+    AtomicBoolean isOver = new AtomicBoolean();
+    for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
+      new Thread(() -> spinUntil(isOver)).start();
+    }
+    try {
+      for (int i = 0; i < repeats; i++) {
+        assertThat(bytesOfRandomWork()).as("repeat %d", i).isNotZero().isEqualTo(first);
+      }
+    } finally {
+      isOver.set(true);
     }
 
+    assertThat(ownRealFiles()).hasSizeLessThan(files + repeats / 10);
     assertThat(usedHeapBytes() - heapBytes).isLessThan(repeats * (100L << 10));
-    assertThat(openDescriptors()).isLessThan(descriptors + repeats / 10);
+    assertThat(namesIn("/proc/self/fd")).hasSizeLessThan(descriptors + repeats / 10);
     assertThat(realProcesses()).isZero();
   }
 
@@ -269,8 +279,33 @@ class PostgresScenarioTest {
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }
 
-  private static int openDescriptors() {
-    return Objects.requireNonNull(new File("/proc/self/fd").list()).length;
+  /** A run with {@code survives} hashes what its sockets carry, and the server's log. */
+  private static long bytesOfRandomWork() {
+    return sessions(DB, Clients.RANDOM_WORK, Clients.RANDOM_WORK)
+        .with(ScenarioPatch.EMPTY.set("survives", FaultSpace.of()))
+        .run()
+        .findings()
+        .checks()
+        .contents()
+        .bytesHash();
+  }
+
+  private static void spinUntil(AtomicBoolean isOver) {
+    while (!isOver.get()) {
+      Thread.onSpinWait();
+    }
+  }
+
+  /** Other JVMs share these folders, so only the names that Cascade or PostgreSQL use count. */
+  private static List<String> ownRealFiles() {
+    return Stream.of(System.getProperty("java.io.tmpdir"), "/dev/shm")
+        .flatMap(folder -> namesIn(folder).stream())
+        .filter(name -> name.matches("(?i).*(cascade|jna|postgres|pgsql).*"))
+        .toList();
+  }
+
+  private static List<String> namesIn(String folder) {
+    return List.of(Objects.requireNonNull(new File(folder).list()));
   }
 
   @Test
