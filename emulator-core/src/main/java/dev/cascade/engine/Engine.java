@@ -28,6 +28,7 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -689,9 +690,15 @@ public final class Engine implements AutoCloseable {
     changeFleet(new FleetChange.Terminate(host), delay);
   }
 
-  /** Returns null if the entry's name stands for all its hosts. */
-  public @Nullable MovingName movingName(String entry) {
-    return shard().directory().movingName(entry);
+  /** Returns the present state of an entry's name, which must be one that moves. */
+  public MovingName movingName(String entry) {
+    return Objects.requireNonNull(shard().directory().movingName(entry));
+  }
+
+  /** Returns the host to which that name can move now; null if none has offered, or it is down. */
+  public @Nullable String successor(String entry) {
+    String next = movingName(entry).next();
+    return next != null && isRunning(Address.of(next, entry)) ? next : null;
   }
 
   /** Moves an entry's name, before any further turn. */

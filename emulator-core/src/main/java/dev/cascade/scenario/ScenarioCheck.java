@@ -321,6 +321,12 @@ final class ScenarioCheck {
           where.of(section, step.name(), "target"),
           "The entry (%s) has no standby to fail over to. Maybe give it two replicas?"
               .formatted(name));
+    } else if (operate.parameters() instanceof Failover.Keys
+        && !operate.target().equals(Target.of(entry.name()))) {
+      problems.error(
+          where.of(section, step.name(), "target"),
+          "A failover concerns the whole entry. Maybe just its name (%s) as target?"
+              .formatted(name));
     }
     @SuppressWarnings("unchecked") // the reader takes actions from the model of the target's entry
     C config = (C) entry.configFor(operate.action(), operate.target().process());

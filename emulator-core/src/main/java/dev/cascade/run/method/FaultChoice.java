@@ -7,7 +7,6 @@ import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.JoinHost;
-import dev.cascade.node.internal.MovingName;
 import dev.cascade.random.RandomStream;
 import dev.cascade.scenario.DrawableActions;
 import dev.cascade.scenario.DrawnFault;
@@ -373,9 +372,8 @@ final class FaultChoice {
   private @Nullable DrawnFault failover(
       FaultKind kind, long nowNanos, long lengthNanos, String entry, boolean isCued) {
     long rest = kind.longest() == null ? 0 : kind.longest().toNanos();
-    MovingName name = Objects.requireNonNull(engine.movingName(entry));
     long earlier = drawn.stream().filter(fault -> fault.kind() == kind.kind()).count();
-    return name.next() == null
+    return engine.successor(entry) == null
             || earlier == FAILOVERS_MAX
             || failures.underAction(nowNanos - rest).contains(entry)
         ? null

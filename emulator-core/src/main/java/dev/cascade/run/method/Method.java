@@ -443,11 +443,11 @@ public final class Method {
         List.of());
   }
 
-  /** Takes an entry's name and the power from its primary; false if there is no standby yet. */
+  /** Takes an entry's name and the power from its primary; false if no standby can take over. */
   private boolean moveName(
       long now, MethodStep step, String action, String entry, Failover.Keys keys) {
-    MovingName name = Objects.requireNonNull(engine.movingName(entry));
-    String next = name.next();
+    MovingName name = engine.movingName(entry);
+    String next = engine.successor(entry);
     if (next == null) {
       noteStep(now, step, action, List.of(), misses.foundNoStandby(now, step, action), List.of());
       return false;

@@ -45,8 +45,7 @@ final class Misses {
 
   private static final Miss NO_STANDBY =
       new Miss(
-          "no standby had a copy of the primary yet",
-          "Maybe a later time, also after an earlier failover?");
+          "the next standby was down, or had no copy of the primary yet", "Maybe a later time?");
 
   /** The event by which a model says that an action changed nothing; its field is the reason. */
   private static final String SKIPPED = "operation-skipped";

@@ -10,22 +10,27 @@ import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.HostSpec;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.node.Operation;
 import dev.cascade.node.Placement;
 import dev.cascade.node.ProcessSpec;
+import dev.cascade.node.Reconfigurable;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.World;
 import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.net.ModelBridge;
 import dev.cascade.random.Hash64;
+import dev.cascade.run.UnsupportedScenarioException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The installed PostgreSQL on the hosts of an entry. */
-public final class PostgresModel implements ProgramModel<PostgresConfig> {
+public final class PostgresModel
+    implements ProgramModel<PostgresConfig>, Reconfigurable<PostgresConfig> {
   /** PostgreSQL sizes nothing by them. */
   static final int CORES = 2;
 
@@ -135,6 +140,19 @@ public final class PostgresModel implements ProgramModel<PostgresConfig> {
     } catch (IllegalArgumentException wrong) {
       others.problem(entry, name(), String.valueOf(wrong.getMessage()));
     }
+  }
+
+  @Override
+  public boolean reconfigure(Operation<PostgresConfig> operation, PostgresConfig after) {
+    for (String key : Replication.FIXED_SETTINGS) {
+      if (operation.hosts().size() > 1
+          && !Objects.equals(operation.config().settings().get(key), after.settings().get(key))) {
+        throw new UnsupportedScenarioException(
+            "The setting (%s) cannot change on a primary and its standbys at once. Maybe configure one host after the other?"
+                .formatted(key));
+      }
+    }
+    return false;
   }
 
   @Override

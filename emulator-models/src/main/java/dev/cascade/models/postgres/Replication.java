@@ -21,13 +21,14 @@ record Replication(String entry, int hosts, boolean isSynchronous) {
   static final List<String> OWN_SETTINGS =
       List.of("hot_standby", "primary_conninfo", "synchronous_standby_names");
 
-  /** Those of CloudNativePG 1.24, but for the retry, which is a guess. */
-  private static final Map<String, String> DEFAULTS =
-      Map.of(
-          "wal_keep_size", "512MB",
-          "wal_receiver_timeout", "5s",
-          "wal_sender_timeout", "5s",
-          "wal_retrieve_retry_interval", "1s");
+  /** A standby does not start if one of these is lower than it was on the primary. */
+  static final List<String> FIXED_SETTINGS =
+      List.of(
+          "max_connections",
+          "max_locks_per_transaction",
+          "max_prepared_transactions",
+          "max_wal_senders",
+          "max_worker_processes");
 
   /** Each copy of the files fills up a segment of the log, which takes 16 MB by default. */
   static final String SMALL_SEGMENTS = "pg_resetwal --wal-segsize=1 $PGDATA || exit\n";
@@ -57,7 +58,7 @@ record Replication(String entry, int hosts, boolean isSynchronous) {
         psql --no-psqlrc --command= "$primary" 2>/dev/null && { [ $term = 0 ] || copy; } &&
           : > $PGDATA/standby.signal && sync && : > /data/term-$term && sync || sleep 0.5
       done &
-      wait $!
+      wait $! || exit
       """;
 
   /** Tells a host that the entry's name has moved. */
@@ -93,11 +94,20 @@ record Replication(String entry, int hosts, boolean isSynchronous) {
     return FOLLOW.formatted(name.term(), entry);
   }
 
-  /** The settings of a host, which hold as primary and as standby. */
+  /**
+   * The settings of a host, which hold as primary and as standby. Without the timeout, TCP's
+   * backoff could keep a standby away for long after a partition.
+   */
   Map<String, String> settings(String host) {
     int number = Integer.parseInt(host.substring(entry.length() + 1));
-    Map<String, String> all = new TreeMap<>(DEFAULTS);
-    all.put("primary_conninfo", "host=%s application_name=%s".formatted(entry, host));
+    Map<String, String> all = new TreeMap<>();
+    all.put("wal_keep_size", "512MB"); // these three are the defaults of CloudNativePG 1.24
+    all.put("wal_receiver_timeout", "5s");
+    all.put("wal_sender_timeout", "5s");
+    all.put("wal_retrieve_retry_interval", "1s"); // a guess
+    all.put(
+        "primary_conninfo",
+        "host=%s application_name=%s tcp_user_timeout=5000".formatted(entry, host));
     all.put("synchronous_standby_names", isSynchronous ? '"' + primary(number) + '"' : "");
     return all;
   }

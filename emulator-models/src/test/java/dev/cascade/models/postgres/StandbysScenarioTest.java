@@ -123,20 +123,40 @@ class StandbysScenarioTest {
   }
 
   @Test
-  void failoverBeforeTheFormerPrimaryHasItsCopyIsReportedAsMissed() {
+  void failoverWithoutARunningStandbyIsReportedAsMissed() {
     RunResult run =
         watched(
                 DB.standbys(1),
-                "{at: 5s, action: failover, target: db, duration: 1m}",
+                "{at: 3s, action: crash, target: db-2, duration: 2s}",
+                "{at: 4s, action: failover, target: db}",
+                "{at: 8s, action: failover, target: db, duration: 1m}",
                 "{at: 9s, action: failover, target: db}")
             .run();
     assertThat(run.findings().missedFaults())
-        .singleElement()
-        .satisfies(
-            missed -> {
-              assertThat(missed.time()).hasSeconds(9);
-              assertThat(missed.reason()).contains("no standby");
-            });
+        .allMatch(missed -> missed.reason().contains("the next standby was down"))
+        .extracting(missed -> missed.time().toSeconds())
+        .containsExactly(4L, 9L);
+  }
+
+  /** One attempt to connect takes 5 s at most, and the next follows within a second. */
+  @Test
+  void standbyStreamsSoonAfterALongPartition() {
+    String partition = "{at: 3s, action: partition, target: db-2, duration: 27s}";
+
+    assertThat(logOf(watched(DB.standbys(1), partition)))
+        .anyMatch(line -> line.matches(" *3[0-5]\\.\\d+s db-2 .*started streaming.*"));
+  }
+
+  @Test
+  void refusesStepsThatWouldLeaveNoPrimaryOrNoStandby() {
+    String narrowed = "{at: 2s, action: failover, target: {name: db, mode: one}}";
+    String lowered =
+        "{at: 2s, action: configure, target: db, set: {settings: {max_connections: '20'}}}";
+
+    assertThat(catchThrowable(() -> watched(DB.standbys(1), narrowed).run()))
+        .hasMessageContaining("concerns the whole entry");
+    assertThat(catchThrowable(() -> watched(DB.standbys(1), lowered).run()))
+        .hasMessageContaining("(max_connections) cannot change");
   }
 
   @Test
