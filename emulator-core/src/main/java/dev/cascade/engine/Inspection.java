@@ -204,16 +204,18 @@ public final class Inspection {
               host.info(),
               from,
               far == null ? null : far.host(),
+              "",
               isObserved));
     }
   }
 
-  void beforeDiskUse(HostRuntime host, Address process, Cues.Kind kind, String file) {
+  void beforeDiskUse(
+      HostRuntime host, Address process, Cues.Kind kind, String file, Supplier<String> request) {
     if (isStrict) {
       activity.usedDisk();
     }
     if (cues != null) {
-      before(new TurnEffect(kind, file, host.info(), process, null, isObserved));
+      before(new TurnEffect(kind, file, host.info(), process, null, request.get(), isObserved));
     }
   }
 

@@ -56,6 +56,9 @@ public interface LowLevel {
     /** Returns the machine's files, which its first caller creates. */
     HostFiles files(Supplier<HostFiles> first);
 
+    /** Sets what names the request behind an effect, for the text of a crash before that. */
+    void nameRequestsWith(Supplier<String> request);
+
     /** Forgets these files, as on a new machine. */
     void erase();
 

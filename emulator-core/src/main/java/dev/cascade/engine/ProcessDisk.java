@@ -19,6 +19,7 @@ abstract class ProcessDisk {
   final ProcessQueue process;
   final FileTable table;
   private final Address self;
+  private Supplier<String> request = () -> "";
 
   private ProcessDisk(HostRuntime host, ProcessQueue process, Disk.Lifetime lifetime) {
     this.host = host;
@@ -67,7 +68,7 @@ abstract class ProcessDisk {
   /** Announces an effect, which may halt the process; false if it has ended before. */
   final boolean begins(Cues.Kind kind, String file) {
     if (isAlive()) {
-      host.shard().inspection().beforeDiskUse(host, self, kind, file);
+      host.shard().inspection().beforeDiskUse(host, self, kind, file, request);
     }
     return !process.isDead() && host.isUp();
   }
@@ -114,6 +115,11 @@ abstract class ProcessDisk {
       HostFiles files = disk.host.disks().files(first);
       files.slow(disk.host.disk().latencyNanos(), disk.host.nowNanos());
       return files;
+    }
+
+    @Override
+    public void nameRequestsWith(Supplier<String> request) {
+      disk.request = request;
     }
 
     @Override

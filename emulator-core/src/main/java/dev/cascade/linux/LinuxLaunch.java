@@ -59,6 +59,7 @@ public final class LinuxLaunch {
     OnEngine host = new OnEngine();
     this.sockets = new OpenSockets(env, host);
     sockets.onListen(observer::listens);
+    disk.nameRequestsWith(sockets::requestOfCaller);
     this.machine =
         new Machine(host, tracer, command, RandomStream.of(env.random("linux").nextLong()));
     this.cancelCleanUp = ((LowLevel) env).onRunEnd(this::killRealProcesses);

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param label the type of a message, or the name of a file
  * @param receiver the host to which a message goes; null for the other kinds, and if there is none
+ * @param request the request that a program handles as it uses its disk; empty if that is unknown
  * @param isObserved whether a state, an event or an outcome was recorded since the last effect
  */
 public record TurnEffect(
@@ -18,6 +19,7 @@ public record TurnEffect(
     HostInfo host,
     Address process,
     @Nullable HostInfo receiver,
+    String request,
     boolean isObserved) {
 
   /** Whether it is a message that a fault of links can meet. */
@@ -32,6 +34,7 @@ public record TurnEffect(
           case SEND -> " sends " + label + (receiver == null ? "" : " to " + receiver.name());
           case WRITE -> " writes " + label;
           default -> " syncs";
-        };
+        }
+        + (request.isEmpty() ? "" : " during " + request);
   }
 }

@@ -1,11 +1,13 @@
 package dev.cascade.os.decode;
 
 import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.node.Caption.Role;
 import dev.cascade.os.tcp.Label;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +33,9 @@ public final class Conversation {
   /** The decoders that may know the protocol; null before the first bytes. */
   private @Nullable List<Decoder> candidates;
 
+  /** The client's messages since the last reply that has a name. */
+  private Label unanswered = Names.HIDDEN;
+
   private boolean isDecoded;
 
   /** Asks a user's decoders before the built-in ones. */
@@ -41,6 +46,13 @@ public final class Conversation {
   /** Whether a decoder has named all messages so far, and at least one. */
   public boolean isDecoded() {
     return isDecoded;
+  }
+
+  /** Names the client's messages since the last reply, if the protocol is known. */
+  public Optional<String> openRequest() {
+    return isDecoded && unanswered.role() != Role.HIDDEN
+        ? Optional.of(unanswered.text())
+        : Optional.empty();
   }
 
   /** Takes the next bytes of a direction, and returns their name; null if they are unknown. */
@@ -68,6 +80,9 @@ public final class Conversation {
         }
         direction.current = Label.decoded(message.type(), message.text(), message.role());
         direction.leftBytes = message.sizeBytes();
+        if (message.role() != Role.HIDDEN) {
+          unanswered = isFromClient ? unanswered.followedBy(direction.current) : Names.HIDDEN;
+        }
       }
       int taken = (int) Math.min(direction.leftBytes, rest.remaining());
       rest.position(rest.position() + taken);

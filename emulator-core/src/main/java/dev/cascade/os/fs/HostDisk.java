@@ -7,6 +7,7 @@ import dev.cascade.node.Env;
 import dev.cascade.os.Errno;
 import dev.cascade.os.Step;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Joins the files of a host to the engine's disk, with its faults and its space, for one process.
@@ -46,6 +47,11 @@ public final class HostDisk implements FileTree.Host {
   /** Whether no process has had these files before. */
   public boolean isNew() {
     return isNew;
+  }
+
+  /** See {@link LowLevel.Storage#nameRequestsWith}. */
+  public void nameRequestsWith(Supplier<String> request) {
+    storage.nameRequestsWith(request);
   }
 
   /** Precedes each call. */

@@ -79,6 +79,18 @@ public final class OpenSockets {
         .toList();
   }
 
+  /**
+   * Names the request that the calling thread has read and not answered; empty unless it is one.
+   */
+  public String requestOfCaller() {
+    List<String> requests =
+        open.stream()
+            .filter(TcpSocket.class::isInstance)
+            .flatMap(socket -> ((TcpSocket) socket).requestOf(caller.threadId()).stream())
+            .toList();
+    return requests.size() == 1 ? requests.get(0) : "";
+  }
+
   /** Closes all at the end of the process. A host without power sends nothing. */
   public void closeAll() {
     for (IpSocket socket : open) {

@@ -180,6 +180,11 @@ public final class TcpSocket extends IpSocket {
                     socket.retransmission()));
   }
 
+  /** Names the client's unanswered request, if a thread has been the last to use this socket. */
+  Optional<String> requestOf(long threadId) {
+    return isServer && lastUserId == threadId ? conversation.openRequest() : Optional.empty();
+  }
+
   private Phase phaseOf(Socket socket) {
     if (isConnecting) {
       return Phase.CONNECTING;
