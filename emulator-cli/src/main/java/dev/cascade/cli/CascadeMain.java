@@ -27,6 +27,7 @@ import dev.cascade.cli.command.ValidateCommand;
 import dev.cascade.cli.command.VersionCommand;
 import dev.cascade.cli.command.WhyCommand;
 import dev.cascade.cli.command.WorkerCommand;
+import dev.cascade.cli.option.BinariesOption;
 import dev.cascade.cli.process.CommandName;
 import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.process.Models;
@@ -112,10 +113,6 @@ public final class CascadeMain implements Callable<Integer> {
   /** Commands that need all other commands to be registered. */
   private static final List<Class<?>> GUIDES =
       List.of(CompletionCommand.class, CommandLine.HelpCommand.class);
-
-  /** Commands whose scenarios come from others: from a pull request, or from a coordinator. */
-  private static final List<Class<?>> RUN_OTHERS_FILES =
-      List.of(AuditCommand.class, ImportCommand.class, NodeCommand.class);
 
   @Spec
   @SuppressWarnings("NullAway.Init") // picocli sets it
@@ -204,25 +201,41 @@ public final class CascadeMain implements Callable<Integer> {
       CommandLine commands = parsed.commandSpec().commandLine();
       commands.setOut(CommandName.ofProcess().in(commands.getOut()));
     }
+    CommandSpec command = (parsed.hasSubcommand() ? parsed.subcommand() : parsed).commandSpec();
+    String binaries;
     Runnable undo;
     try {
+      binaries = allowedBinaries(command);
       undo = Models.with(main.models);
     } catch (UsageException wrong) {
       return explain(wrong, parsed.commandSpec().commandLine(), parsed);
     }
-    CommandSpec command = (parsed.hasSubcommand() ? parsed.subcommand() : parsed).commandSpec();
-    boolean isStrict = RUN_OTHERS_FILES.contains(command.userObject().getClass());
-    if (isStrict) {
+    if (binaries != null) {
       System.setProperty(ProgramModel.ONLY_NAMED_JARS, command.name());
+      System.setProperty(ProgramModel.ALLOWED_BINARIES, binaries);
     }
     try {
       return new CommandLine.RunLast().execute(parsed);
     } finally {
-      if (isStrict) {
+      if (binaries != null) {
         System.clearProperty(ProgramModel.ONLY_NAMED_JARS);
+        System.clearProperty(ProgramModel.ALLOWED_BINARIES);
       }
       undo.run();
     }
+  }
+
+  /**
+   * Returns null if a command may run any code. The others get their scenarios from a pull request
+   * or from a coordinator, and have a {@link BinariesOption}.
+   */
+  private static @Nullable String allowedBinaries(CommandSpec command) {
+    return command.mixins().values().stream()
+        .map(CommandSpec::userObject)
+        .filter(BinariesOption.class::isInstance)
+        .map(option -> ((BinariesOption) option).paths())
+        .findFirst()
+        .orElse(null);
   }
 
   /** Whether a program reads the command's output, which is then the same in each installation. */

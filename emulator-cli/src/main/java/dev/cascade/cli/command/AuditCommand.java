@@ -9,6 +9,7 @@ import dev.cascade.cli.audit.gate.AcceptedFile;
 import dev.cascade.cli.audit.gate.AcceptedOptions;
 import dev.cascade.cli.audit.gate.Sides;
 import dev.cascade.cli.batch.CommandRunner;
+import dev.cascade.cli.option.BinariesOption;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.ScenarioOptions;
 import dev.cascade.cli.option.StudyOptions;
@@ -129,6 +130,7 @@ public final class AuditCommand implements Callable<Integer> {
 
   @Mixin AcceptedOptions accepting = new AcceptedOptions();
   @Mixin StudyOptions how = new StudyOptions();
+  @Mixin BinariesOption binaries = new BinariesOption();
   @Mixin OutputOptions output = new OutputOptions();
 
   @Override

@@ -2,6 +2,7 @@ package dev.cascade.cli.command;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.importing.ImportSummary;
+import dev.cascade.cli.option.BinariesOption;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.process.Models;
@@ -73,6 +74,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   @Mixin PrometheusOptions prometheus = new PrometheusOptions();
 
+  @Mixin BinariesOption binaries = new BinariesOption();
   @Mixin OutputOptions output = new OutputOptions();
 
   @Override

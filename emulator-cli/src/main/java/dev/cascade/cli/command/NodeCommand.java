@@ -1,5 +1,6 @@
 package dev.cascade.cli.command;
 
+import dev.cascade.cli.option.BinariesOption;
 import dev.cascade.cli.option.NodeAddress;
 import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.process.Interrupts;
@@ -15,6 +16,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -65,6 +67,8 @@ public final class NodeCommand implements Callable<Integer> {
       paramLabel = "DIR",
       description = "Generates keys for a new cluster in this folder, and exits.")
   @Nullable Path newKeys;
+
+  @Mixin BinariesOption binaries = new BinariesOption();
 
   @Override
   public Integer call() throws InterruptedException {

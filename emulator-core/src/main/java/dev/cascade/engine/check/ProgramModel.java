@@ -22,6 +22,12 @@ public interface ProgramModel<C> extends Model<C>, UsersWrites {
   String ONLY_NAMED_JARS = "cascade.onlyNamedJars";
 
   /**
+   * A system property: the only installations whose binaries such a command may start, as real
+   * paths that are joined as in a class path.
+   */
+  String ALLOWED_BINARIES = "cascade.allowedBinaries";
+
+  /**
    * Readies this JVM, before each run.
    *
    * @throws IllegalStateException if it does not fit

@@ -1,5 +1,6 @@
 package dev.cascade.models.postgres;
 
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.linux.Command;
 import java.io.File;
 import java.io.IOException;
@@ -79,6 +80,23 @@ record Installation(Path folder) {
     } catch (IOException unreadable) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Returns itself.
+   *
+   * @throws IllegalArgumentException if the command runs others' scenarios, and was not given it
+   */
+  Installation requireAllowed() {
+    String command = System.getProperty(ProgramModel.ONLY_NAMED_JARS);
+    String allowed = System.getProperty(ProgramModel.ALLOWED_BINARIES, "");
+    if (command != null
+        && !List.of(allowed.split(File.pathSeparator, -1)).contains(folder.toString())) {
+      throw new IllegalArgumentException(
+          "The command %s starts no PostgreSQL without your permission. Maybe add --allow-binaries %s to it, if you trust that folder and the scenario?"
+              .formatted(command, folder));
+    }
+    return this;
   }
 
   String program(String name) {

@@ -20,6 +20,8 @@ import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.net.ModelBridge;
 import dev.cascade.random.Hash64;
 import dev.cascade.run.UnsupportedScenarioException;
+import dev.cascade.scenario.Settings;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -48,6 +50,15 @@ public final class PostgresModel
           "logging_collector",
           "port",
           "unix_socket_directories");
+
+  /**
+   * Returns the folder of the PostgreSQL that runs unless an entry names another.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public static Path installation() {
+    return Installation.of(Settings.defaults(PostgresConfig.class)).folder();
+  }
 
   @Override
   public String name() {
@@ -95,20 +106,11 @@ public final class PostgresModel
   }
 
   private static Cluster clusterOf(String entry, PostgresConfig config) {
-    return new Cluster(entry, config, Installation.of(config));
+    return new Cluster(entry, config, Installation.of(config).requireAllowed());
   }
 
   @Override
   public void check(String entry, PostgresConfig config, Surroundings others) {
-    String guarded = System.getProperty(ONLY_NAMED_JARS);
-    if (guarded != null) {
-      others.problem(
-          entry,
-          name(),
-          "The entry (%s) would start PostgreSQL, but %s starts no binary. Maybe use run or explore?"
-              .formatted(entry, guarded));
-      return;
-    }
     int hosts = others.replicas(entry);
     if (hosts < 1 || hosts > Replication.HOSTS_MAX) {
       others.problem(
