@@ -106,7 +106,9 @@ class PostgresCommandsIT {
   private String hashAndLog(String option, String value) throws IOException {
     Cli.Said said = call("run", NOTES, "--no-report", "--no-causes", "--no-why", option, value);
     assertThat(said.code()).as(said.out() + said.err()).isZero();
-    return latest().about().traceHash() + Files.readString(latest().path().resolve("programs.log"));
+    return latest().about().traceHash()
+        + latest().about().binaries()
+        + Files.readString(latest().path().resolve("programs.log"));
   }
 
   @Test
@@ -144,11 +146,14 @@ class PostgresCommandsIT {
     String searched =
         NOTES
             .replaceFirst("(?s)method:.*", "survives: {kinds: [{kind: crash, targets: [a, b]}]}\n")
-            .replace("6s", "20s");
+            .replace("6s", "10s");
 
-    Cli.Said one = call("explore", searched, "--runs", "8");
-    Cli.Said two = call("explore", searched, "--runs", "8", "--jvms", "2");
-    System.out.println(one + "\n" + two);
+    Cli.Said one = call("explore", searched, "--runs", "4");
+    Cli.Said two = call("explore", searched, "--runs", "4", "--jvms", "2");
+
+    assertThat(one.out()).contains("in 0 of 4 runs", "choices among");
+    assertThat(two.out().replaceFirst("time .*", ""))
+        .isEqualTo(one.out().replaceFirst("time .*", ""));
   }
 
   @Test
@@ -156,19 +161,15 @@ class PostgresCommandsIT {
     String alone = hashAndLog("--shards", "1");
     String installation = PostgresModel.installation().toString();
 
-    withNode(
-        List.of(),
-        address -> {
-          Cli.Said said = call("run", NOTES, "--no-report", "--cluster", address);
-          System.out.println(said);
-          assertThat(said.code()).isNotZero();
-          assertThat(said.out() + said.err())
-              .containsIgnoringWhitespaces("node starts no PostgreSQL", installation);
-        });
+    withNode(List.of(), address -> assertThat(hashAndLog("--cluster", address)).isEqualTo(alone));
+    assertThat(latest().about().lostJvms())
+        .isNotEmpty()
+        .allMatch(node -> node.reason().contains("node starts no PostgreSQL"));
     withNode(
         List.of("--allow-binaries", installation),
         address -> assertThat(hashAndLog("--cluster", address)).isEqualTo(alone));
     assertThat(latest().about().jvms()).hasSize(2);
+    assertThat(latest().about().lostJvms()).isEmpty();
   }
 
   private static void withNode(List<String> options, ThrowingConsumer<String> use)

@@ -17,6 +17,9 @@ public interface LowLevel {
   /** Adds a text to the bytes that a search compares with those of its repeat. */
   void requireInRepeat(String text);
 
+  /** Adds a real program or library to the run's {@link UsedBinaries}. That changes no run. */
+  void noteBinary(String path);
+
   /**
    * Tells explanations that this host's turns mix the work of many messages. That changes no run.
    */

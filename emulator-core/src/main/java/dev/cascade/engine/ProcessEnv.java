@@ -756,6 +756,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   }
 
   @Override
+  public void noteBinary(String path) {
+    shard.events().add(UsedBinaries.event(shard.nowNanos(), host.name(), path));
+  }
+
+  @Override
   public void markProgramHost() {
     shard.programHosts.add(self.hostKey());
   }

@@ -159,6 +159,9 @@ final class Binaries {
     Inode file = machine.disk.tree.find(absolute);
     EACCES.failIf(file.kind != Inode.Kind.FILE);
     machine.disk.tree.access(absolute, 1);
+    if (file instanceof RealFile) {
+      machine.host.uses(file.path());
+    }
     return file;
   }
 

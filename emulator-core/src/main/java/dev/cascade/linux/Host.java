@@ -22,6 +22,9 @@ interface Host {
 
   void printed(String line);
 
+  /** Reports a real file that is run, as a program or as a library. */
+  void uses(String binary);
+
   Volume volume();
 
   FileTree.Host disk();

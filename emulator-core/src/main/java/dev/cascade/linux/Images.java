@@ -21,7 +21,9 @@ import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -55,7 +57,7 @@ public final class Images {
           Map.entry("/etc/hosts", "127.0.0.1 localhost\n"),
           Map.entry("/etc/resolv.conf", "nameserver 127.0.0.53\n"));
 
-  private static final Map<Recipe, FutureTask<Image>> KEPT = new LinkedHashMap<>(KEPT_MAX, 1, true);
+  private static final Map<Recipe, FutureTask<Made>> KEPT = new LinkedHashMap<>(KEPT_MAX, 1, true);
 
   /**
    * The way to an image.
@@ -69,6 +71,13 @@ public final class Images {
     }
   }
 
+  /**
+   * An image.
+   *
+   * @param binaries the real programs and libraries that have made it
+   */
+  public record Made(Image files, List<String> binaries) {}
+
   private Images() {}
 
   /**
@@ -76,8 +85,8 @@ public final class Images {
    *
    * @param progress runs now and then meanwhile
    */
-  public static Image of(Recipe recipe, Runnable progress) {
-    FutureTask<Image> task;
+  public static Made of(Recipe recipe, Runnable progress) {
+    FutureTask<Made> task;
     synchronized (KEPT) {
       task = KEPT.computeIfAbsent(recipe, any -> new FutureTask<>(() -> make(recipe, progress)));
       if (KEPT.size() > KEPT_MAX) {
@@ -101,10 +110,12 @@ public final class Images {
     }
   }
 
-  private static Image make(Recipe recipe, Runnable progress) {
+  private static Made make(Recipe recipe, Runnable progress) {
     Workshop host = new Workshop();
     if (recipe.base != null) {
-      of(recipe.base, progress).installOn(host.volume);
+      Made base = of(recipe.base, progress);
+      base.files.installOn(host.volume);
+      host.binaries.addAll(base.binaries);
     }
     Tracer tracer = new Tracer();
     Machine machine =
@@ -130,7 +141,7 @@ public final class Images {
                   machine.processes.hasEnded() ? "fails" : "does not end",
                   String.join("\n  ", host.lines)));
     }
-    return new Image(host.volume);
+    return new Made(new Image(host.volume), List.copyOf(host.binaries));
   }
 
   /** The user owns all, so that a program can put its files anywhere. */
@@ -165,6 +176,7 @@ public final class Images {
   private static final class Workshop implements Host {
     final Volume volume = new Volume(START_NANOS, 1);
     final Deque<String> lines = new ArrayDeque<>();
+    final Set<String> binaries = new TreeSet<>();
     long nowNanos;
 
     @Override
@@ -196,6 +208,11 @@ public final class Images {
       if (lines.size() > LAST_LINES) {
         lines.remove();
       }
+    }
+
+    @Override
+    public void uses(String binary) {
+      binaries.add(binary);
     }
 
     @Override

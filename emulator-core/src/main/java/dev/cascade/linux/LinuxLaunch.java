@@ -8,7 +8,6 @@ import dev.cascade.node.Env;
 import dev.cascade.os.Step;
 import dev.cascade.os.fs.FileTree;
 import dev.cascade.os.fs.HostDisk;
-import dev.cascade.os.fs.Image;
 import dev.cascade.os.fs.Volume;
 import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.net.IpSocket;
@@ -17,6 +16,8 @@ import dev.cascade.os.net.OpenSockets;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /**
@@ -49,11 +50,12 @@ public final class LinuxLaunch {
     this.env = env;
     this.observer = observer;
     unstarted.add(command);
-    Image files = Images.of(image, () -> Watchdog.noteProgress(env));
+    Images.Made made = Images.of(image, () -> Watchdog.noteProgress(env));
     this.disk = new HostDisk(env);
     disk.advance();
     if (disk.isNew()) {
-      files.installOn(disk.volume);
+      made.files().installOn(disk.volume);
+      made.binaries().forEach(((LowLevel) env)::noteBinary);
     }
     disk.claimSpace();
     OnEngine host = new OnEngine();
@@ -127,6 +129,8 @@ public final class LinuxLaunch {
   }
 
   private final class OnEngine implements Host, OpenSockets.Caller {
+    private final Set<String> binaries = new TreeSet<>();
+
     @Override
     public String name() {
       return env.host().name();
@@ -159,6 +163,13 @@ public final class LinuxLaunch {
       if (!isOver) {
         ((LowLevel) env).requireInRepeat(line); // it may hold numbers from RDRAND
         observer.printed(line);
+      }
+    }
+
+    @Override
+    public void uses(String binary) {
+      if (binaries.add(binary)) {
+        ((LowLevel) env).noteBinary(binary);
       }
     }
 

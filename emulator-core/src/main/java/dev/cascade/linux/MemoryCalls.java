@@ -19,6 +19,7 @@ final class MemoryCalls {
   private static final int KIND = 0xf;
   private static final int HUGE_PAGES = 0x40000;
   private static final int PROTECTION_WRITE = 2;
+  private static final int PROTECTION_EXECUTE = 4;
 
   /** MAP_DENYWRITE, MAP_POPULATE and the others that change nothing for a program. */
   private static final int HARMLESS = 0x800 | 0x8000 | Exec.MAP_NORESERVE | Exec.MAP_STACK;
@@ -142,6 +143,9 @@ final class MemoryCalls {
     }
     boolean isReal = file.node() instanceof RealFile;
     UnsupportedCall.refuseIf(isShared && !isReal, "a shared mapping of a file on its host's disk");
+    if (isReal && (task.argument(2) & PROTECTION_EXECUTE) != 0) {
+      machine.host.uses(file.node().path());
+    }
     file.node().accessed(machine.host.wallNanos());
     Request request = new Request(task.argument(0), bytes, task.argument(2), flags, offset);
     return isReal

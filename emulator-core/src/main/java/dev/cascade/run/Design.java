@@ -2,6 +2,7 @@ package dev.cascade.run;
 
 import dev.cascade.engine.EngineSettings;
 import dev.cascade.engine.Entry;
+import dev.cascade.engine.UsedBinaries;
 import dev.cascade.engine.agent.Origins;
 import dev.cascade.engine.census.CensusPlan;
 import dev.cascade.engine.check.ProgramModel;
@@ -19,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +112,30 @@ public record Design(EngineSettings settings, List<Entry> entries) {
 
   public static <C> boolean runsProgram(TopologyEntry<C> entry) {
     return entry.model() instanceof ProgramModel<C> model && model.runsProgram(entry.config());
+  }
+
+  /** Returns the paths of the real Linux binaries that the entries would run on this machine. */
+  public static List<String> binaries(Scenario scenario) {
+    return scenario.topology().stream()
+        .flatMap(entry -> binaryOf(entry).stream())
+        .distinct()
+        .toList();
+  }
+
+  private static <C> Optional<String> binaryOf(TopologyEntry<C> entry) {
+    return entry.model() instanceof ProgramModel<C> model
+        ? model.binary(entry.config())
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the scenario's hash and those of its binaries, in which the JVMs of a run must agree.
+   */
+  public static String hashWithBinaries(Scenario scenario) {
+    return scenario.hash()
+        + binaries(scenario).stream()
+            .map(path -> " with %s (%.12s)".formatted(path, UsedBinaries.hashOf(path).orElse("")))
+            .collect(Collectors.joining());
   }
 
   private static Scrutiny scrutiny(Scenario scenario) {

@@ -5,6 +5,7 @@ import dev.cascade.engine.FullMemory;
 import dev.cascade.engine.MessageCounts;
 import dev.cascade.engine.RecordedEvent;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.UsedBinaries;
 import dev.cascade.engine.WorkCounts;
 import dev.cascade.engine.host.CpuUse;
 import dev.cascade.engine.remote.Workforce;
@@ -68,6 +69,7 @@ public final class Run implements AutoCloseable {
   private final Readings readings;
   private final RunJournal journal;
   private final ProgramLog log = new ProgramLog();
+  private final UsedBinaries binaries = new UsedBinaries();
   private final Engine engine;
   private final ShardChoice shardChoice;
   private final Requests requests;
@@ -486,7 +488,7 @@ public final class Run implements AutoCloseable {
   private List<Occurrence> occurrences() {
     List<Occurrence> all = new ArrayList<>(stepsSinceTick);
     stepsSinceTick.clear();
-    for (RecordedEvent event : log.takeLines(engine.takeEvents())) {
+    for (RecordedEvent event : binaries.take(log.takeLines(engine.takeEvents()))) {
       all.add(new Occurrence(event.timeNanos(), event.name(), event.fields(), event.host()));
       journal.event(event.timeNanos(), event.name(), event.process(), event.fields());
     }
@@ -592,7 +594,8 @@ public final class Run implements AutoCloseable {
             engine.teamwork(),
             ports,
             engine.census(),
-            log.merged(scenario, method.drawn(), journal.entries(), failure)));
+            log.merged(scenario, method.drawn(), journal.entries(), failure),
+            binaries.hashes()));
   }
 
   private static RunFailure unbalanced(long now, MessageCounts messages) {

@@ -19,6 +19,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,6 +187,7 @@ public record RunResult(
    * @param census the kinds of message and event, counted by their causes
    * @param log the lines that JVM programs printed, merged with the steps; empty without such
    *     programs
+   * @param binaries the SHA-256 of the real Linux programs and libraries that ran, by their paths
    */
   public record Recording(
       String traceHash,
@@ -202,11 +204,49 @@ public record RunResult(
       @Nullable Teamwork teamwork,
       @Nullable PortReport ports,
       Census census,
-      List<String> log) {
+      List<String> log,
+      Map<String, String> binaries) {
     public Recording {
       metrics = List.copyOf(metrics);
       journal = List.copyOf(journal);
       log = List.copyOf(log);
+      binaries = Collections.unmodifiableMap(new TreeMap<>(binaries));
+    }
+
+    /** Creates a recording without binaries. */
+    public Recording(
+        String traceHash,
+        long events,
+        MessageCounts messages,
+        WorkCounts work,
+        SeriesStore series,
+        List<MetricInfo> metrics,
+        List<JournalEntry> journal,
+        Requests requests,
+        Checkpoints checkpoints,
+        @Nullable ScheduleCounts schedule,
+        @Nullable Lag lag,
+        @Nullable Teamwork teamwork,
+        @Nullable PortReport ports,
+        Census census,
+        List<String> log) {
+      this(
+          traceHash,
+          events,
+          messages,
+          work,
+          series,
+          metrics,
+          journal,
+          requests,
+          checkpoints,
+          schedule,
+          lag,
+          teamwork,
+          ports,
+          census,
+          log,
+          Map.of());
     }
 
     /** Creates a recording without a log. */
@@ -407,7 +447,8 @@ public record RunResult(
             recording.teamwork(),
             recording.ports(),
             Census.NONE,
-            end.failure() != null && verdict() != Verdict.FAIL ? recording.log() : List.of());
+            end.failure() != null && verdict() != Verdict.FAIL ? recording.log() : List.of(),
+            recording.binaries());
     return RunResultCopy.of(this).recording(counts).build();
   }
 

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param seed the seed of the run
  * @param schedule how the run's schedule is explored; null if it is not
  * @param options how to run it
- * @param hash the scenario's hash, to check that the other JVM builds the same one
+ * @param hash the hash of the scenario and its binaries, to check that the other JVM builds the
+ *     same one
  * @param isBrief whether the result leaves out the recording
  */
 public record RunTask(
@@ -51,7 +52,7 @@ public record RunTask(
         scenario.timing().seed(),
         scenario.timing().schedule(),
         options,
-        scenario.hash(),
+        Design.hashWithBinaries(scenario),
         isBrief);
   }
 
@@ -79,7 +80,7 @@ public record RunTask(
         isMerged
             ? Emulation.of(file.scenario().merged(mitigations).seed(seed).schedule(schedule))
             : Emulation.of(file, mitigations, seed, schedule);
-    String found = emulation.scenario().hash();
+    String found = Design.hashWithBinaries(emulation.scenario());
     if (!found.equals(hash)) {
       throw new IllegalStateException(
           "The scenario (%s) differs in this JVM: its hash is %s, not %s. Maybe a model differs?"

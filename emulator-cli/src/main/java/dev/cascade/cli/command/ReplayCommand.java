@@ -12,6 +12,7 @@ import dev.cascade.engine.HandledMessage;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Replay;
 import dev.cascade.run.Version;
+import dev.cascade.run.folder.OtherBinaries;
 import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
@@ -19,6 +20,7 @@ import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.text.Wrapping;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -47,6 +49,9 @@ public final class ReplayCommand implements Callable<Integer> {
 
   @Mixin OutputOptions output = new OutputOptions();
 
+  /** A sentence, if the run was made with other binaries than those of this machine. */
+  private @Nullable String otherBinaries;
+
   /**
    * Returns a saved run's scenario with its seed.
    *
@@ -64,7 +69,8 @@ public final class ReplayCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     RunFolder folder = run.folder();
     RunInfo about = folder.about();
-    scenario(folder); // reports errors before any JVM is started
+    Scenario scenario = scenario(folder); // reports errors before any JVM is started
+    otherBinaries = OtherBinaries.of(folder, scenario).orElse(null);
     folder.checkpoints();
     JsonNode found =
         RunJson.MAPPER.readTree(
@@ -93,14 +99,20 @@ public final class ReplayCommand implements Callable<Integer> {
     return arguments;
   }
 
-  /** Names the build that made the run and this one, if they differ. */
-  private static void printBuilds(RunFolder folder, PrintWriter console) {
+  /** Names the build that made the run and this one, and other binaries, if they differ. */
+  private void printBuilds(RunFolder folder, PrintWriter console) {
     if (!folder.build().equals(Version.of())) {
       console.println("  builds   made by %s, this is %s".formatted(folder.build(), Version.of()));
     }
+    if (otherBinaries != null) {
+      Wrapping.of("  warning  " + otherBinaries, 11).forEach(console::println);
+    }
   }
 
-  private static ObjectNode withBuilds(RunFolder folder, ObjectNode json) {
+  private ObjectNode withBuilds(RunFolder folder, ObjectNode json) {
+    if (otherBinaries != null) {
+      json.put("otherBinaries", otherBinaries);
+    }
     return json.put("madeBy", folder.build())
         .put("replayedBy", Version.of())
         .put("scenarioEdited", folder.isEdited())
@@ -206,6 +218,8 @@ public final class ReplayCommand implements Callable<Integer> {
               + " hashes, Set.of, Map.of?");
     } else if (folder.isEdited()) {
       console.println("  cause    scenario.yaml was changed after the run");
+    } else if (otherBinaries != null) {
+      console.println("  cause    other binaries made the run; these give another history");
     } else if (!folder.build().equals(Version.of())) {
       console.println("  cause    another build made the run; this one gives another history");
     } else {
@@ -238,7 +252,7 @@ public final class ReplayCommand implements Callable<Integer> {
     return DurationText.format(Duration.ofNanos(nanos));
   }
 
-  private static ObjectNode json(
+  private ObjectNode json(
       RunFolder folder,
       JsonNode parting,
       List<String> hosts,

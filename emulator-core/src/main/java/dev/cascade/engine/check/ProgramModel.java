@@ -49,6 +49,11 @@ public interface ProgramModel<C> extends Model<C>, UsersWrites {
   /** A text that changes whenever the program's code does. */
   String fingerprint(C config);
 
+  /** The path of the real Linux binary that an entry would run on this machine, if it has one. */
+  default Optional<String> binary(C config) {
+    return Optional.empty();
+  }
+
   /** Returns settings for cheaper runs, which may be wrong; the same if the user has chosen. */
   default C withSharedClasses(C config) {
     return config;

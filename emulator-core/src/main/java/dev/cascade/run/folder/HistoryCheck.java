@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Compares the repeat of a saved run with the checkpoints in its folder. Another build, other
@@ -24,10 +25,12 @@ import java.util.Map;
  */
 public final class HistoryCheck implements Run.Check {
   private final RunFolder folder;
+  private final Scenario scenario;
   private final Replay.Comparer comparer;
 
-  private HistoryCheck(RunFolder folder) {
+  private HistoryCheck(RunFolder folder, Scenario scenario) {
     this.folder = folder;
+    this.scenario = scenario;
     this.comparer = new Replay.Comparer(folder.checkpoints());
   }
 
@@ -57,7 +60,7 @@ public final class HistoryCheck implements Run.Check {
    */
   public static HistoryCheck of(RunFolder folder, Scenario scenario) {
     folder.requireRepeatable();
-    HistoryCheck check = new HistoryCheck(folder);
+    HistoryCheck check = new HistoryCheck(folder, scenario);
     // An edited property changes no checkpoint. A new comment or mitigation changes no run.
     if (folder.isEdited() && !scenario.hash().equals(folder.about().scenarioHash())) {
       throw check.refusal("Its scenario is no longer the one that was run.");
@@ -107,8 +110,13 @@ public final class HistoryCheck implements Run.Check {
     lines.add(difference);
     lines.add("made by     " + folder.build());
     lines.add("this build  " + Version.of());
+    Optional<String> otherBinaries = OtherBinaries.of(folder, scenario);
     if (folder.isEdited()) {
       lines.add("Its scenario.yaml was changed after the run. Maybe undo the change?");
+    } else if (otherBinaries.isPresent()) {
+      lines.add(otherBinaries.get());
+      lines.add("Maybe install those of its run.json, or run it anew:");
+      lines.add("  " + about.command());
     } else if (folder.build().equals(Version.of())) {
       lines.add("Maybe a model of --models has changed, or is not deterministic. See:");
       lines.add("  ./cascade replay " + folder.argument());

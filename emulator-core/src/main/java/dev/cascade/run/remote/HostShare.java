@@ -28,7 +28,7 @@ record HostShare(Scenario scenario, int shards, boolean checked) {
   void write(OutBytes out) {
     out.text(scenario.merged());
     out.number(scenario.timing().seed());
-    out.text(scenario.hash());
+    out.text(Design.hashWithBinaries(scenario));
     out.number(shards);
     out.number(checked ? 1 : 0);
   }
@@ -40,10 +40,11 @@ record HostShare(Scenario scenario, int shards, boolean checked) {
     Scenario scenario =
         new ScenarioReader(models).readToRun(source, Overrides.NONE).scenario().seed(in.number());
     String hash = in.text();
-    if (!scenario.hash().equals(hash)) {
+    String here = Design.hashWithBinaries(scenario);
+    if (!here.equals(hash)) {
       throw new IllegalStateException(
           "The scenario (%s) differs in this worker: its hash is %s here and %s at the coordinator."
-              .formatted(scenario.metadata().name(), scenario.hash(), hash));
+              .formatted(scenario.metadata().name(), here, hash));
     }
     return new HostShare(scenario, (int) in.number(), in.number() == 1);
   }

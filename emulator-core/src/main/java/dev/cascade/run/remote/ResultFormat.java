@@ -121,7 +121,8 @@ public final class ResultFormat {
       @Nullable Lag lag,
       @Nullable Teamwork teamwork,
       Census census,
-      List<String> log) {}
+      List<String> log,
+      Map<String, String> binaries) {}
 
   private record Messages(
       long sent,
@@ -262,7 +263,8 @@ public final class ResultFormat {
         recording.lag(),
         recording.teamwork(),
         recording.census(),
-        recording.log());
+        recording.log(),
+        recording.binaries());
   }
 
   // ---- reading
@@ -386,6 +388,7 @@ public final class ResultFormat {
         recording.teamwork(),
         null,
         recording.census(),
-        recording.log());
+        recording.log(),
+        recording.binaries());
   }
 }

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param ending the word of an {@link dev.cascade.run.Ending}, or {@code unfinished}
  * @param traceHash null in real time
  * @param command the command that repeats the run
+ * @param binaries the SHA-256 of the real Linux programs and libraries that ran, by their paths
  */
 public record RunInfo(
     String cascade,
@@ -58,7 +60,8 @@ public record RunInfo(
     @JsonInclude(Include.NON_EMPTY) List<Jvm> jvms,
     @JsonInclude(Include.NON_NULL) @JsonSetter(nulls = Nulls.SET) @Nullable List<LostJvm> lostJvms,
     long events,
-    String command) {
+    String command,
+    @JsonInclude(Include.NON_EMPTY) Map<String, String> binaries) {
 
   /** How far a run in real time fell behind the wall clock. */
   public record WallClockLag(
@@ -174,7 +177,8 @@ public record RunInfo(
         Jvm.of(result),
         LostJvm.of(result),
         result.recording().events(),
-        command);
+        command,
+        result.recording().binaries());
   }
 
   /** Describes a run that has reached a virtual time. */
@@ -204,7 +208,8 @@ public record RunInfo(
         List.of(),
         null,
         0,
-        command);
+        command,
+        Map.of());
   }
 
   /** Whether the run followed the wall clock. */

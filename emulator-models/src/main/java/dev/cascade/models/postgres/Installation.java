@@ -6,10 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -112,15 +109,5 @@ record Installation(Path folder) {
     variables.put("LANG", "C.UTF-8");
     variables.put("TZ", "UTC");
     return new Command(arguments, variables, List.of(folder.toString()), PostgresModel.CORES);
-  }
-
-  /** The SHA-256 of the server's binary. */
-  String hash() {
-    try {
-      byte[] binary = Files.readAllBytes(Path.of(program("postgres")));
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(binary));
-    } catch (IOException | NoSuchAlgorithmException unreadable) {
-      throw new IllegalStateException(unreadable);
-    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.models.postgres;
 
+import dev.cascade.engine.UsedBinaries;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.linux.LinuxPlatform;
 import dev.cascade.models.program.ProgramKind;
@@ -169,7 +170,13 @@ public final class PostgresModel
   @Override
   public String fingerprint(PostgresConfig config) {
     Cluster cluster = clusterOf("", config);
-    return cluster.installation().hash() + Hash64.of(cluster.scripts().toString());
+    return binary(config).flatMap(UsedBinaries::hashOf).orElse("")
+        + Hash64.of(cluster.scripts().toString());
+  }
+
+  @Override
+  public Optional<String> binary(PostgresConfig config) {
+    return Optional.of(Installation.of(config).program("postgres"));
   }
 
   @Override
