@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.cascade.models.postgres.PostgresModel;
 import dev.cascade.run.result.RunJson;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -202,6 +204,13 @@ class HandlingTest {
         List.of("java", "memory", "cores", "collector", "start", "runs", "terminal", "scenarios")) {
       assertThat(said.out()).containsPattern("(?m)^  [✓!] " + what + " ");
     }
+  }
+
+  @Test
+  @EnabledIf("dev.cascade.models.postgres.Postgres#isAvailable")
+  void doctorNamesTheInstalledPostgres() {
+    assertThat(cli.keeping("doctor").out())
+        .contains("✓ postgres   Linux programs run; installed in " + PostgresModel.installation());
   }
 
   @Test

@@ -27,7 +27,8 @@ class RefusedPlatformTest {
 
   @Test
   void doctorWarns() throws Exception {
-    assertThat(call("doctor", "--out", folder.toString())).contains("! programs", REFUSAL);
+    assertThat(call("doctor", "--out", folder.toString()))
+        .contains("! programs", REFUSAL, "! postgres", "Linux programs cannot run on Windows");
   }
 
   @Test

@@ -10,7 +10,9 @@ import dev.cascade.cli.process.Models;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Screen;
 import dev.cascade.jvm.Platform;
+import dev.cascade.linux.LinuxPlatform;
 import dev.cascade.models.jvm.JvmModel;
+import dev.cascade.models.postgres.PostgresModel;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.text.Wrapping;
 import java.io.IOException;
@@ -22,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -76,7 +79,8 @@ public final class DoctorCommand implements Callable<Integer> {
             folder(),
             terminal(),
             scenarios(),
-            programs());
+            programs(),
+            postgres());
     if (output.isText()) {
       print(checks);
     } else {
@@ -247,6 +251,24 @@ public final class DoctorCommand implements Callable<Integer> {
           State.COULD_BE_BETTER,
           where + " runs only models",
           String.valueOf(unfit.getMessage()).replace('\n', ' '));
+    }
+  }
+
+  /** Only scenarios with the real PostgreSQL need it, and Linux programs. */
+  private static Check postgres() {
+    Optional<String> refusal = LinuxPlatform.refusal();
+    if (refusal.isPresent()) {
+      return Check.of(false, "postgres", "no Linux program can run", refusal.get());
+    }
+    try {
+      return Check.of(
+          true, "postgres", "Linux programs run; installed in " + PostgresModel.installation(), "");
+    } catch (IllegalArgumentException missing) {
+      return Check.of(
+          false,
+          "postgres",
+          "Linux programs run, but PostgreSQL is missing",
+          String.valueOf(missing.getMessage()));
     }
   }
 }
