@@ -130,7 +130,7 @@ final class RequestFaults {
                 kernel,
                 new CannotEmulateException(
                     new IllegalStateException(
-                        "The step (%s) cannot affect the requests of (%s):\nerror and delay do not act between two JVM programs. Maybe use latency or\npartition, put a balancer between them, or name other callers with against?"
+                        "The step (%s) cannot affect the requests of (%s):\nerror and delay do not act between two real programs. Maybe use latency or\npartition, put a balancer between them, or name other callers with against?"
                             .formatted(one.step(), caller))));
         return;
       }

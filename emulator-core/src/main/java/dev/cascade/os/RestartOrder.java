@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.BiFunction;
 
 /**
- * SIGTERM and a new start, as a part of a rolling restart. A process passes it on when it is ready
- * again.
+ * A stop signal and a new start, as a part of a rolling restart. A process passes it on when it is
+ * ready again.
  */
 public interface RestartOrder extends WireMessage {
   /** The processes that follow. */

@@ -35,6 +35,7 @@ public final class JvmProgram {
   /** Restarts one host after the other by SIGTERM; see {@link #upgradeTo}. */
   public static final Action<JvmConfig, RollingRestart.Keys> ROLLING_RESTART =
       new RestartAction<>(
+          JvmProcess.KIND,
           "Sends SIGTERM to one JVM after the other, and starts it again, with the jars of upgradeTo if there are any.");
 
   /** Starts the program on one more host. */

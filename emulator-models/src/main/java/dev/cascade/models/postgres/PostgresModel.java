@@ -38,7 +38,7 @@ public final class PostgresModel
   static final int CORES = 2;
 
   private static final String TEMPLATE = "node";
-  private static final ProgramKind KIND = new ProgramKind("postgres", "PostgreSQL");
+  private static final ProgramKind KIND = new ProgramKind("postgres", "PostgreSQL", "SIGINT");
   private static final Pattern SETTING = Pattern.compile("[A-Za-z_][\\w.]*");
 
   /** With other values, the server would not show that it is ready, or serve elsewhere. */
@@ -183,7 +183,7 @@ public final class PostgresModel
   public List<Action<PostgresConfig, ?>> actions() {
     return List.of(
         new RestartAction<PostgresConfig>(
-            "Shuts the server down in its fast mode, and starts it again."),
+            KIND, "Shuts the server down in its fast mode, and starts it again."),
         new Replication.Promotion());
   }
 

@@ -96,11 +96,6 @@ final class PostgresServer implements Guest, LinuxLaunch.Observer {
   }
 
   @Override
-  public String stopSignal() {
-    return "SIGINT";
-  }
-
-  @Override
   public void terminate() {
     Objects.requireNonNull(running).signal(SIGINT);
   }

@@ -27,12 +27,7 @@ public interface Guest {
   /** Starts the program. */
   void launch();
 
-  /** The name of the signal that asks the program to end. */
-  default String stopSignal() {
-    return "SIGTERM";
-  }
-
-  /** Sends that signal to the running program. */
+  /** Sends its kind's stop signal to the running program. */
   void terminate();
 
   /**

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param sign shows that the program serves; null if nothing does
  * @param readyAfter time from the sign, or else from a start, until the host counts as ready
  * @param restartAfter time from a failure, or an exit in a rolling restart, until the next start
- * @param grace time from SIGTERM until SIGKILL
+ * @param grace time from the stop signal until SIGKILL
  * @param dependsOn entries whose hosts must all be ready before the first start
  * @param lastCheck whether it starts only near the end of the run, to examine the system
  */

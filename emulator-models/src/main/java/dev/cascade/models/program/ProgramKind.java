@@ -9,13 +9,22 @@ import java.util.List;
  *
  * @param prefix begins the names of metrics, events and marks on the disk, as {@code jvm}
  * @param subject begins a sentence about one start, as "A JVM"
+ * @param stopSignal names the signal that asks the program to end
  */
-public record ProgramKind(String prefix, String subject) {
+public record ProgramKind(String prefix, String subject, String stopSignal) {
+  private static final String SIGTERM = "SIGTERM";
+
+  /** Creates a kind that gets SIGTERM. */
+  public ProgramKind(String prefix, String subject) {
+    this(prefix, subject, SIGTERM);
+  }
+
   /** The metrics that the model must declare. */
   public List<MetricInfo> metrics() {
     return List.of(
         MetricInfo.counter(starts(), "Starts of the program, without its set-up.", "node"),
-        MetricInfo.counter(failures(), "Exits with an error that no SIGTERM caused.", "node"));
+        MetricInfo.counter(
+            failures(), "Exits with an error that no %s caused.".formatted(stopSignal), "node"));
   }
 
   /** The events that the model must declare. */
@@ -25,7 +34,10 @@ public record ProgramKind(String prefix, String subject) {
         new EventInfo(
             exited(),
             List.of("status"),
-            "It has ended, other than by a fault. SIGTERM gives 143, and the end of the grace 137."));
+            "It has ended, other than by a fault. "
+                + (stopSignal.equals(SIGTERM)
+                    ? "SIGTERM gives 143, and the end of the grace 137."
+                    : "The end of the grace after %s gives 137.".formatted(stopSignal))));
   }
 
   String starts() {

@@ -8,18 +8,24 @@ import dev.cascade.os.RestartOrder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 
 /**
  * The rolling restart of supervised programs, which is also their upgrade.
  *
  * @param <C> the model's configuration
  */
-public record RestartAction<C extends ProgramConfig>(String summary) implements RollingRestart<C> {
-  record Restart(List<Address> next, long untilNanos) implements RestartOrder {
+public record RestartAction<C extends ProgramConfig>(ProgramKind kind, String summary)
+    implements RollingRestart<C> {
+  record Restart(List<Address> next, long untilNanos, String signal) implements RestartOrder {
     @Override
     public Caption caption() {
-      return Caption.folded("SIGTERM");
+      return Caption.folded(signal);
     }
+  }
+
+  static BiFunction<List<Address>, Long, RestartOrder> ordersOf(ProgramKind kind) {
+    return (next, untilNanos) -> new Restart(next, untilNanos, kind.stopSignal());
   }
 
   @Override
@@ -30,6 +36,6 @@ public record RestartAction<C extends ProgramConfig>(String summary) implements 
 
   @Override
   public void perform(Operation<C> operation, RollingRestart.Keys keys) {
-    RestartOrder.begin(operation, keys, Restart::new);
+    RestartOrder.begin(operation, keys, ordersOf(kind));
   }
 }

@@ -55,7 +55,7 @@ public final class Supervisor {
     CATCHING_UP,
     /** It counts as recovered. */
     READY,
-    /** It has had SIGTERM. */
+    /** It has had the stop signal. */
     TERMINATING,
     /** It has ended by itself without an error, or is a last check that has failed. */
     DONE
@@ -274,7 +274,7 @@ public final class Supervisor {
   /** Lets a rolling restart go on, if the program is ready and its rules agree. */
   public void passOrderOn() {
     if (order != null && (phase == Phase.DONE || (phase == Phase.READY && rules.isReady()))) {
-      order.passOn(env, RestartAction.Restart::new);
+      order.passOn(env, RestartAction.ordersOf(kind));
       order = null;
     }
   }
@@ -339,27 +339,28 @@ public final class Supervisor {
     }
   }
 
-  /** Sends SIGTERM, if the program runs. */
+  /** Sends the stop signal, if the program runs. */
   public void terminate() {
     if (phase != Phase.STARTING && phase != Phase.CATCHING_UP && phase != Phase.READY) {
       return;
     }
     phase = Phase.TERMINATING;
-    reports.note("gets " + guest.stopSignal());
+    reports.note("gets " + kind.stopSignal());
     timers.cancelAll();
     timers.after(
         config.grace().toNanos(),
         () -> {
           reports.mishap(
               Mishap.Kind.HUNG_SHUTDOWN,
-              "It still ran %s after SIGTERM.".formatted(DurationText.format(config.grace())));
+              "It still ran %s after %s."
+                  .formatted(DurationText.format(config.grace()), kind.stopSignal()));
           guest.kill();
           exited(KILLED);
         });
     guest.terminate();
   }
 
-  /** Notes that the program has stopped to serve, unless SIGTERM has asked for that. */
+  /** Notes that the program has stopped to serve, unless the stop signal has asked for that. */
   public void gaveUp(String reason) {
     if (phase != Phase.TERMINATING) {
       down(reason);
@@ -382,7 +383,7 @@ public final class Supervisor {
     signGivenIf(sign -> Objects.equals(sign.port(), port));
   }
 
-  /** Whether the running program has had SIGTERM. */
+  /** Whether the running program has had the stop signal. */
   public boolean isTerminating() {
     return phase == Phase.TERMINATING;
   }

@@ -712,7 +712,7 @@ class BridgeScenarioTest {
     assertThat(system.outline.usedBy(system.outline.flows().get(0))).contains("api");
     assertThat(system.experiments().notTried)
         .contains(
-            "Faults of the calls of app: an audit does not know a JVM program's calls.",
+            "Faults of the calls of app: an audit does not know a real program's calls.",
             "Faults of api: no model's call leads there or from there.");
     assertThat(system.experiments().only(List.of("users"))).isEmpty();
   }

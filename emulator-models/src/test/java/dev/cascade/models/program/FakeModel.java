@@ -26,14 +26,14 @@ import org.jspecify.annotations.Nullable;
 public final class FakeModel implements ProgramModel<FakeModel.Config> {
   public static final FakeModel INSTANCE = new FakeModel();
 
-  private static final ProgramKind KIND = new ProgramKind("fake", "A fake");
+  private static final ProgramKind KIND = new ProgramKind("fake", "A fake", "SIGINT");
   private static final long STEP_NANOS = 1_000_000_000;
   private static final int PORT = 5432;
 
   /** Its defect. */
   public enum Flaw {
     NONE,
-    IGNORES_SIGTERM,
+    IGNORES_SIGNAL,
     STARTS_ONCE
   }
 
@@ -113,7 +113,7 @@ public final class FakeModel implements ProgramModel<FakeModel.Config> {
 
     @Override
     public void terminate() {
-      if (flaw != Flaw.IGNORES_SIGTERM) {
+      if (flaw != Flaw.IGNORES_SIGNAL) {
         timers.cancelAll();
         timers.after(STEP_NANOS, () -> supervisor.exited(0));
       }
@@ -172,7 +172,7 @@ public final class FakeModel implements ProgramModel<FakeModel.Config> {
 
   @Override
   public List<Action<Config, ?>> actions() {
-    return List.of(new RestartAction<Config>("Restarts one fake after the other."));
+    return List.of(new RestartAction<Config>(KIND, "Restarts one fake after the other."));
   }
 
   @Override

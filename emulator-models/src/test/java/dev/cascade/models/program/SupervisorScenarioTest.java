@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
+import dev.cascade.run.ProgramMishaps;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
@@ -87,19 +88,22 @@ class SupervisorScenarioTest {
   void rollingRestartKillsAfterTheGraceAndWaitsForReadiness() {
     RunResult run =
         run(
-            database(FakeModel.Flaw.IGNORES_SIGTERM, 2),
+            database(FakeModel.Flaw.IGNORES_SIGNAL, 2),
             "{at: 10s, action: rolling-restart, target: db, order: [db-2, db-1]}");
 
     assertThat(log(run))
         .containsSubsequence(
-            "db-2 === gets SIGTERM",
+            "db-2 === gets SIGINT",
             "db-2 === exits with status 137",
             "db-2 === is ready",
-            "db-1 === gets SIGTERM",
+            "db-1 === gets SIGINT",
             "db-1 === is ready");
     assertThat(run.recording().journal())
         .extracting(JournalEntry::name)
         .contains("fake-started", "fake-exited");
+    assertThat(ProgramMishaps.countsOf(run))
+        .map(ProgramMishaps::warning)
+        .anyMatch(warning -> warning.endsWith("It still ran 3s after SIGINT."));
   }
 
   @Test

@@ -57,7 +57,7 @@ public final class SingleExperiments {
     List<String> programs = outline.programs();
     if (!programs.isEmpty()) {
       notTried.add(
-          "Faults of the calls of %s: an audit does not know a JVM program's calls."
+          "Faults of the calls of %s: an audit does not know a real program's calls."
               .formatted(Phrases.list(programs)));
     }
     if (!idle.isEmpty()) {
