@@ -356,9 +356,6 @@ final class Clauses {
     String into = "insert into %s (%s) ".formatted(table, columns);
     Result result =
         repeat(returning.apply(into + part.apply("rows") + " on conflict do nothing"), read);
-    if (session.skippedRows > 0) {
-      refuseLeftoverKey(tables.resolve(table));
-    }
     if (session.skippedRows > 0 && !key.isEmpty() && unique.size() > 1) {
       refuseChanges(Kind.WRITTEN, read);
       // A row that was skipped for another key fails now.
@@ -373,13 +370,6 @@ final class Clauses {
       }
     }
     return result;
-  }
-
-  private void refuseLeftoverKey(String table) {
-    if (session.database.keysOf(table).stream()
-        .anyMatch(keys -> !Constraint.leftoverIndexes(keys.h2Table).isEmpty())) {
-      throw FalseErrors.leftoverKey(table);
-    }
   }
 
   /** Starts anew if a key was committed after the MERGE had looked for it. */

@@ -97,7 +97,7 @@ record Constraint(Object inH2) {
   }
 
   /** Whether H2's message reports a duplicate in this index. */
-  static boolean isReported(Object index, String message) {
+  private static boolean isReported(Object index, String message) {
     String plain = message.replace("\"", "");
     String table = " ON " + Keys.nameOf(H2.call(index, "getTable")) + "(";
     return plain.contains("." + H2.call(index, "getName") + table)
@@ -109,7 +109,7 @@ record Constraint(Object inH2) {
    * Returns the unique indexes that have outlived their constraint. H2 keeps such an index if a
    * foreign key uses it too.
    */
-  static List<Object> leftoverIndexes(Object h2Table) {
+  private static List<Object> leftoverIndexes(Object h2Table) {
     List<Object> leftovers = new ArrayList<>();
     for (Object index : (Iterable<?>) H2.call(h2Table, "getIndexes")) {
       if ((Integer) H2.call(index, "getUniqueColumnCount") > 0
@@ -121,6 +121,25 @@ record Constraint(Object inH2) {
         .filter(Constraint::isKey)
         .forEach(key -> leftovers.remove(H2.call(key.inH2, "getIndex")));
     return leftovers;
+  }
+
+  /** Returns the statements that free the leftover indexes of a table, by renewing their users. */
+  static List<String> leftoverRemoval(Object h2Table) {
+    List<Object> leftovers = leftoverIndexes(h2Table);
+    List<Constraint> users =
+        of(h2Table).stream()
+            .filter(
+                one ->
+                    one.label().equals("fkey") && leftovers.contains(H2.call(one.inH2, "getIndex")))
+            .toList();
+    return Stream.concat(
+            users.stream()
+                .map(
+                    one ->
+                        "alter table %s drop constraint %s"
+                            .formatted(sqlOf(h2Table), Sql.quote("\"", one.h2Name()))),
+            users.stream().map(one -> (String) H2.call(one.inH2, "getCreateSQLWithoutIndexes")))
+        .toList();
   }
 
   /** Returns the name of one of H2's tables as SQL. */

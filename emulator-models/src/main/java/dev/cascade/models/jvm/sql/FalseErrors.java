@@ -11,15 +11,13 @@ import java.util.regex.Pattern;
  * them for its own mistakes.
  */
 final class FalseErrors {
-  private static final Pattern TOO_LONG =
-      Pattern.compile("(?s)CHARACTER(?: VARYING)?\\((\\d+)\\)\": \"(.*) \\((\\d+)\\)\"");
   private static final Pattern STRING = Pattern.compile("(?:'[^']*+')++");
   private static final Pattern MISSING = Pattern.compile("^\\w+ \"(.*?)\" not found");
   private static final Pattern BUILT_IN_COLUMN =
       Pattern.compile("column\\d+|tableoid|cmin|cmax|\\?column\\?");
   private static final Pattern SUBQUERY = Pattern.compile("\\( ?(select|values|with|table)\\b");
   private static final Pattern JOINED_CHANGE =
-      Pattern.compile("(update .* from|delete .* using) .*\\breturning\\b.*");
+      Pattern.compile("(update .* from|delete .* using) .*");
   private static final Pattern TEMPORARY =
       Pattern.compile(
           "create (?:global |local )?temp(?:orary)? table (?:if not exists )?(" + Sql.NAME + ")");
@@ -77,14 +75,7 @@ final class FalseErrors {
     }
   }
 
-  /** PostgreSQL counts code points, and drops the spaces beyond the limit. */
   private boolean mayFit(List<String> parameters) {
-    Matcher report = TOO_LONG.matcher(message);
-    if (!report.find()) {
-      return false;
-    }
-    long limit = Long.parseLong(report.group(1));
-    long length = Long.parseLong(report.group(3));
     List<String> strings = new ArrayList<>(sql.quoted());
     for (String parameter : parameters) {
       STRING
@@ -93,13 +84,7 @@ final class FalseErrors {
           .map(one -> parameter.substring(one.start() + 1, one.end() - 1).replace("''", "'"))
           .forEach(strings::add);
     }
-    strings.removeIf(text -> text.length() != length);
-    if (strings.isEmpty()) { // it was computed, and the message shows only its start
-      String start = report.group(2);
-      return (start.contains("\\+") && length <= 2 * limit) || start.endsWith(" '");
-    }
-    return strings.stream()
-        .anyMatch(text -> text.codePoints().skip(limit).allMatch(letter -> letter == ' '));
+    return LongString.in(message).filter(string -> string.mayFit(strings)).isPresent();
   }
 
   private void refuseDuplicate() throws SQLException {
@@ -110,18 +95,6 @@ final class FalseErrors {
       throw new UnsupportedSqlException(
           "Several rows of the source match one row of the target, which H2 rejects. Maybe remove the duplicates from the source?");
     }
-    for (Object table : session.database.store.tables()) {
-      if (Constraint.leftoverIndexes(table).stream()
-          .anyMatch(index -> Constraint.isReported(index, message))) {
-        throw leftoverKey(Keys.nameOf(table));
-      }
-    }
-  }
-
-  static UnsupportedSqlException leftoverKey(String table) {
-    return new UnsupportedSqlException(
-        "H2 still enforces a dropped key of %s, as a foreign key shares its index. Maybe drop the foreign key first, and add it again?"
-            .formatted(table));
   }
 
   /** Returns the name that H2 has not found, with its qualifier. */
@@ -155,16 +128,28 @@ final class FalseErrors {
             .isEmpty();
   }
 
+  /** Whether H2 may look for the name in other tables than PostgreSQL. */
+  private boolean hasScopes(List<String> tokens, String name) {
+    String outline = Sql.outline(sql.text());
+    if (JOINED_CHANGE.matcher(outline).matches() && tokens.contains("returning")) {
+      return true;
+    } else if (!SUBQUERY.matcher(sql.text()).find()) {
+      return false;
+    }
+    // H2 runs a joined change as a merge, whose source is a subquery.
+    return JOINED_CHANGE.matcher(outline).matches()
+        || sql.verb().equals("merge")
+        || HiddenColumns.mayHide(tokens, token -> sql.plain(lastPartOf(token)).equals(name));
+  }
+
   private boolean mayKnowColumn() throws SQLException {
     String name = lastPartOf(missing());
     if (BUILT_IN_COLUMN.matcher(name).matches()) {
       return true;
     }
-    boolean hasScopes =
-        SUBQUERY.matcher(sql.text()).find()
-            || JOINED_CHANGE.matcher(Sql.outline(sql.text())).matches();
     List<String> tables = TableNames.in(sql.text());
     List<String> tokens = TableNames.tokens("( " + sql.text() + " )");
+    boolean hasScopes = hasScopes(tokens, name);
     for (int i = 1; i < tokens.size() - 1; i++) {
       String token = tokens.get(i);
       if (token.length() > 1 || Character.isLetter(token.charAt(0))) {

@@ -316,6 +316,7 @@ final class Session implements AutoCloseable {
         }
         definitions++;
         names.nameNewConstraints();
+        removeLeftoverKeys(sql);
         temporaryTables.add(FalseErrors.temporaryTableOf(sql));
         tables.noteChange(before, parents);
         return result;
@@ -330,6 +331,16 @@ final class Session implements AutoCloseable {
           Mark mark = marks.removeLast();
           marks.push(
               new Mark(mark.name(), connection.setSavepoint(), mark.locks(), mark.settings(), 0));
+        }
+      }
+    }
+  }
+
+  private void removeLeftoverKeys(Sql sql) throws SQLException {
+    if (TableNames.tokens(sql.text()).contains("drop")) {
+      for (Object table : database.store.tables()) {
+        for (String statement : Constraint.leftoverRemoval(table)) {
+          var unused = h2("alter", statement);
         }
       }
     }
