@@ -99,7 +99,7 @@ record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems proble
       problems.error(
           at,
           kind.kind() == FaultKind.Type.FAILOVER
-              ? "The kind (failover) needs an entry with standbys. Maybe give a postgres entry two replicas?"
+              ? "The kind (failover) needs an entry with standbys. Maybe give a postgres entry two replicas, in Java by standbys(1)?"
               : "No entry has a model that offers the kind (%s) to a search. Maybe leave it out? See docs/reference/test-kit/fault-search.md."
                   .formatted(kind.kind()));
       return;

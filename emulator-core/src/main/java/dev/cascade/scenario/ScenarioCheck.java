@@ -292,6 +292,20 @@ final class ScenarioCheck {
     }
   }
 
+  private void checkFailover(TopologyEntry<?> entry, Target target, Location at) {
+    if (entry.replicas() < 2) {
+      problems.error(
+          at,
+          "The entry (%s) has no standby to fail over to. Maybe give it two replicas, in Java by standbys(1)?"
+              .formatted(entry.name()));
+    } else if (!target.equals(Target.of(entry.name()))) {
+      problems.error(
+          at,
+          "A failover concerns the whole entry. Maybe just its name (%s) as target?"
+              .formatted(entry.name()));
+    }
+  }
+
   private <C, P> void checkAction(
       MethodStep.Operate<C, P> operate, String section, MethodStep step) {
     String name = operate.target().name();
@@ -302,6 +316,10 @@ final class ScenarioCheck {
                 .filter(candidate -> TopologyEntry.owns(candidate.name(), name))
                 .max(Comparator.comparing(TopologyEntry::name)) // the longest, as for the reader
                 .orElse(null);
+    if (entry != null && operate.parameters() instanceof Failover.Keys) {
+      checkFailover(entry, operate.target(), where.of(section, step.name(), "target"));
+      return;
+    }
     if (entry == null || (!entry.name().equals(name) && !operate.action().takesHosts())) {
       if (name == null || (isPlace(name) && !entries.contains(name))) {
         problems.error(
@@ -316,17 +334,6 @@ final class ScenarioCheck {
     }
     if (operate.parameters() instanceof RollingRestart.Keys keys) {
       checkOrder(keys.order(), entry.name(), Objects.requireNonNull(name), section, step);
-    } else if (operate.parameters() instanceof Failover.Keys && entry.replicas() < 2) {
-      problems.error(
-          where.of(section, step.name(), "target"),
-          "The entry (%s) has no standby to fail over to. Maybe give it two replicas?"
-              .formatted(name));
-    } else if (operate.parameters() instanceof Failover.Keys
-        && !operate.target().equals(Target.of(entry.name()))) {
-      problems.error(
-          where.of(section, step.name(), "target"),
-          "A failover concerns the whole entry. Maybe just its name (%s) as target?"
-              .formatted(name));
     }
     @SuppressWarnings("unchecked") // the reader takes actions from the model of the target's entry
     C config = (C) entry.configFor(operate.action(), operate.target().process());

@@ -10,6 +10,7 @@ import dev.cascade.run.JournalEntry;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.diagram.SpaceTime.Band;
+import dev.cascade.run.method.Method;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
@@ -55,14 +56,15 @@ final class Bands {
     DrawnFault drawn = step == null ? null : DrawnFault.of(step).orElse(null);
     if (step != null
         && step.deed() instanceof MethodStep.Operate<?, ?> operate
-        && operate.parameters() instanceof Failover.Keys keys) {
+        && operate.parameters() instanceof Failover.Keys keys
+        && entry.fields().containsKey(Method.MOVED)) {
       return new Band(
-          DrawnFault.failover(
-                  Duration.ofNanos(from),
-                  keys.duration(),
-                  String.valueOf(operate.target().name()),
-                  false)
-              .words(),
+          "at %s for %s: failover from %s %s"
+              .formatted(
+                  DurationText.instant(Duration.ofNanos(from)),
+                  DurationText.brief(keys.duration()),
+                  reached,
+                  entry.fields().get(Method.MOVED)),
           from,
           from + keys.duration().toNanos(),
           processes.stream().filter(one -> Labels.host(one).equals(reached)).toList(),

@@ -56,6 +56,9 @@ public final class Method {
   /** The field of a step that began inside a turn: the effect that it came before. */
   public static final String BEFORE = "before";
 
+  /** The field of a failover that says where the name went, as in {@code to db-2}. */
+  public static final String MOVED = "moved";
+
   private static final int ROLLBACKS = 1 << 30;
 
   private Scenario scenario;
@@ -454,6 +457,7 @@ public final class Method {
     }
     inject(now, step, new Fault.Crash(Target.of(name.host()), keys.duration()), action);
     engine.moveName(entry, new MovingName(next, name.term() + 1, null));
+    journal.amend(step.name(), now, MOVED, "to " + next);
     return true;
   }
 

@@ -117,13 +117,13 @@ public final class PostgresModel
       others.problem(
           entry,
           "replicas",
-          "The entry (%s) must have 1 to %d replicas: a primary and its standbys."
-              .formatted(entry, Replication.HOSTS_MAX));
+          "The entry (%s) must have 1 to %d replicas: a primary and up to %d standbys."
+              .formatted(entry, Replication.HOSTS_MAX, Replication.HOSTS_MAX - 1));
     } else if (hosts == 1 && config.synchronous()) {
       others.problem(
           entry,
           "synchronous",
-          "The entry (%s) is synchronous, but has no standby. Maybe give it two replicas?"
+          "The entry (%s) is synchronous, but has no standby. Maybe give it two replicas, in Java by standbys(1)?"
               .formatted(entry));
     }
     for (String key : config.settings().keySet()) {

@@ -41,15 +41,16 @@ final class PostgresServer implements Guest, LinuxLaunch.Observer {
   public void launch() {
     Cluster cluster = clusters.get();
     known = nameNow();
+    boolean isPrimary = known == null || known.host().equals(host());
     Command server =
         known == null
             ? cluster.server("", Map.of())
             : cluster.server(
-                known.host().equals(host()) ? "" : replication.follow(known),
-                replication.settings(host()));
+                isPrimary ? "" : replication.follow(known),
+                replication.settings(host(), isPrimary));
     Images.Recipe image = cluster.image(known == null ? "" : Replication.SMALL_SEGMENTS);
     running = new LinuxLaunch(supervisor.env(), image, server, this);
-    if (known != null && known.term() > 0 && known.host().equals(host())) {
+    if (known != null && known.term() > 0 && isPrimary) {
       running.startBeside(cluster.shell(Replication.PROMOTE));
     }
   }

@@ -95,19 +95,21 @@ record Replication(String entry, int hosts, boolean isSynchronous) {
   }
 
   /**
-   * The settings of a host, which hold as primary and as standby. Without the timeout, TCP's
+   * The settings of a host's start, which also hold after its promotion. Without the timeout, TCP's
    * backoff could keep a standby away for long after a partition.
    */
-  Map<String, String> settings(String host) {
+  Map<String, String> settings(String host, boolean isPrimary) {
     int number = Integer.parseInt(host.substring(entry.length() + 1));
     Map<String, String> all = new TreeMap<>();
     all.put("wal_keep_size", "512MB"); // these three are the defaults of CloudNativePG 1.24
     all.put("wal_receiver_timeout", "5s");
     all.put("wal_sender_timeout", "5s");
     all.put("wal_retrieve_retry_interval", "1s"); // a guess
-    all.put(
-        "primary_conninfo",
-        "host=%s application_name=%s tcp_user_timeout=5000".formatted(entry, host));
+    if (!isPrimary) { // it would stream from itself until it is promoted
+      all.put(
+          "primary_conninfo",
+          "host=%s application_name=%s tcp_user_timeout=5000".formatted(entry, host));
+    }
     all.put("synchronous_standby_names", isSynchronous ? '"' + primary(number) + '"' : "");
     return all;
   }

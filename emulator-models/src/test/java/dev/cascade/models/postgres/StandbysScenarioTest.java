@@ -136,6 +136,10 @@ class StandbysScenarioTest {
         .allMatch(missed -> missed.reason().contains("the next standby was down"))
         .extracting(missed -> missed.time().toSeconds())
         .containsExactly(4L, 9L);
+    assertThat(run.recording().journal())
+        .filteredOn(entry -> entry.fields().containsKey("moved"))
+        .extracting(entry -> entry.fields().get("target") + " " + entry.fields().get("moved"))
+        .containsExactly("db-1 to db-2");
   }
 
   /** One attempt to connect takes 5 s at most, and the next follows within a second. */
@@ -162,7 +166,7 @@ class StandbysScenarioTest {
   @Test
   void failoverToALaggingStandbyLosesCommitsUnlessItIsSynchronous() {
     assertThat(catchThrowable(() -> failOverToALaggingStandby(DB.standbys(1))))
-        .hasMessageContaining("not stored");
+        .hasMessageContainingAll("not stored", "failover of db");
     failOverToALaggingStandby(DB.standbys(2).synchronous());
   }
 
@@ -186,9 +190,9 @@ class StandbysScenarioTest {
             1,
             "{at: 4s, action: partition, target: db-1, against: db-2, duration: 2s}",
             "{at: 5s, action: failover, target: db, duration: 1s}",
-            "{at: 14s, action: crash, target: db-3, duration: 2s}",
             "{at: 15s, action: failover, target: db, duration: 1s}",
-            "{at: 25s, action: failover, target: db, duration: 1s}");
+            "{at: 15s2ms, action: crash, target: db-3, duration: 2s}",
+            "{at: 28s, action: failover, target: db, duration: 1s}");
   }
 
   @Test
