@@ -1,6 +1,6 @@
 package dev.cascade.testkit;
 
-import static dev.cascade.study.explore.FaultShrinking.runOnce;
+import static dev.cascade.study.explore.FaultShrinker.runOnce;
 
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
@@ -19,11 +19,11 @@ import dev.cascade.scenario.Section;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
-import dev.cascade.study.explore.FaultShrinking;
-import dev.cascade.study.explore.Look;
+import dev.cascade.search.Plan;
+import dev.cascade.study.explore.FaultShrinker;
 import dev.cascade.study.explore.OutsideCheck;
-import dev.cascade.study.explore.Plan;
 import dev.cascade.study.explore.Search;
+import dev.cascade.study.explore.SearchRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -172,7 +172,7 @@ public final class FaultSearchAssert {
    * have tested each check. Prints what they covered.
    */
   public void holdsIn(int runs) {
-    try (SearchExecution search = execution(runs, null)) {
+    try (AssertedSearch search = execution(runs, null)) {
       requirePass(search);
     }
   }
@@ -182,12 +182,12 @@ public final class FaultSearchAssert {
    * state.
    */
   public void holdsFor(Duration time) {
-    try (SearchExecution search = execution(Integer.MAX_VALUE, Objects.requireNonNull(time))) {
+    try (AssertedSearch search = execution(Integer.MAX_VALUE, Objects.requireNonNull(time))) {
       requirePass(search);
     }
   }
 
-  private static void requirePass(SearchExecution search) {
+  private static void requirePass(AssertedSearch search) {
     Search.Outcome outcome = search.passing();
     System.out.println(
         SearchFailure.covered(
@@ -200,21 +200,21 @@ public final class FaultSearchAssert {
 
   /** Returns the outcome of a search that holds, or throws. */
   Search.Outcome passing(int runs) {
-    try (SearchExecution search = execution(runs, null)) {
+    try (AssertedSearch search = execution(runs, null)) {
       return search.passing();
     }
   }
 
   /** Asserts that the search finds a violation in at most this many runs, as for a planted bug. */
   public Counterexample failsIn(int runs) {
-    try (SearchExecution search = execution(runs, null)) {
+    try (AssertedSearch search = execution(runs, null)) {
       return search.failing();
     }
   }
 
   /** As {@link #failsIn}, with the time and the cores of {@link #holdsFor}. */
   public Counterexample failsWithin(Duration time) {
-    try (SearchExecution search = execution(Integer.MAX_VALUE, Objects.requireNonNull(time))) {
+    try (AssertedSearch search = execution(Integer.MAX_VALUE, Objects.requireNonNull(time))) {
       return search.failing();
     }
   }
@@ -244,11 +244,11 @@ public final class FaultSearchAssert {
   }
 
   private static void requireHolds(Scenario scenario, RunResult run, String... faults) {
-    List<String> hits = Look.hits(run, List.of());
+    List<String> hits = SearchRun.hits(run, List.of());
     if (!hits.isEmpty()) {
       throw SearchFailure.of(
           new Counterexample(
-              hits.get(0), 0, List.of(faults), SearchExecution.violating(run, hits.get(0))));
+              hits.get(0), 0, List.of(faults), AssertedSearch.violating(run, hits.get(0))));
     }
     List<String> rare =
         scenario.invariants().stream()
@@ -273,17 +273,17 @@ public final class FaultSearchAssert {
     return checked.with(ScenarioPatch.EMPTY.set(Section.SURVIVES.key, faults));
   }
 
-  private SearchExecution execution(int runs, @Nullable Duration time) {
+  private AssertedSearch execution(int runs, @Nullable Duration time) {
     Scenario scenario = prepared(space.build()).scenario();
     Search search = new Search(scenario, schedule, List.of(), null);
     int usual =
         shrinkTime == null && Design.hasCostlyRuns(scenario)
-            ? FaultShrinking.PROGRAM_RUNS
+            ? FaultShrinker.PROGRAM_RUNS
             : SHRINK_RUNS;
-    return new SearchExecution(
+    return new AssertedSearch(
         countsMessages ? search.withMeasuredSteps(scenario.timing().seed()) : search,
-        new SearchExecution.Budget(runs, time),
-        new SearchExecution.Budget(
+        new AssertedSearch.Budget(runs, time),
+        new AssertedSearch.Budget(
             Objects.requireNonNullElse(shrinkRuns, usual), shrinkTime == null ? time : shrinkTime),
         folder,
         runner);

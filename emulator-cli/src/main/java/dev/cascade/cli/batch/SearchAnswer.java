@@ -6,14 +6,14 @@ import dev.cascade.cli.option.SearchOptions;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Paint;
 import dev.cascade.property.ClopperPearson;
-import dev.cascade.run.Checks;
 import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.study.explore.Coverage;
-import dev.cascade.study.explore.Look;
 import dev.cascade.study.explore.Search;
+import dev.cascade.study.explore.SearchRun;
+import dev.cascade.study.explore.SearchVerdict;
 import dev.cascade.study.explore.Tally;
 import dev.cascade.text.Wrapping;
 import java.io.PrintWriter;
@@ -31,24 +31,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param scenario the scenario that was run
  * @param schedule the schedule shared by all runs, without the per-run seed
- * @param sought the properties and checks that were named
  * @param tally statistics over all runs
  * @param coverage their faults and checks
  * @param end how it ended
  * @param wall how long it took
  * @param command command that repeats the first deviating run; empty if none deviated
- * @param repeatProblem how a run differed from its repeat; null if none did
  */
 public record SearchAnswer(
     Scenario scenario,
     Schedule schedule,
-    List<String> sought,
     Tally tally,
     Coverage coverage,
     Search.End end,
     Duration wall,
     String command,
-    @Nullable String repeatProblem) {
+    SearchVerdict verdict) {
 
   /**
    * The answer and its files.
@@ -94,7 +91,7 @@ public record SearchAnswer(
     coverage.effects().forEach((kind, count) -> effects.put(kind.toString(), count));
     json.put("secondsPerRun", tally.secondsPerRun());
     json.put("wallSeconds", wall.toNanos() / 1e9);
-    Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
+    SearchRun hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
     if (hit != null) {
       json.put("firstSeed", hit.seed());
       hit.plan().branches().stream().map(Object::toString).forEach(json.putArray("branches")::add);
@@ -168,7 +165,7 @@ public record SearchAnswer(
               : "All runs had the same schedule: the choices made no difference.",
           out);
     }
-    Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
+    SearchRun hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
     if (hit != null) {
       out.println(
           "    first seed   "
@@ -194,30 +191,12 @@ public record SearchAnswer(
   }
 
   private List<String> gaps() {
-    if (repeatProblem != null) {
-      return List.of(repeatProblem);
-    }
-    if (!tally.hits().isEmpty() || tally.failed() != null || tally.runs() == 0) {
-      return List.of();
-    }
-    List<String> gaps = new ArrayList<>(coverage.gaps());
-    for (String name : List.of(Checks.LINEARIZABLE, Checks.PROGRESS)) {
-      boolean isProperty = scenario.properties().stream().anyMatch(one -> one.name().equals(name));
-      if (sought.contains(name) && !isProperty && !coverage.decided().containsKey(name)) {
-        gaps.add(
-            "No run has checked \"%s\". Maybe record operations with env.invoke?".formatted(name));
-      }
-    }
-    return gaps;
+    return verdict.repeatProblem() == null ? verdict.gaps() : List.of(verdict.repeatProblem());
   }
 
-  private boolean variedSomething() {
+  /** Whether the runs differed in a fault or in the order of messages. */
+  public boolean variedSomething() {
     return coverage.drawn() > 0 || tally.controlledSomething();
-  }
-
-  /** Whether finding nothing says something. */
-  public boolean isConclusive() {
-    return tally.runs() > tally.unjudged() && variedSomething() && gaps().isEmpty();
   }
 
   /**

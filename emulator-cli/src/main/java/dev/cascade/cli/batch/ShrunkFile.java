@@ -17,7 +17,7 @@ import dev.cascade.run.folder.RunLog;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.config.YamlWriter;
-import dev.cascade.study.explore.Shrinking;
+import dev.cascade.study.explore.RunShrinker;
 import dev.cascade.text.Wrapping;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param text the content of the file
  * @param shrunk what was removed, and in how many runs
  */
-public record ShrunkFile(Path file, String text, Shrinking.Shrunk shrunk) {
+public record ShrunkFile(Path file, String text, RunShrinker.Shrunk shrunk) {
 
   /** Fails before any run if the file exists or an option is invalid. */
   public static void check(Path file, ShrinkOptions how) {
@@ -68,23 +68,23 @@ public record ShrunkFile(Path file, String text, Shrinking.Shrunk shrunk) {
     Duration violation = violated.at();
     String name = violated.name();
     String text = ScenarioSource.file(folder.scenarioFile()).text();
-    Shrinking.Budget budget = how.budget(Files.exists(folder.path().resolve(RunLog.OF_PROGRAMS)));
+    RunShrinker.Budget budget = how.budget(Files.exists(folder.path().resolve(RunLog.OF_PROGRAMS)));
     SlowProgress progress = new SlowProgress(output.screen(), output.quiet);
     IntConsumer onRun =
         done -> progress.print(() -> "shrinking: %d of %d runs".formatted(done, budget.runs()));
     if (resume != null) {
       runs.saveIfPossibleIn(folder.path(), "./cascade shrink " + name, resume);
     }
-    Shrinking.Shrunk shrunk =
+    RunShrinker.Shrunk shrunk =
         runs.run(
             runner ->
-                new Shrinking(runner.timeLimit(how.limit()), Models.catalog(), name, budget)
+                new RunShrinker(runner.timeLimit(how.limit()), Models.catalog(), name, budget)
                     .onProgress(onRun)
                     .shrink(text, violation));
     return new ShrunkFile(file, heading(folder, name, shrunk) + shrunk.text(), shrunk);
   }
 
-  private static String heading(RunFolder original, String property, Shrinking.Shrunk shrunk) {
+  private static String heading(RunFolder original, String property, RunShrinker.Shrunk shrunk) {
     List<String> lines = new ArrayList<>();
     lines.add(
         "%s, shrunk: %s is violated at %s."

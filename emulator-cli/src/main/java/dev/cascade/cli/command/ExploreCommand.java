@@ -40,9 +40,10 @@ import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
 import dev.cascade.study.explore.CheckedSearch;
-import dev.cascade.study.explore.Look;
 import dev.cascade.study.explore.Search;
 import dev.cascade.study.explore.SearchFile;
+import dev.cascade.study.explore.SearchRun;
+import dev.cascade.study.explore.SearchVerdict;
 import dev.cascade.study.explore.Tally;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
@@ -119,46 +120,38 @@ public final class ExploreCommand implements Callable<Integer> {
     Tally tally = outcome.tally();
     Search.End end = outcome.end();
     Duration wall = Duration.ofNanos(System.nanoTime() - began);
-    Look failed = tally.failed();
+    SearchRun failed = tally.failed();
     if (failed != null) {
       tellFailure(failed, search);
     }
-    Look hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
+    SearchRun hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
     String command = hit == null ? "" : command(search, hit);
     SearchAnswer answer =
         new SearchAnswer(
             scenario,
             schedule,
-            search.properties(),
             tally,
             outcome.coverage(),
             end,
             wall,
             command,
-            repeatProblem(checked, end, hit == null ? tally.first() : hit));
+            hasUserCode(scenario) ? checked.judge(outcome) : checked.judgeWithoutRepeat(outcome));
     batch.conclude(() -> printAndSave(answer, file, search, hit));
     return code(answer).code;
   }
 
-  /** Repeats one run if the user's code takes part; the built-in models are tested to repeat. */
-  private static @Nullable String repeatProblem(
-      CheckedSearch search, Search.End end, @Nullable Look run) {
-    Scenario scenario = search.plain().scenario();
-    boolean hasUserCode =
-        !Models.arguments().isEmpty()
-            || Design.runsPrograms(scenario)
-            || scenario.topology().stream()
-                .anyMatch(
-                    entry -> !entry.model().getClass().getName().startsWith("dev.cascade.models."));
-    if (run == null || !hasUserCode || end == Search.End.FAILED || end == Search.End.INTERRUPTED) {
-      return null;
-    }
-    return search.repeatProblem(run, () -> search.repeat(run.plan())).orElse(null);
+  /** The built-in models are tested to repeat. */
+  private static boolean hasUserCode(Scenario scenario) {
+    return !Models.arguments().isEmpty()
+        || Design.runsPrograms(scenario)
+        || scenario.topology().stream()
+            .anyMatch(
+                entry -> !entry.model().getClass().getName().startsWith("dev.cascade.models."));
   }
 
   /** The JSON says which files there are, so it follows the attempt, however that ends. */
   private void printAndSave(
-      SearchAnswer answer, ScenarioFile file, Search search, @Nullable Look hit) {
+      SearchAnswer answer, ScenarioFile file, Search search, @Nullable SearchRun hit) {
     if (output.isText()) {
       answer.print(asked, output);
       if (hit != null && shrink == null && answer.coverage().drawn() > 0) {
@@ -286,7 +279,7 @@ public final class ExploreCommand implements Callable<Integer> {
   }
 
   /** Repeats a run of the search to its end and saves it. */
-  private SavedRun keep(ScenarioFile file, Search search, Look hit) {
+  private SavedRun keep(ScenarioFile file, Search search, SearchRun hit) {
     return keep(
         Emulation.of(
             file, mitigations.names, search.seedOf(hit.plan()), neededSchedule(search, hit)),
@@ -314,12 +307,12 @@ public final class ExploreCommand implements Callable<Integer> {
   }
 
   /** Returns null if the seed alone repeats a run. */
-  private static @Nullable Schedule neededSchedule(Search search, Look look) {
+  private static @Nullable Schedule neededSchedule(Search search, SearchRun look) {
     Schedule own = search.scheduleOf(look.plan());
     return own.strategy() == Strategy.RANDOM && own.branches().isEmpty() ? null : own;
   }
 
-  private String command(Search search, Look look) {
+  private String command(Search search, SearchRun look) {
     StringBuilder command = new StringBuilder("./cascade run ").append(which.typed());
     command.append(" --seed ").append(search.seedOf(look.plan()));
     command.append(mitigations.typed());
@@ -331,7 +324,7 @@ public final class ExploreCommand implements Callable<Integer> {
     return command.toString();
   }
 
-  private void tellFailure(Look look, Search search) {
+  private void tellFailure(SearchRun look, Search search) {
     RunResult result = look.failed();
     if (result != null && result.end().failure() != null) {
       FailureReport.print(
@@ -354,19 +347,14 @@ public final class ExploreCommand implements Callable<Integer> {
   }
 
   private static ExitCode code(SearchAnswer answer) {
-    Search.End end = answer.end();
-    if (end == Search.End.FAILED) {
-      Look look = answer.tally().failed();
-      return look == null || look.failed() == null
-          ? ExitCode.INTERNAL
-          : ExitCode.ofFailed(look.failed());
-    }
-    if (!answer.tally().hits().isEmpty()) {
-      return ExitCode.DEVIATED;
-    }
-    if (end == Search.End.INTERRUPTED) {
-      return ExitCode.INTERRUPTED;
-    }
-    return answer.isConclusive() ? ExitCode.AS_EXPECTED : ExitCode.INCONCLUSIVE;
+    SearchVerdict verdict = answer.verdict();
+    return switch (verdict.kind()) {
+      case FAILED ->
+          ExitCode.ofFailed(Objects.requireNonNull(Objects.requireNonNull(verdict.run()).failed()));
+      case VIOLATED -> ExitCode.DEVIATED;
+      case INTERRUPTED -> ExitCode.INTERRUPTED;
+      case INCONCLUSIVE -> ExitCode.INCONCLUSIVE;
+      case HOLDS -> answer.variedSomething() ? ExitCode.AS_EXPECTED : ExitCode.INCONCLUSIVE;
+    };
   }
 }

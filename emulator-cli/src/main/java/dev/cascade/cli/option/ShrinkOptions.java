@@ -1,8 +1,8 @@
 package dev.cascade.cli.option;
 
 import dev.cascade.cli.process.UsageException;
-import dev.cascade.study.explore.FaultShrinking;
-import dev.cascade.study.explore.Shrinking;
+import dev.cascade.study.explore.FaultShrinker;
+import dev.cascade.study.explore.RunShrinker;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +19,7 @@ public final class ShrinkOptions {
           "Shrinking ends after this number of runs. Default: "
               + RUNS
               + ", and "
-              + FaultShrinking.PROGRAM_RUNS
+              + FaultShrinker.PROGRAM_RUNS
               + " with JVM programs.")
   @Nullable Integer givenRuns;
 
@@ -37,15 +37,15 @@ public final class ShrinkOptions {
       description = "Shrinking ends after this much wall-clock time: 10m.")
   @Nullable String time;
 
-  public Shrinking.Budget budget(boolean hasPrograms) {
+  public RunShrinker.Budget budget(boolean hasPrograms) {
     int runs =
-        Objects.requireNonNullElse(givenRuns, hasPrograms ? FaultShrinking.PROGRAM_RUNS : RUNS);
+        Objects.requireNonNullElse(givenRuns, hasPrograms ? FaultShrinker.PROGRAM_RUNS : RUNS);
     if (runs < 1 || attempts < 1) {
       throw new UsageException(
           "The --shrink-runs (%d) and --shrink-attempts (%d) must be at least 1."
               .formatted(runs, attempts));
     }
-    return new Shrinking.Budget(runs, attempts);
+    return new RunShrinker.Budget(runs, attempts);
   }
 
   /** How long it may take on the wall clock; null for no limit. */

@@ -9,6 +9,7 @@ import dev.cascade.node.Address;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.search.FaultDraw;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;

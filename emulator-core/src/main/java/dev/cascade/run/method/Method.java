@@ -29,6 +29,8 @@ import dev.cascade.scenario.FaultReach;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.search.FailedHosts;
+import dev.cascade.search.FaultDraw;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -119,12 +121,10 @@ public final class Method {
     this.visible = new PropertyWatch(conditions, readings);
     this.draw =
         scenario.drawsFaults()
-            ? new FaultDraw(scenario, engine, agenda, calm, this::perform)
+            ? new DrawTimeline(agenda, calm, this::perform).begin(scenario, engine)
             : null;
     this.replayed =
-        draw == null && scenario.faults() != null
-            ? new FailedHosts(scenario, engine, new ArrayList<>())
-            : null;
+        draw == null && scenario.faults() != null ? new FailedHosts(scenario, engine) : null;
     if (draw != null) {
       interruptions.drawWith(draw);
     }

@@ -3,12 +3,12 @@ package dev.cascade.study.explore;
 import dev.cascade.engine.RunFailure;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.search.Plan;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +21,12 @@ public final class CheckedSearch {
   private final Search search;
   private final Consumer<String> warnings;
 
-  /** The first run that fresh classes have confirmed, with that repeat. */
-  private @Nullable Confirmed confirmed;
+  /** The first repeat with fresh classes. */
+  private @Nullable Repeat kept;
 
-  private record Confirmed(Plan plan, RunResult repeat) {}
+  private boolean isConfirmed;
+
+  private record Repeat(Plan plan, RunResult result) {}
 
   public CheckedSearch(Search search, Consumer<String> warnings) {
     this.search = search;
@@ -59,18 +61,19 @@ public final class CheckedSearch {
     if (hasMetRealLimit(outcome.tally())) {
       return outcome; // no repeat would end at the same event
     }
-    List<Look> samples = samples(outcome);
-    for (Look sample : samples) {
-      RunResult fresh = search.repeat(sample.plan());
+    List<SearchRun> samples = samples(outcome);
+    for (SearchRun sample : samples) {
+      RunResult fresh = repeat(sample.plan());
       Optional<String> difference =
-          ClassSharing.difference(sample, Look.of(fresh, sample.plan(), search.properties()));
+          ClassSharing.difference(sample, SearchRun.of(fresh, sample.plan(), search.properties()));
       if (difference.isPresent()) {
-        confirmed = null;
+        kept = null;
+        isConfirmed = false;
         warnings.accept(
             "The search begins again with fresh classes, which are slower. " + difference.get());
         return noted(runs.apply(search), "fresh, as a run differed with shared ones");
       }
-      confirmed = confirmed == null ? new Confirmed(sample.plan(), fresh) : confirmed;
+      isConfirmed = true;
     }
     return noted(
         outcome, "shared; %d of the runs repeated with fresh ones".formatted(samples.size()));
@@ -80,16 +83,16 @@ public final class CheckedSearch {
   private static boolean hasMetRealLimit(Tally tally) {
     return tally.hits().isEmpty()
         && Optional.ofNullable(tally.failed())
-            .map(Look::failed)
+            .map(SearchRun::failed)
             .map(run -> run.end().failure())
             .map(RunFailure::kind)
             .filter(kind -> kind == RunFailure.Kind.MEMORY || kind == RunFailure.Kind.STUCK)
             .isPresent();
   }
 
-  private static List<Look> samples(Search.Outcome outcome) {
+  private static List<SearchRun> samples(Search.Outcome outcome) {
     Tally tally = outcome.tally();
-    List<Look> found =
+    List<SearchRun> found =
         Stream.concat(tally.hits().stream(), Stream.ofNullable(tally.failed())).toList();
     return found.isEmpty() && outcome.end() != Search.End.INTERRUPTED
         ? Stream.ofNullable(tally.last()).toList()
@@ -101,18 +104,27 @@ public final class CheckedSearch {
     return outcome;
   }
 
-  /**
-   * Describes how a run differs from its repeat. It needs none if fresh classes have confirmed the
-   * search.
-   */
-  public Optional<String> repeatProblem(Look run, Supplier<RunResult> repeat) {
-    return confirmed != null ? Optional.empty() : Repeatability.problem(search, run, repeat.get());
+  /** Judges an outcome. One run must repeat, unless fresh classes have confirmed the search. */
+  public SearchVerdict judge(Search.Outcome outcome) {
+    return SearchVerdict.of(
+        search,
+        outcome,
+        run ->
+            isConfirmed
+                ? Optional.empty()
+                : Repeatability.problem(search, run, repeat(run.plan())));
+  }
+
+  /** Judges without a repeat, for models that are known to repeat. */
+  public SearchVerdict judgeWithoutRepeat(Search.Outcome outcome) {
+    return SearchVerdict.of(search, outcome, run -> Optional.empty());
   }
 
   /** As {@link Search#repeat}, but without a run if the check has made it. */
   public RunResult repeat(Plan plan) {
-    return confirmed != null && confirmed.plan().equals(plan)
-        ? confirmed.repeat()
-        : search.repeat(plan);
+    if (kept == null) {
+      kept = new Repeat(plan, search.repeat(plan));
+    }
+    return kept.plan().equals(plan) ? kept.result() : search.repeat(plan);
   }
 }

@@ -31,7 +31,7 @@ public final class ClassSharing {
         new Run.Check() {
           @Override
           public void onEnd(RunResult repeat) {
-            if (difference(Look.of(repeat), Look.of(run)).isPresent()) {
+            if (difference(SearchRun.of(repeat), SearchRun.of(run)).isPresent()) {
               throw new UnsupportedScenarioException("The repeat differs.");
             }
           }
@@ -71,7 +71,7 @@ public final class ClassSharing {
    * Says how a run with shared classes differs from its repeat with fresh ones; empty if it does
    * not.
    */
-  static Optional<String> difference(Look shared, Look fresh) {
+  static Optional<String> difference(SearchRun shared, SearchRun fresh) {
     String failure = failureOf(shared);
     if (!failure.isEmpty() && !failure.equals(failureOf(fresh))) {
       return Optional.of(
@@ -87,7 +87,7 @@ public final class ClassSharing {
                 "The run with %s has %s with shared ones.".formatted(shared.plan().words(), part));
   }
 
-  private static @Nullable String differingPart(Look one, Look other) {
+  private static @Nullable String differingPart(SearchRun one, SearchRun other) {
     if (!one.hits().equals(other.hits()) || !failureOf(one).equals(failureOf(other))) {
       return "another verdict";
     } else if (!one.traceHash().equals(other.traceHash())) {
@@ -100,7 +100,7 @@ public final class ClassSharing {
     return one.contents().statesHash() != other.contents().statesHash() ? "other states" : null;
   }
 
-  private static String failureOf(Look run) {
+  private static String failureOf(SearchRun run) {
     RunFailure failure = run.failed() == null ? null : run.failed().end().failure();
     return failure == null ? "" : failure.message();
   }

@@ -15,6 +15,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.batch.UnmatchedCosts;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.search.Plan;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -36,7 +37,7 @@ public final class Coverage {
   private final List<Line> notes = new ArrayList<>();
   private final List<String> further = new ArrayList<>(); // warnings
   private final List<String> furtherGaps = new ArrayList<>();
-  private final List<Look> clockReaders = new ArrayList<>();
+  private final List<SearchRun> clockReaders = new ArrayList<>();
   private final Scenario scenario;
   private final List<String> sought;
   private final Map<FaultKind.Type, Integer> faults = new TreeMap<>();
@@ -74,7 +75,7 @@ public final class Coverage {
     }
   }
 
-  void add(RunResult run, Look look) {
+  void add(RunResult run, SearchRun look) {
     Checks own = run.findings().checks();
     runs++;
     costs.add(run);
@@ -190,7 +191,7 @@ public final class Coverage {
   }
 
   /** Returns a run with a dead thread or an unplanned exit, whose log a pass keeps. */
-  public Optional<Look> runWithMishap() {
+  public Optional<SearchRun> runWithMishap() {
     return mishaps.example();
   }
 
@@ -207,7 +208,7 @@ public final class Coverage {
   }
 
   /** The first runs in which a plain process read a clock of the JDK. */
-  List<Look> clockReaders() {
+  List<SearchRun> clockReaders() {
     return clockReaders;
   }
 

@@ -3,6 +3,7 @@ package dev.cascade.study.explore;
 import dev.cascade.engine.check.Usage;
 import dev.cascade.run.ProgramMishaps;
 import dev.cascade.run.RunResult;
+import dev.cascade.search.Plan;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,9 +23,9 @@ final class MishapTally {
   }
 
   private final Map<String, Sum> byLabel = new LinkedHashMap<>();
-  private @Nullable Look example;
+  private @Nullable SearchRun example;
 
-  void add(RunResult run, Look look, Plan plan) {
+  void add(RunResult run, SearchRun look, Plan plan) {
     for (Usage one : ProgramMishaps.countsOf(run)) {
       byLabel.merge(
           one.owner(), new Sum(one.met(), 1, plan.words() + ", " + one.subject()), Sum::plus);
@@ -42,7 +43,7 @@ final class MishapTally {
     return all;
   }
 
-  Optional<Look> example() {
+  Optional<SearchRun> example() {
     return Optional.ofNullable(example);
   }
 }

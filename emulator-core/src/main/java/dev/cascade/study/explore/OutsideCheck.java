@@ -42,7 +42,7 @@ public final class OutsideCheck implements AutoCloseable {
     RESULTS,
     STATES;
 
-    boolean differs(Look one, Look other) {
+    boolean differs(SearchRun one, SearchRun other) {
       return switch (this) {
         case MESSAGES -> !one.traceHash().equals(other.traceHash());
         case RESULTS -> one.contents().resultsHash() != other.contents().resultsHash();
@@ -146,7 +146,7 @@ public final class OutsideCheck implements AutoCloseable {
 
   private Optional<String> ofClocks(Coverage coverage, BooleanSupplier mustEnd) {
     int repeated = 0;
-    for (Look run : coverage.clockReaders()) {
+    for (SearchRun run : coverage.clockReaders()) {
       String change = changeOf(run);
       if (change != null) {
         return Optional.of(
@@ -178,8 +178,8 @@ public final class OutsideCheck implements AutoCloseable {
     return Optional.empty();
   }
 
-  private @Nullable String changeOf(Look run) {
-    Look moved = repeat(run, ClockOrigins.onOtherSide(0));
+  private @Nullable String changeOf(SearchRun run) {
+    SearchRun moved = repeat(run, ClockOrigins.onOtherSide(0));
     if (moved.isHit() || moved.failed() != null) {
       return "another verdict";
     }
@@ -194,7 +194,7 @@ public final class OutsideCheck implements AutoCloseable {
     return null;
   }
 
-  private boolean dependsOnSide(Look run, Part part) {
+  private boolean dependsOnSide(SearchRun run, Part part) {
     return IntStream.rangeClosed(1, CONTROLS)
         .allMatch(
             steps ->
@@ -202,8 +202,9 @@ public final class OutsideCheck implements AutoCloseable {
                     && part.differs(run, repeat(run, ClockOrigins.onOtherSide(steps))));
   }
 
-  private Look repeat(Look run, ClockOrigins origins) {
-    return Look.of(origins.apply(() -> search.repeat(run.plan())), run.plan(), search.properties());
+  private SearchRun repeat(SearchRun run, ClockOrigins origins) {
+    return SearchRun.of(
+        origins.apply(() -> search.repeat(run.plan())), run.plan(), search.properties());
   }
 
   @Override

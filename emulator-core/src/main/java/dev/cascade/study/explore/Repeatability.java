@@ -2,6 +2,7 @@ package dev.cascade.study.explore;
 
 import dev.cascade.run.Checks;
 import dev.cascade.run.RunResult;
+import dev.cascade.search.Plan;
 import java.util.Optional;
 
 /** Compares runs of a search with their repeats. */
@@ -19,7 +20,7 @@ public final class Repeatability {
   private Repeatability() {}
 
   /** Describes how a run differs from its repeat; empty if it does not. */
-  public static Optional<String> problem(Search search, Look first, RunResult repeat) {
+  public static Optional<String> problem(Search search, SearchRun first, RunResult repeat) {
     return difference(search, first, repeat)
         .map(
             difference ->
@@ -33,7 +34,7 @@ public final class Repeatability {
                         CAUSES));
   }
 
-  private static Optional<String> difference(Search search, Look first, RunResult repeat) {
+  private static Optional<String> difference(Search search, SearchRun first, RunResult repeat) {
     String hash = repeat.recording().traceHash();
     Checks.Contents contents = repeat.findings().checks().contents();
     if (!hash.equals(first.traceHash())) {

@@ -9,6 +9,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.ScheduleCounts;
 import dev.cascade.schedule.Strategy;
+import dev.cascade.search.Plan;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -144,6 +145,6 @@ public record Search(
   /** The same, with another runner after the first run, unless that is null. */
   public Outcome run(
       Runner runner, @Nullable Supplier<Runner> later, Terms terms, Consumer<Tally> progress) {
-    return new Searching(this, runner, later, terms, progress).run();
+    return new SearchLoop(this, runner, later, terms, progress).run();
   }
 }

@@ -8,6 +8,8 @@ import dev.cascade.run.IoReason;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
 import dev.cascade.run.batch.ResultLog;
+import dev.cascade.search.Plan;
+import dev.cascade.search.Planner;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

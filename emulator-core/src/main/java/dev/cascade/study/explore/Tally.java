@@ -17,7 +17,7 @@ public final class Tally {
   private static final int ORDERS_MAX = 500_000;
 
   private final int enough;
-  private final List<Look> hits = new ArrayList<>();
+  private final List<SearchRun> hits = new ArrayList<>();
   private final TreeSet<Long> orders = new TreeSet<>();
   private int runs;
   private int samples;
@@ -27,9 +27,9 @@ public final class Tally {
   private long choices;
   private long messages;
   private double wallSeconds;
-  private @Nullable Look first;
-  private @Nullable Look last;
-  private @Nullable Look failed;
+  private @Nullable SearchRun first;
+  private @Nullable SearchRun last;
+  private @Nullable SearchRun failed;
 
   /**
    * A tally without runs.
@@ -41,7 +41,7 @@ public final class Tally {
   }
 
   /** Counts a run; whether the search should go on. */
-  public boolean add(Look look) {
+  public boolean add(SearchRun look) {
     return add(look, true);
   }
 
@@ -50,7 +50,7 @@ public final class Tally {
    *
    * @param isSample whether it is independent of the others, and so counts for the rate
    */
-  boolean add(Look look, boolean isSample) {
+  boolean add(SearchRun look, boolean isSample) {
     if (isSample) {
       addToRate(look);
     }
@@ -73,12 +73,12 @@ public final class Tally {
   }
 
   /** Counts an independent run for the rate alone. */
-  void addToRate(Look look) {
+  void addToRate(SearchRun look) {
     samples++;
     sampleHits += look.isHit() ? 1 : 0;
   }
 
-  @Nullable Look last() {
+  @Nullable SearchRun last() {
     return last;
   }
 
@@ -120,7 +120,7 @@ public final class Tally {
   }
 
   /** Returns the runs that matched the search. */
-  public List<Look> hits() {
+  public List<SearchRun> hits() {
     return List.copyOf(hits);
   }
 
@@ -155,12 +155,12 @@ public final class Tally {
   }
 
   /** Returns the first run that failed from a model or engine bug, or null. */
-  public @Nullable Look failed() {
+  public @Nullable SearchRun failed() {
     return failed;
   }
 
   /** Returns the first run, or null. */
-  public @Nullable Look first() {
+  public @Nullable SearchRun first() {
     return first;
   }
 }

@@ -20,6 +20,7 @@ import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Branch;
 import dev.cascade.schedule.Schedule;
+import dev.cascade.search.Plan;
 import dev.cascade.testkit.protocols.Election;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ class BranchingScenarioTest {
     assertThat(Schedule.parse(search.scheduleOf(plan).toString()).branches())
         .isEqualTo(plan.branches());
     RunResult run = search.repeat(plan);
-    assertThat(FaultShrinking.runOnce(run.scenario()).recording().traceHash())
+    assertThat(FaultShrinker.runOnce(run.scenario()).recording().traceHash())
         .isEqualTo(run.recording().traceHash());
   }
 
@@ -174,7 +175,7 @@ class BranchingScenarioTest {
             fault ->
                 fault.kind() == FaultKind.Type.PAUSE && fault.length().compareTo(ofMillis(90)) > 0);
     assertThat(parent.scenario().merged()).doesNotContain("branches");
-    assertThat(FaultShrinking.runOnce(parent.scenario()).recording().traceHash())
+    assertThat(FaultShrinker.runOnce(parent.scenario()).recording().traceHash())
         .as(plan.words())
         .isEqualTo(parent.recording().traceHash());
   }
@@ -214,18 +215,18 @@ class BranchingScenarioTest {
     }
 
     assertThat(lasting).isNotEmpty().allMatch(fault -> fault.direction() == Direction.FROM);
-    // Shrinking may leave one host on both sides.
+    // RunShrinker may leave one host on both sides.
     DrawnFault empty =
         DrawnFaultCopy.of(lasting.get(0))
             .hosts(List.of("node-1"))
             .against(List.of("node-1"))
             .build();
     assertThat(
-            FaultShrinking.runOnce(DrawnSteps.fixed(election, List.of(empty)))
+            FaultShrinker.runOnce(DrawnSteps.fixed(election, List.of(empty)))
                 .recording()
                 .traceHash())
         .isEqualTo(
-            FaultShrinking.runOnce(DrawnSteps.fixed(election, List.of())).recording().traceHash());
+            FaultShrinker.runOnce(DrawnSteps.fixed(election, List.of())).recording().traceHash());
   }
 
   private static List<DrawnFault> faultsUntil(RunResult run, Duration end) {

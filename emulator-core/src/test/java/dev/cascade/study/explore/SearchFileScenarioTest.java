@@ -11,6 +11,7 @@ import dev.cascade.run.batch.Runner;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.schedule.Branch;
+import dev.cascade.search.Plan;
 import dev.cascade.testkit.EmulationAssertions;
 import dev.cascade.testkit.FaultSearchAssert;
 import dev.cascade.testkit.Processes;
@@ -148,7 +149,7 @@ class SearchFileScenarioTest {
     Tally counted =
         Ladder.search(0, FaultKind.kills()).run(Runner.inCallingThread(), two, tally -> {}).tally();
 
-    assertThat(counted.hits()).map(Look::seed).containsExactly(1L, 2L);
+    assertThat(counted.hits()).map(SearchRun::seed).containsExactly(1L, 2L);
     assertThat(counted.samples()).isEqualTo(2);
   }
 

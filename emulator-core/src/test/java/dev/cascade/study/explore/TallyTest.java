@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Test;
 
 /** The confidence interval has its stated coverage, even if the search stops after enough hits. */
 class TallyTest {
-  private static Look look(long seed, boolean hit, long choices, long order) {
+  private static SearchRun look(long seed, boolean hit, long choices, long order) {
     List<String> hits = hit ? List.of("p") : List.of();
-    return new Look(seed, hits, true, 0.5, new ScheduleCounts(10, choices, order), null);
+    return new SearchRun(seed, hits, true, 0.5, new ScheduleCounts(10, choices, order), null);
   }
 
   private static Tally tally(int enough, double rate, int runsMax, RandomStream random) {
@@ -49,7 +49,7 @@ class TallyTest {
     assertThat(tally.add(look(1, false, 1, 1))).isTrue();
     assertThat(tally.add(look(2, true, 1, 2))).isTrue();
     assertThat(tally.add(look(3, true, 1, 3))).isFalse();
-    assertThat(tally.hits()).extracting(Look::seed).containsExactly(2L, 3L);
+    assertThat(tally.hits()).extracting(SearchRun::seed).containsExactly(2L, 3L);
     assertThat(tally.secondsPerRun()).isEqualTo(0.5);
   }
 

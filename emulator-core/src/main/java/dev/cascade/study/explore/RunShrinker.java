@@ -30,8 +30,10 @@ import java.util.Objects;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Shrinks a failing scenario: runs the candidates of a {@link Shrinker} within a budget. */
-public final class Shrinking implements Shrinker.Trial {
+/**
+ * Shrinks a failing scenario: runs the candidates of a {@link ScenarioShrinker} within a budget.
+ */
+public final class RunShrinker implements ScenarioShrinker.Trial {
   private final Runner runner;
   private final ModelCatalog models;
   private final String property;
@@ -66,7 +68,7 @@ public final class Shrinking implements Shrinker.Trial {
    *
    * @param property the property that must stay violated
    */
-  public Shrinking(Runner runner, ModelCatalog models, String property, Budget budget) {
+  public RunShrinker(Runner runner, ModelCatalog models, String property, Budget budget) {
     this.runner = runner;
     this.models = models;
     this.property = property;
@@ -74,7 +76,7 @@ public final class Shrinking implements Shrinker.Trial {
   }
 
   /** Sets a listener that receives the number of runs so far, after each run. */
-  public Shrinking onProgress(IntConsumer listener) {
+  public RunShrinker onProgress(IntConsumer listener) {
     progress = listener;
     return this;
   }
@@ -92,15 +94,16 @@ public final class Shrinking implements Shrinker.Trial {
       return withFewerFaults(scenario, violation);
     }
     schedule = Objects.requireNonNullElse(scenario.timing().schedule(), Schedule.RANDOM);
-    Shrinker.Failing smallest =
-        new Shrinker(property, new Shrinker.Failing(before, violation), this).shrink();
+    ScenarioShrinker.Failing smallest =
+        new ScenarioShrinker(property, new ScenarioShrinker.Failing(before, violation), this)
+            .shrink();
     ReducibleScenario after = smallest.scenario();
     return new Shrunk(after.text(), after.lessThan(before), smallest.violation(), runs, isOver());
   }
 
   private Shrunk withFewerFaults(Scenario scenario, Duration violation) {
-    FaultShrinking shrinking =
-        new FaultShrinking(runner, Emulation.of(scenario).run(), property, budget.runs(), progress);
+    FaultShrinker shrinking =
+        new FaultShrinker(runner, Emulation.of(scenario).run(), property, budget.runs(), progress);
     RunResult smallest = shrinking.shrink();
     runs = shrinking.runs();
     List<DrawnFault> left = DrawnSteps.of(smallest.scenario());
@@ -108,7 +111,7 @@ public final class Shrinking implements Shrinker.Trial {
     words.add("faults: %d → %d".formatted(DrawnSteps.of(scenario).size(), left.size()));
     // Only a whole run tells when a fault inside a turn began.
     boolean needsJournal = left.stream().anyMatch(fault -> fault.afterEffects() != null);
-    FaultWords.ofDrawn(needsJournal ? FaultShrinking.runOnce(smallest.scenario()) : smallest)
+    FaultWords.ofDrawn(needsJournal ? FaultShrinker.runOnce(smallest.scenario()) : smallest)
         .forEach(fault -> words.add("  " + fault));
     return new Shrunk(
         smallest.scenario().merged(),
@@ -130,7 +133,7 @@ public final class Shrinking implements Shrinker.Trial {
   }
 
   @Override
-  public Shrinker.@Nullable Failing of(ReducibleScenario candidate) {
+  public ScenarioShrinker.@Nullable Failing of(ReducibleScenario candidate) {
     RunResult failing;
     try {
       failing = firstFailing(read(candidate));
@@ -148,7 +151,8 @@ public final class Shrinking implements Shrinker.Trial {
     Timing timing = failing.scenario().timing();
     Schedule used = timing.schedule();
     boolean isPlain = used == null || used.strategy() == Strategy.RANDOM;
-    return new Shrinker.Failing(candidate.chosen(timing.seed(), isPlain ? null : used), violation);
+    return new ScenarioShrinker.Failing(
+        candidate.chosen(timing.seed(), isPlain ? null : used), violation);
   }
 
   /** Tries the candidate with its own seed and schedule, then with the seeds 1, 2 and so on. */
@@ -167,7 +171,7 @@ public final class Shrinking implements Shrinker.Trial {
     try (Batch<Verdict> batch = runner.start(List.of(variant), attempts, Evaluation.VERDICT)) {
       for (Finished<Verdict> run : batch) {
         progress.accept(++runs);
-        if (Look.hits(run.result(), List.of(property)).contains(property)) {
+        if (SearchRun.hits(run.result(), List.of(property)).contains(property)) {
           return run.result();
         }
       }

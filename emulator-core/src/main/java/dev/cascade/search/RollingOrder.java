@@ -1,4 +1,4 @@
-package dev.cascade.run.method;
+package dev.cascade.search;
 
 import dev.cascade.fault.FaultKind;
 import dev.cascade.node.Reference;
@@ -32,7 +32,7 @@ enum RollingOrder {
     List<String> starts =
         earlier.stream()
             .filter(fault -> startsHosts(fault.kind()))
-            .sorted(Comparator.comparingLong(FaultChoice::endOf))
+            .sorted(Comparator.comparingLong(FaultLimits::endOf))
             .flatMap(fault -> fault.hosts().stream())
             .map(Reference::owner)
             .toList();

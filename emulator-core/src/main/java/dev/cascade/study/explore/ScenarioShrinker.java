@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * ({@link Halving}) and reduces the remaining values, until nothing more can be removed or the
  * budget is spent.
  */
-public final class Shrinker {
+public final class ScenarioShrinker {
   /** Maximum reductions of one value per pass: a factor of 2^10. */
   private static final int TURNS_MAX = 10;
 
@@ -47,7 +47,7 @@ public final class Shrinker {
    *
    * @param property the property that must remain violated
    */
-  public Shrinker(String property, Failing from, Trial trial) {
+  public ScenarioShrinker(String property, Failing from, Trial trial) {
     this.property = property;
     this.smallest = from;
     this.trial = trial;

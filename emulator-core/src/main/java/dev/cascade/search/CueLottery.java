@@ -1,4 +1,4 @@
-package dev.cascade.run.method;
+package dev.cascade.search;
 
 import dev.cascade.engine.check.Cues;
 import dev.cascade.node.Address;
@@ -7,10 +7,7 @@ import dev.cascade.random.RandomStream;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Picks the cues of a run after which a fault is drawn. The weights are guesses, as in {@link
- * FaultChoice}.
- */
+/** Picks the cues of a run after which a fault is drawn. */
 final class CueLottery {
   /** Sorts of cues that are counted apart; a power of two. */
   private static final int SORTS = 1024;

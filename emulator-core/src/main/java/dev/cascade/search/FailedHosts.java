@@ -1,4 +1,4 @@
-package dev.cascade.run.method;
+package dev.cascade.search;
 
 import dev.cascade.engine.Engine;
 import dev.cascade.fault.FaultKind;
@@ -24,13 +24,18 @@ import java.util.stream.Collectors;
 /**
  * Counts failed hosts for {@code atOnce}: those under a drawn fault, and those not yet ready again.
  */
-final class FailedHosts {
+public final class FailedHosts {
   private final FaultSpace space;
   private final DrawableActions actions;
   private final List<DrawnFault> drawn; // grows during the run
   private final Engine engine;
   private final Map<String, BiPredicate<HostInfo, World>> byEntry = new TreeMap<>();
   private final Set<String> wereReady = new TreeSet<>();
+
+  /** Counts for a run whose faults are written as steps, and come by {@link #replay}. */
+  public FailedHosts(Scenario scenario, Engine engine) {
+    this(scenario, engine, new ArrayList<>());
+  }
 
   FailedHosts(Scenario scenario, Engine engine, List<DrawnFault> drawn) {
     this.space = Objects.requireNonNull(scenario.faults());
@@ -58,7 +63,7 @@ final class FailedHosts {
             fault ->
                 fault.kind().failsHosts()
                     && !fault.kind().isAction()
-                    && FaultChoice.endOf(fault) >= nowNanos);
+                    && FaultLimits.endOf(fault) >= nowNanos);
     if (space.atOnce() != null) {
       List<String> counted = new ArrayList<>(underAction(nowNanos));
       for (HostInfo host : unready(hostsOf(fault -> fault.kind().failsHosts()), seenReady)) {
@@ -73,18 +78,18 @@ final class FailedHosts {
   /**
    * Counts the fault of a step. Without the faults that shrinking took, a host may be ready later.
    */
-  void replay(DrawnFault fault) {
+  public void replay(DrawnFault fault) {
     drawn.add(fault);
     long now = engine.nowNanos();
-    if (!byEntry.isEmpty() && room(fault.kind(), now, at(now), List.of()) < 0) {
+    if (!byEntry.isEmpty() && room(fault.kind(), now, at(now)) < 0) {
       engine.inspection().activity().exceededAtOnce();
     }
   }
 
   /** The number of further hosts that a fault may hit; negative if too many have failed. */
-  int room(FaultKind.Type type, long nowNanos, Set<String> failed, List<HostInfo> hosts) {
+  int room(FaultKind.Type type, long nowNanos, Set<String> failed) {
     return space.atOnce() == null || !type.failsHosts()
-        ? hosts.size()
+        ? Integer.MAX_VALUE
         : space.atOnce() - failed.size() - underAction(nowNanos).size();
   }
 
@@ -96,7 +101,7 @@ final class FailedHosts {
   List<String> underAction(long timeNanos) {
     return drawn.stream()
         .filter(fault -> fault.kind().isAction() && fault.kind().failsHosts())
-        .filter(fault -> FaultChoice.endOf(fault) + lastRestartNanos(fault) >= timeNanos)
+        .filter(fault -> FaultLimits.endOf(fault) + lastRestartNanos(fault) >= timeNanos)
         .map(DrawnFault::entry)
         .toList();
   }

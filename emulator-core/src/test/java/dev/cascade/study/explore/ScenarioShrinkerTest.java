@@ -3,7 +3,7 @@ package dev.cascade.study.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.scenario.edit.ReducibleScenario;
-import dev.cascade.study.explore.Shrinker.Failing;
+import dev.cascade.study.explore.ScenarioShrinker.Failing;
 import java.time.Duration;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The shrinker removes irrelevant parts, keeps those that the failure needs, and terminates. */
-class ShrinkerTest {
+class ScenarioShrinkerTest {
   private static final String MANY = many();
 
   private static String many() {
@@ -30,7 +30,7 @@ class ShrinkerTest {
   }
 
   /** A trial that fails at one minute whenever the candidate has the required parts. */
-  private static final class Counted implements Shrinker.Trial {
+  private static final class Counted implements ScenarioShrinker.Trial {
     private final Predicate<ReducibleScenario> needed;
     private final int most;
     private int tried;
@@ -54,7 +54,7 @@ class ShrinkerTest {
 
   private static ReducibleScenario shrunk(Counted trial) {
     Failing from = new Failing(ReducibleScenario.of(MANY), Duration.ofMinutes(1));
-    return new Shrinker("p", from, trial).shrink().scenario();
+    return new ScenarioShrinker("p", from, trial).shrink().scenario();
   }
 
   @Test
@@ -137,7 +137,9 @@ class ShrinkerTest {
             });
 
     ReducibleScenario small =
-        new Shrinker("p", new Failing(before, Duration.ofSeconds(2)), trial).shrink().scenario();
+        new ScenarioShrinker("p", new Failing(before, Duration.ofSeconds(2)), trial)
+            .shrink()
+            .scenario();
 
     assertThat(small.entries()).containsExactly("shop");
     assertThat(small.configuration()).containsExactly("all");

@@ -1,6 +1,6 @@
 package dev.cascade.testkit;
 
-import static dev.cascade.study.explore.FaultShrinking.runOnce;
+import static dev.cascade.study.explore.FaultShrinker.runOnce;
 
 import dev.cascade.engine.agent.SharedState;
 import dev.cascade.random.DurationText;
@@ -14,11 +14,12 @@ import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.explore.CheckedSearch;
 import dev.cascade.study.explore.Coverage;
-import dev.cascade.study.explore.FaultShrinking;
-import dev.cascade.study.explore.Look;
+import dev.cascade.study.explore.FaultShrinker;
 import dev.cascade.study.explore.Repeatability;
 import dev.cascade.study.explore.Search;
 import dev.cascade.study.explore.SearchFile;
+import dev.cascade.study.explore.SearchRun;
+import dev.cascade.study.explore.SearchVerdict;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,11 +28,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs the search of one assertion within its budgets, checks it, and shrinks what it finds. */
-final class SearchExecution implements AutoCloseable {
+final class AssertedSearch implements AutoCloseable {
   /** The heap for each run at once, where runs are costly; a guess from three brokers of Kafka. */
   private static final long COSTLY_RUN_BYTES = 512 << 20;
 
@@ -69,7 +69,7 @@ final class SearchExecution implements AutoCloseable {
   /** The time for repeats with other clocks, which begins when the runs end. */
   private BooleanSupplier isCheckOver = () -> false;
 
-  SearchExecution(
+  AssertedSearch(
       Search plain,
       Budget budget,
       Budget shrinking,
@@ -123,19 +123,17 @@ final class SearchExecution implements AutoCloseable {
   /** Returns the outcome of a search that holds, or throws. */
   Search.Outcome passing() {
     Search.Outcome outcome = run(false);
-    if (!outcome.tally().hits().isEmpty()) {
-      throw SearchFailure.of(shrunk(outcome));
+    SearchVerdict verdict = search.judge(outcome);
+    if (verdict.kind() == SearchVerdict.Kind.VIOLATED) {
+      throw SearchFailure.of(shrunk(outcome, verdict));
     }
-    Look first = outcome.tally().first();
-    if (first != null) {
-      requireRepeat(first, () -> search.repeat(first.plan()));
-    }
-    requireNoGap(outcome);
+    requireRepeat(verdict);
+    requireNoGap(outcome, verdict);
     return outcome;
   }
 
   /** Repeats a run for its log, saves it, and returns the lines with its paths. */
-  List<String> keep(Look run) {
+  List<String> keep(SearchRun run) {
     return new FailedRun(search.repeat(run.plan()).withDrawnSteps()).keep();
   }
 
@@ -146,14 +144,14 @@ final class SearchExecution implements AutoCloseable {
       throw new AssertionError(
           SearchFailure.covered("Expected a violation, but found none", outcome));
     }
-    return shrunk(outcome);
+    return shrunk(outcome, search.judge(outcome));
   }
 
   private Search.Outcome run(boolean expectsViolation) {
     Search.Outcome outcome =
         search.run(one -> attempt(one, expectsViolation), () -> isCheckOver.getAsBoolean());
     warnings.printAll(outcome.coverage().isolationWarnings());
-    Look failed = outcome.tally().failed();
+    SearchRun failed = outcome.tally().failed();
     if (failed != null) {
       throw new FailedRun(Objects.requireNonNull(failed.failed()).withDrawnSteps())
           .failure("A run of the search failed.");
@@ -201,24 +199,21 @@ final class SearchExecution implements AutoCloseable {
     return outcome;
   }
 
-  private void requireRepeat(Look first, Supplier<RunResult> repeat) {
-    search
-        .repeatProblem(first, repeat)
-        .ifPresent(
-            problem -> {
-              throw new AssertionError(String.join("\n", Wrapping.ofLines(problem)));
-            });
+  private static void requireRepeat(SearchVerdict verdict) {
+    if (verdict.repeatProblem() != null) {
+      throw new AssertionError(String.join("\n", Wrapping.ofLines(verdict.repeatProblem())));
+    }
   }
 
-  private void requireNoGap(Search.Outcome outcome) {
-    List<String> gaps = new ArrayList<>(outcome.coverage().gaps());
-    if (outcome.end() == Search.End.INTERRUPTED
+  private void requireNoGap(Search.Outcome outcome, SearchVerdict verdict) {
+    List<String> gaps = new ArrayList<>(verdict.gaps());
+    if (verdict.kind() == SearchVerdict.Kind.INTERRUPTED
         || (outcome.end() == Search.End.TIME && (budget.time() == null || runner.isOutOfTime()))) {
       gaps.add(
           budget.time() == null
               ? "The runner ended before all %d runs were done.".formatted(budget.runs())
               : "The runner ended before the time was over.");
-    } else if (gaps.isEmpty() && outcome.tally().unjudged() == outcome.tally().runs()) {
+    } else if (gaps.isEmpty() && verdict.kind() == SearchVerdict.Kind.INCONCLUSIVE) {
       gaps.add(
           "Each run is inconclusive. Maybe see why with assertThat(emulation.run()).passes()?");
     }
@@ -230,8 +225,8 @@ final class SearchExecution implements AutoCloseable {
     }
   }
 
-  private Counterexample shrunk(Search.Outcome outcome) {
-    Look hit = outcome.tally().hits().get(0);
+  private Counterexample shrunk(Search.Outcome outcome, SearchVerdict verdict) {
+    SearchRun hit = Objects.requireNonNull(verdict.run());
     String name = hit.hits().get(0);
     // A violated property ends a run of the search early, which changes its hash.
     boolean isWhole = scenario.properties().isEmpty();
@@ -239,10 +234,10 @@ final class SearchExecution implements AutoCloseable {
         violating(
             isWhole ? search.repeat(hit.plan()) : runOnce(search.plain().variant(hit.plan())),
             name);
-    requireRepeat(hit, () -> isWhole ? found : search.repeat(hit.plan()));
+    requireRepeat(verdict);
     BooleanSupplier isOutOfTime = shrinking.start();
-    FaultShrinking fewer =
-        new FaultShrinking(runner, found, name, shrinking.runs(), progress::shrunk)
+    FaultShrinker fewer =
+        new FaultShrinker(runner, found, name, shrinking.runs(), progress::shrunk)
             .until(isOutOfTime);
     RunResult last = fewer.shrinkAndRepeat();
     List<DrawnFault> faults = DrawnSteps.of(last.scenario());
@@ -270,7 +265,7 @@ final class SearchExecution implements AutoCloseable {
 
   /** Returns a run that has a violation to shrink and draw, or throws what is wrong with it. */
   static RunResult violating(RunResult run, String violated) {
-    if (run.firstViolation(violated) == null && Look.hits(run, List.of()).contains(violated)) {
+    if (run.firstViolation(violated) == null && SearchRun.hits(run, List.of()).contains(violated)) {
       throw new FailedRun(run)
           .failure("\"%s\" is not as the scenario expects.".formatted(violated));
     }

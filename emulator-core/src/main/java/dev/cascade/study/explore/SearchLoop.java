@@ -15,6 +15,8 @@ import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Timing;
+import dev.cascade.search.Plan;
+import dev.cascade.search.Planner;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * One execution of a search: the runs that a kept one asks for, and then generations of new ones.
  */
-final class Searching {
+final class SearchLoop {
   /** The wait for abandoned runs, which stop when their engine next pauses. */
   private static final Duration STOP_WITHIN = Duration.ofSeconds(10);
 
@@ -57,13 +59,13 @@ final class Searching {
   private @Nullable Supplier<Runner> later;
   private WallClock sinceSave = new WallClock();
   private @Nullable Planner planner;
-  private @Nullable Look witness;
+  private @Nullable SearchRun witness;
   private Search.@Nullable End end;
   private @Nullable RunResult firstHit;
   private int newRuns;
   private int branched;
 
-  Searching(
+  SearchLoop(
       Search search,
       Runner runner,
       @Nullable Supplier<Runner> later,
@@ -97,11 +99,15 @@ final class Searching {
                 "in %d runs; %d patterns were reached%s"
                     .formatted(
                         branched,
-                        plans.patterns(),
-                        plans.ignored() == 0
+                        plans.patterns().size(),
+                        plans.patterns().ignored() == 0
                             ? ""
-                            : ", and %d sightings of others ignored".formatted(plans.ignored()))));
-        plans.points().line().ifPresent(coverage::note);
+                            : ", and %d sightings of others ignored"
+                                .formatted(plans.patterns().ignored()))));
+        plans
+            .points()
+            .summary()
+            .ifPresent(text -> coverage.note(new Coverage.Line("crash points", text)));
       }
     }
     if (newRuns == 0 && end == Search.End.TIME && tally.runs() > 0) {
@@ -113,7 +119,7 @@ final class Searching {
   }
 
   private Planner.State anew() {
-    return new Planner.State(0, terms.firstSeed(), List.of(), CrashPointQueue.State.EMPTY);
+    return Planner.State.first(terms.firstSeed());
   }
 
   /** A search that counts deviations needs independent runs, and so has no branches. */
@@ -141,7 +147,7 @@ final class Searching {
     SearchFile.Reached earlier =
         kept.searches().stream().filter(one -> key.equals(one.key())).findFirst().orElse(null);
     repeat(earlier == null ? List.of() : List.of(earlier.witness()));
-    Look last = tally.last();
+    SearchRun last = tally.last();
     if (end != null) {
       return anew();
     } else if (earlier == null || last == null || !historyOf(last).equals(earlier.history())) {
@@ -178,7 +184,7 @@ final class Searching {
         Long.toString(new SharedState(scenario.topology()).codeHash()));
   }
 
-  private static String historyOf(Look run) {
+  private static String historyOf(SearchRun run) {
     return run.traceHash() + " " + run.contents().statesHash() + " " + run.contents().resultsHash();
   }
 
@@ -225,7 +231,7 @@ final class Searching {
   }
 
   private void count(Plan plan, RunResult result) {
-    Look look = Look.of(result, plan, search.properties());
+    SearchRun look = SearchRun.of(result, plan, search.properties());
 
     firstHit = firstHit == null && look.isHit() ? result : firstHit;
     if (planner != null) {
@@ -267,7 +273,8 @@ final class Searching {
           .file()
           .write(
               kept.with(
-                  Stream.concat(hits.stream(), Stream.ofNullable(tally.failed()).map(Look::plan)),
+                  Stream.concat(
+                      hits.stream(), Stream.ofNullable(tally.failed()).map(SearchRun::plan)),
                   planner == null || witness == null || isInconclusive
                       ? null
                       : new SearchFile.Reached(

@@ -1,4 +1,4 @@
-package dev.cascade.run.method;
+package dev.cascade.search;
 
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
@@ -11,7 +11,7 @@ import java.util.List;
 /**
  * The weights of a run with many similar faults, often on a network that is slow or lossy all the
  * time. A slow network widens every race, and small faults let the system go on working, so one run
- * tries the same chain many times. The weights are guesses, as in {@link FaultChoice}.
+ * tries the same chain many times.
  *
  * @param entry the target of most faults; empty for any
  * @param faults their number in a whole period
@@ -24,13 +24,14 @@ import java.util.List;
 record Storm(
     List<FaultKind> kinds,
     String entry,
-    FaultChoice.OtherSide otherSide,
+    OtherSide otherSide,
     int faults,
     long lengthNanos,
     double quickRestarts,
     boolean hitsGroups,
     long delayNanos,
-    int lossPercent) {
+    int lossPercent)
+    implements FaultMix {
 
   /** Hosts of an entry that add to its weight, so that 200 clients do not hide five servers. */
   private static final int WEIGHED_HOSTS = 5;
@@ -39,17 +40,35 @@ record Storm(
     return new Storm(
         kinds(random, space),
         random.chance(0.75) ? entry(random, space, hosts) : "",
-        random.chance(0.5)
-            ? FaultChoice.OtherSide.PEERS
-            : random.pick(List.of(FaultChoice.OtherSide.ALL, FaultChoice.OtherSide.SOME)),
+        random.chance(0.5) ? OtherSide.PEERS : random.pick(List.of(OtherSide.ALL, OtherSide.SOME)),
         1 + space.perRun() * random.pick(List.of(3, 5, 7)) / 8,
-        FaultChoice.twoDigits(periodNanos / random.pick(List.of(5, 10, 20, 50))),
+        Draws.twoDigits(periodNanos / random.pick(List.of(5, 10, 20, 50))),
         random.pick(List.of(0.0, 0.5, 1.0)),
         random.chance(1.0 / 3),
-        random.chance(0.6)
-            ? FaultChoice.twoDigits(periodNanos / random.pick(List.of(10, 30, 100)))
-            : 0,
+        random.chance(0.6) ? Draws.twoDigits(periodNanos / random.pick(List.of(10, 30, 100))) : 0,
         random.chance(0.4) ? random.pick(List.of(25, 50)) : 0);
+  }
+
+  @Override
+  public boolean hasFollowers() {
+    return false;
+  }
+
+  @Override
+  public long length(RandomStream random, FaultKind kind, long mostNanos) {
+    return FaultLimits.restarts(kind) && random.chance(quickRestarts)
+        ? Draws.time(random, mostNanos, 1)
+        : Draws.twoDigits((long) (lengthNanos * (0.5 + random.nextDouble())));
+  }
+
+  @Override
+  public long delay(RandomStream random, long mostNanos) {
+    return lengthNanos;
+  }
+
+  @Override
+  public OtherSide otherSide(RandomStream random) {
+    return otherSide;
   }
 
   private static List<FaultKind> kinds(RandomStream random, FaultSpace space) {

@@ -1,4 +1,4 @@
-package dev.cascade.study.explore;
+package dev.cascade.search;
 
 import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.check.Sighting;
@@ -11,12 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Keeps a run for each crash point that a search has reached, until that run is done. */
-final class CrashPointQueue {
+public final class CrashPointQueue {
   /** The numbers of all points, and the runs that are left. */
-  record State(List<Integer> reached, List<Plan> untried) {
+  public record State(List<Integer> reached, List<Plan> untried) {
     static final State EMPTY = new State(List.of(), List.of());
 
-    State {
+    public State {
       reached = List.copyOf(reached);
       untried = List.copyOf(untried);
     }
@@ -64,12 +64,10 @@ final class CrashPointQueue {
   }
 
   /** Tells how many points were tried; empty if there are none. */
-  Optional<Coverage.Line> line() {
+  public Optional<String> summary() {
     String rest = ignored == 0 ? "" : ", and %d sightings of others ignored".formatted(ignored);
     return reached.isEmpty()
         ? Optional.empty()
-        : Optional.of(
-            new Coverage.Line(
-                "crash points", "%d of %d were tried%s".formatted(tried(), reached.size(), rest)));
+        : Optional.of("%d of %d were tried%s".formatted(tried(), reached.size(), rest));
   }
 }

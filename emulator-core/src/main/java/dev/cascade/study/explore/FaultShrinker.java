@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * and no fault is moved, so the result is within the limits that the system was said to survive.
  * With fewer replicas or other settings a correct protocol could fail, too.
  */
-public final class FaultShrinking {
+public final class FaultShrinker {
   /** The default budget with whole programs: five minutes for a broker that needs 6 s a run. */
   public static final int PROGRAM_RUNS = 50;
 
@@ -71,7 +71,7 @@ public final class FaultShrinking {
    * @param check the check or property that must stay violated
    * @param budget the maximum number of runs
    */
-  public FaultShrinking(
+  public FaultShrinker(
       Runner runner, RunResult failing, String check, int budget, IntConsumer progress) {
     this.runner = runner;
     this.smallest = failing.withDrawnSteps();
@@ -81,7 +81,7 @@ public final class FaultShrinking {
   }
 
   /** Ends it early, once a condition is true. */
-  public FaultShrinking until(BooleanSupplier condition) {
+  public FaultShrinker until(BooleanSupplier condition) {
     isOutOfTime = condition;
     return this;
   }
@@ -117,7 +117,9 @@ public final class FaultShrinking {
       return null;
     }
     RunResult fresh = faults().equals(given) ? failing : runOnce(shared.scenario());
-    return ClassSharing.difference(Look.of(shared), Look.of(fresh)).isEmpty() ? fresh : null;
+    return ClassSharing.difference(SearchRun.of(shared), SearchRun.of(fresh)).isEmpty()
+        ? fresh
+        : null;
   }
 
   /** Runs a scenario in this thread. */
@@ -227,7 +229,7 @@ public final class FaultShrinking {
       for (Finished<Verdict> run : batch) {
         progress.accept(++runs);
         if (run.result().firstViolation(check) != null
-            && Look.of(run.result()).failed() == null
+            && SearchRun.of(run.result()).failed() == null
             && isWithinLimits(run.result())) {
           RunResult found = run.result();
           List<DrawnFault> faults =

@@ -8,6 +8,7 @@ import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import dev.cascade.schedule.ScheduleCounts;
+import dev.cascade.search.Plan;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param counts scheduling statistics
  * @param failed the result if the run failed from a model or engine bug; otherwise null
  */
-public record Look(
+public record SearchRun(
     Plan plan,
     List<String> hits,
     boolean judged,
@@ -32,7 +33,7 @@ public record Look(
     String traceHash,
     Checks.Contents contents) {
   /** A summary without hashes. */
-  public Look(
+  public SearchRun(
       long seed,
       List<String> hits,
       boolean judged,
@@ -50,7 +51,7 @@ public record Look(
         Checks.NONE.contents());
   }
 
-  public Look {
+  public SearchRun {
     hits = List.copyOf(hits);
   }
 
@@ -59,10 +60,10 @@ public record Look(
    *
    * @param sought properties to find violations of; empty to match any deviation
    */
-  public static Look of(RunResult result, Plan plan, List<String> sought) {
+  public static SearchRun of(RunResult result, Plan plan, List<String> sought) {
     ScheduleCounts counts = result.recording().schedule();
     boolean failed = result.end().ending() == Ending.FAILED && result.verdict() != Verdict.FAIL;
-    return new Look(
+    return new SearchRun(
         plan,
         failed ? List.of() : hits(result, sought),
         !failed && isJudged(result, sought),
@@ -74,7 +75,7 @@ public record Look(
   }
 
   /** Summarizes a run with written faults. */
-  static Look of(RunResult result) {
+  static SearchRun of(RunResult result) {
     return of(result, new Plan(result.scenario().timing().seed(), List.of()), List.of());
   }
 

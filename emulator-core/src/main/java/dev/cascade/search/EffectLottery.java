@@ -1,4 +1,4 @@
-package dev.cascade.run.method;
+package dev.cascade.search;
 
 import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.check.TurnEffect;
@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * Picks the effects of a run before which a fault is drawn. It has a random stream of its own, and
- * picks none in a third of the runs. The weights are guesses, as in {@link FaultChoice}.
+ * picks none in a third of the runs.
  */
 final class EffectLottery {
   /** Sorts of effects that are counted apart; a power of two. */

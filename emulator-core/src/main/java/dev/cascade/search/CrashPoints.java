@@ -1,10 +1,10 @@
-package dev.cascade.run.method;
+package dev.cascade.search;
 
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.FaultKind;
-import dev.cascade.fault.FaultSpace;
+import dev.cascade.node.HostInfo;
 import dev.cascade.random.Hash64;
 import dev.cascade.schedule.Branch;
 import java.util.List;
@@ -17,12 +17,12 @@ import java.util.List;
 final class CrashPoints {
   private final List<FaultKind> kinds;
   private final Engine engine;
-  private final FaultChoice choice;
+  private final FaultLimits limits;
 
-  CrashPoints(FaultSpace space, Engine engine, FaultChoice choice) {
-    this.kinds = space.kinds().stream().filter(FaultChoice::restarts).toList();
+  CrashPoints(Engine engine, FaultLimits limits) {
+    this.kinds = limits.space().kinds().stream().filter(FaultLimits::restarts).toList();
     this.engine = engine;
-    this.choice = choice;
+    this.limits = limits;
   }
 
   /** Notes the points before an effect that are new in this run, if the limits allow them now. */
@@ -36,10 +36,15 @@ final class CrashPoints {
       int point = number(sort, kind);
       if (!patterns.hasCrashPoint(point)
           && kind.mayHit(effect.host())
-          && choice.allows(kind, nowNanos, engine.hosts(), effect)) {
+          && allows(kind, nowNanos, effect.host())) {
         patterns.addCrashPoint(nowNanos, effect.host().name(), point);
       }
     }
+  }
+
+  /** Asking changes no draw. */
+  private boolean allows(FaultKind kind, long nowNanos, HostInfo host) {
+    return !limits.free(kind, nowNanos, List.of(host), limits.failures().peek(nowNanos)).isEmpty();
   }
 
   /** The kinds of fault that a branch aims at an effect; none if it waits for another effect. */

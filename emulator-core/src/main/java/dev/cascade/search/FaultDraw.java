@@ -1,4 +1,4 @@
-package dev.cascade.run.method;
+package dev.cascade.search;
 
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.check.Cues;
@@ -9,11 +9,7 @@ import dev.cascade.engine.check.UsersWrites;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.node.Address;
-import dev.cascade.property.SteadyState;
-import dev.cascade.property.SteadyStateCheck;
 import dev.cascade.random.RandomStream;
-import dev.cascade.run.Design;
-import dev.cascade.run.MetricVocabulary;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.MethodStep;
@@ -26,39 +22,63 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Draws a run's faults while it goes on: at uniform times, right after cues, inside turns, and soon
  * after the start or end of another fault. Each is done as a step at its time, so the scenario with
- * these steps has the same history. The weights are guesses, as in {@link FaultChoice}.
+ * these steps has the same history.
  *
  * <p>At each branch of the run's schedule it draws its weights anew, from that branch's seed. No
  * draw before a branch depends on it.
  */
-final class FaultDraw {
-
+public final class FaultDraw {
   /** Draws follow the steps of their instant, also those that were drawn inside the turn before. */
   private static final int FIRST_PLACE = 1 << 29;
 
+  private static final double AWAITS_RESTARTS = 2.0 / 3;
+  private static final double ENDS_WITH_HOSTS_DOWN = 0.5;
+  private static final double ROLLS_EARLY = 0.75;
+  private static final double BRANCH_KEEPS_STORM = 0.6;
+  private static final double BRANCH_PREFERS_OUTAGES = 0.85;
+  private static final double BRANCH_HITS_ITS_HOST = 0.7;
+  private static final double STORM_IGNORES_LOTTERY = 0.7;
+  private static final double RIGHT_AFTER_CUE = 0.6;
+
+  /** The method of the run. */
+  public interface Timeline {
+    /** Calls back at a time, while the engine is paused; places order those of one instant. */
+    void at(long timeNanos, int place, Runnable deed);
+
+    void perform(MethodStep step);
+
+    /** This time, or the later one at which delayed messages have arrived. */
+    long drainedAfter(long timeNanos);
+  }
+
   private final Scenario scenario;
   private final Engine engine;
-  private final Agenda agenda;
-  private final Consumer<MethodStep> perform;
+  private final Timeline timeline;
   private final FaultSpace space;
+  private final FaultLimits limits;
   private final FaultChoice choice;
   private final CrashPoints points;
   private final List<String> transactional;
   private final long periodNanos;
   private final long untilNanos;
 
+  /** A run's guess at the system's timeout. Its branches share it, so good guesses breed. */
+  private final long timeoutNanos;
+
   /** The branches that have not begun. */
   private final Deque<Branch> branches = new ArrayDeque<>();
 
   /** The branch that has begun, and waits for its crash point. */
   private @Nullable Branch aim;
+
+  /** Those of the mix, unless a crash point has needed others. */
+  private List<FaultKind> kinds;
 
   private RandomStream random;
   private EffectLottery lottery;
@@ -69,18 +89,28 @@ final class FaultDraw {
   private final boolean isIndependent;
   private boolean isSystemUp;
 
-  FaultDraw(
-      Scenario scenario, Engine engine, Agenda agenda, Calm calm, Consumer<MethodStep> perform) {
-    this.space = Objects.requireNonNull(scenario.faults());
+  /**
+   * Plans the first draws.
+   *
+   * @param fromNanos the time from which faults are allowed
+   * @param ownEntries those that run a user's plain processes
+   */
+  public FaultDraw(
+      Scenario scenario,
+      Engine engine,
+      Timeline timeline,
+      long fromNanos,
+      List<String> ownEntries) {
     Timing timing = scenario.timing();
-    long fromNanos = beginNanos(scenario);
     this.scenario = scenario;
     this.engine = engine;
-    this.agenda = agenda;
-    this.perform = perform;
+    this.timeline = timeline;
+    this.space = Objects.requireNonNull(scenario.faults());
     this.random = engine.random("drawn faults");
     this.untilNanos = timing.warmup().plus(space.period(timing.measured())).toNanos();
-    this.periodNanos = Math.max(1_000_000, untilNanos - fromNanos); // an empty period draws nothing
+    FaultPeriod period = new FaultPeriod(fromNanos, untilNanos);
+    this.periodNanos = period.lengthNanos();
+    this.timeoutNanos = periodNanos / engine.random("drawn timeout").pick(List.of(10, 20, 20, 50));
     for (Branch branch : DrawnSteps.branches(scenario)) {
       long atNanos = Math.max(fromNanos, branch.at().toNanos());
       if (atNanos < untilNanos) {
@@ -90,7 +120,7 @@ final class FaultDraw {
                 branch.seed(),
                 atNanos > fromNanos ? branch.host() : "",
                 atNanos > fromNanos && branch.isCrashPoint()));
-        agenda.addStep(atNanos, place++, this::branch);
+        timeline.at(atNanos, place++, this::branch);
       }
     }
     if (timing.schedule() != null) { // as each run of a search has
@@ -101,16 +131,19 @@ final class FaultDraw {
                   branches.isEmpty() ? fromNanos : branches.getLast().at().toNanos(), untilNanos));
     }
     this.isIndependent = branches.isEmpty();
-    this.choice =
-        new FaultChoice(scenario, random, calm, engine, periodNanos, untilNanos, branches);
-    this.points = new CrashPoints(space, engine, choice);
+    this.limits = new FaultLimits(scenario, engine, period, timeline::drainedAfter);
+    this.choice = new FaultChoice(scenario, engine, limits, branches, Swarm.draw(random, space));
+    this.kinds = choice.mix().kinds();
+    this.points = new CrashPoints(engine, limits);
     this.lottery = new EffectLottery(engine.random("drawn effects"), fromNanos, periodNanos);
 
-    this.awaitsRestarts = engine.random("drawn waits").chance(2.0 / 3);
-    List<String> own = Design.ownEntries(scenario);
+    this.awaitsRestarts = engine.random("drawn waits").chance(AWAITS_RESTARTS);
+
     this.transactional =
         scenario.topology().stream()
-            .filter(entry -> !own.contains(entry.name()) && !(entry.model() instanceof UsersWrites))
+            .filter(
+                entry ->
+                    !ownEntries.contains(entry.name()) && !(entry.model() instanceof UsersWrites))
             .map(TopologyEntry::name)
             .toList();
     this.cues = new CueLottery(random, fromNanos, periodNanos / 2, periodNanos, space.perRun());
@@ -119,19 +152,23 @@ final class FaultDraw {
   }
 
   private void planLast() {
-    if (random.chance(0.5) && branches.isEmpty()) {
+    if (random.chance(ENDS_WITH_HOSTS_DOWN) && branches.isEmpty()) {
       Duration rest = scenario.timing().duration().minusNanos(untilNanos);
-      agenda.addStep(
-          untilNanos + 1, place++, () -> inject(choice.last(random, engine.hosts(), rest)));
+      timeline.at(untilNanos + 1, place++, () -> inject(choice.last(random, rest)));
     }
   }
 
-  private long grainNanos() {
-    return periodNanos < 1_000_000_000 ? 1_000 : 1_000_000;
+  private void follow(FaultMix mix) {
+    choice.follow(mix);
+    kinds = mix.kinds();
+  }
+
+  private boolean mayDraw(FaultKind.Type type) {
+    return kinds.stream().anyMatch(kind -> kind.kind() == type);
   }
 
   private void planUniform(long fromNanos, int faults) {
-    long grainNanos = grainNanos();
+    long grainNanos = limits.period().grainNanos();
     for (int i = 0; i < faults; i++) {
       plan(
           fromNanos + grainNanos * (1 + random.nextLong(periodNanos / grainNanos - 1)),
@@ -140,7 +177,7 @@ final class FaultDraw {
     }
     // At a uniform time, a rolling restart is often cut short, or does not fit. Some runs keep
     // that risk, so that an upgrade also meets a system that has run for long.
-    if (choice.mayDraw(FaultKind.Type.ROLLING_RESTART) && random.chance(0.75)) {
+    if (mayDraw(FaultKind.Type.ROLLING_RESTART) && random.chance(ROLLS_EARLY)) {
       plan(
           fromNanos + grainNanos * (1 + random.nextLong(periodNanos / grainNanos / 8)),
           List.of(),
@@ -175,33 +212,34 @@ final class FaultDraw {
       beginStorm(nowNanos);
       return;
     }
-    Storm storm = choice.storm();
-    if (storm != null && random.chance(0.6)) {
+    if (choice.mix() instanceof Storm storm && random.chance(BRANCH_KEEPS_STORM)) {
       planStorm(nowNanos, storm);
+    } else if (random.chance(BRANCH_PREFERS_OUTAGES)) {
+      follow(Outages.draw(random, space, timeoutNanos));
     } else {
-      choice.preferOutages(random);
+      follow(Swarm.draw(random, space));
     }
-    if (random.chance(0.7)) {
+    if (random.chance(BRANCH_HITS_ITS_HOST)) {
       plan(nowNanos, List.of(branch.host()), random);
     }
     for (int i = random.nextInt(4); i > 0; i--) {
-      plan(nowNanos + FaultChoice.time(random, periodNanos / 3, 0.1), List.of(), random);
+      plan(nowNanos + Draws.time(random, periodNanos / 3, 0.1), List.of(), random);
     }
   }
 
   private void beginStorm(long nowNanos) {
     Storm storm = Storm.draw(random, space, engine.hosts(), periodNanos);
-    choice.follow(storm);
-    planLasting(nowNanos + grainNanos(), storm);
+    follow(storm);
+    planLasting(nowNanos + limits.period().grainNanos(), storm);
     planStorm(nowNanos, storm);
   }
 
   /** Faults at cues would often use up the run's faults in its first moments. */
   private void planStorm(long nowNanos, Storm storm) {
-    if (random.chance(0.7)) {
+    if (random.chance(STORM_IGNORES_LOTTERY)) {
       cues.spendAll();
     }
-    if (random.chance(0.7)) {
+    if (random.chance(STORM_IGNORES_LOTTERY)) {
       lottery.spendAll();
     }
     planUniform(nowNanos, storm.faults());
@@ -215,22 +253,10 @@ final class FaultDraw {
             planLasting(timeNanos + periodNanos / 20, storm);
             return;
           }
-          inject(choice.lasting(storm, FaultKind.Type.LATENCY, timeNanos, engine.hosts()));
-          inject(choice.lasting(storm, FaultKind.Type.LOSS, timeNanos, engine.hosts()));
+          inject(choice.lasting(storm, FaultKind.Type.LATENCY));
+          inject(choice.lasting(storm, FaultKind.Type.LOSS));
           endPatternsIfSpent(timeNanos);
         });
-  }
-
-  /** The steady state is tested before the first fault, so its probes must have their data. */
-  private static long beginNanos(Scenario scenario) {
-    long warmup = scenario.timing().warmup().toNanos();
-    SteadyState steady = scenario.steadyState();
-    return steady == null
-        ? warmup
-        : warmup
-            + scenario.timing().sampling().toNanos()
-            + new SteadyStateCheck(steady, MetricVocabulary.vocabulary(scenario))
-                .longestWindowNanos();
   }
 
   /**
@@ -244,8 +270,8 @@ final class FaultDraw {
         || (awaitsRestarts && engine.inspection().hasProgram(ProgramLife::isUnready));
   }
 
-  List<DrawnFault> drawn() {
-    return choice.drawn();
+  public List<DrawnFault> drawn() {
+    return limits.drawn();
   }
 
   /**
@@ -254,7 +280,7 @@ final class FaultDraw {
    * @param earlier the effects of this instant
    * @param passed counts those of them that a fault's step must let pass
    */
-  @Nullable MethodStep before(
+  public @Nullable MethodStep before(
       long nowNanos,
       TurnEffect effect,
       List<TurnEffect> earlier,
@@ -266,7 +292,7 @@ final class FaultDraw {
         || !picks(nowNanos, effect, earlier)) {
       return null;
     }
-    DrawnFault fault = choice.inside(lottery.random(), nowNanos, engine.hosts(), effect, passed);
+    DrawnFault fault = choice.beforeEffect(lottery.random(), kinds, nowNanos, effect, passed);
     if (fault == null) {
       return null;
     }
@@ -274,7 +300,7 @@ final class FaultDraw {
     lottery.spend();
     if (aim != null) {
       aim = null;
-      choice.drawOnly(space.kinds());
+      kinds = space.kinds();
     }
     planFollowers(fault);
     return fault.step(DrawnSteps.name(drawn().size() - 1), scenario);
@@ -288,7 +314,7 @@ final class FaultDraw {
     if (aimed.isEmpty()) {
       return lottery.picks(nowNanos, effect, earlier);
     }
-    choice.drawOnly(aimed);
+    kinds = aimed;
     return true;
   }
 
@@ -297,7 +323,9 @@ final class FaultDraw {
    * would part the write from its published state. Only a kill and a later crash make it differ.
    */
   private boolean syncsOneWrite(TurnEffect effect, List<TurnEffect> earlier) {
-    if (effect.kind() != Cues.Kind.SYNC || effect.isObserved() || choice.killsAndCrashes()) {
+    if (effect.kind() != Cues.Kind.SYNC
+        || effect.isObserved()
+        || (mayDraw(FaultKind.Type.KILL) && mayDraw(FaultKind.Type.CRASH))) {
       return false;
     }
     List<Cues.Kind> own =
@@ -319,7 +347,7 @@ final class FaultDraw {
   }
 
   /** May plan a fault for right after a cue. */
-  void after(
+  public void after(
       long nowNanos, Cues.Kind kind, String label, Address process, @Nullable Address receiver) {
     if (cues.isSpent() || nowNanos >= untilNanos || mustWait(nowNanos)) {
       return;
@@ -327,7 +355,8 @@ final class FaultDraw {
     RandomStream choices = cues.picks(nowNanos, kind, label, process);
     if (choices != null) {
       plan(
-          nowNanos + (choices.chance(0.6) ? 1 : FaultChoice.time(choices, periodNanos / 50, 0.5)),
+          nowNanos
+              + (choices.chance(RIGHT_AFTER_CUE) ? 1 : Draws.time(choices, periodNanos / 50, 0.5)),
           receiver == null ? List.of(process.host()) : List.of(process.host(), receiver.host()),
           choices);
     }
@@ -342,7 +371,7 @@ final class FaultDraw {
     // A fault in the instant of a crash point may have led to it.
     long endNanos = next == null ? untilNanos : next.at().toNanos() + (next.isCrashPoint() ? 1 : 0);
     if (timeNanos < endNanos) {
-      agenda.addStep(timeNanos, place++, draw);
+      timeline.at(timeNanos, place++, draw);
     }
   }
 
@@ -351,8 +380,7 @@ final class FaultDraw {
       plan(nowNanos + 1 + random.nextLong(untilNanos - nowNanos), suspects, choices);
       return;
     }
-    DrawnFault fault =
-        choice.next(choices, nowNanos, engine.hosts(), engine::processesOn, suspects);
+    DrawnFault fault = choice.betweenTurns(choices, kinds, suspects);
     if (fault == null) {
       return;
     }
@@ -362,23 +390,23 @@ final class FaultDraw {
 
   /** A branch after the last allowed fault could draw nothing. */
   private void endPatternsIfSpent(long nowNanos) {
-    if (drawn().size() == space.perRun()) {
+    if (limits.isSpent()) {
       engine.inspection().patterns().endAt(nowNanos);
     }
   }
 
   private void planFollowers(DrawnFault fault) {
     endPatternsIfSpent(fault.at().toNanos());
-    for (long edgeNanos : new long[] {fault.at().toNanos(), FaultChoice.endOf(fault)}) {
-      if (choice.storm() == null && cues.isFollowed()) {
-        plan(edgeNanos + FaultChoice.time(random, periodNanos / 8, 0.4), List.of(), random);
+    for (long edgeNanos : new long[] {fault.at().toNanos(), FaultLimits.endOf(fault)}) {
+      if (choice.mix().hasFollowers() && cues.isFollowed()) {
+        plan(edgeNanos + Draws.time(random, periodNanos / 8, 0.4), List.of(), random);
       }
     }
   }
 
   private void inject(@Nullable DrawnFault last) {
     if (last != null) {
-      perform.accept(last.step(DrawnSteps.name(drawn().size() - 1), scenario));
+      timeline.perform(last.step(DrawnSteps.name(drawn().size() - 1), scenario));
     }
   }
 }

@@ -1,4 +1,4 @@
-package dev.cascade.study.explore;
+package dev.cascade.search;
 
 import dev.cascade.schedule.Branch;
 import dev.cascade.schedule.Schedule;
@@ -17,12 +17,12 @@ public record Plan(long seed, List<Branch> branches) {
   }
 
   /** The same run up to a branch. */
-  Plan with(Branch branch) {
+  public Plan with(Branch branch) {
     return new Plan(seed, Stream.concat(branches.stream(), Stream.of(branch)).toList());
   }
 
   /** Names the run in a message, after "with". */
-  String words() {
+  public String words() {
     return "seed "
         + seed
         + (branches.isEmpty()
