@@ -65,6 +65,8 @@ class RecordedBinariesTest {
     script(bin.resolve("initdb"), "mkdir $PGDATA");
     script(bin.resolve("pg_ctl"), "");
     script(bin.resolve("psql"), "");
+    script(bin.resolve("pg_basebackup"), "");
+    script(bin.resolve("pg_resetwal"), "");
     return script(bin.resolve("postgres"), SERVER + "sleep 99");
   }
 
