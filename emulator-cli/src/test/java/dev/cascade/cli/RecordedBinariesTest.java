@@ -90,11 +90,12 @@ class RecordedBinariesTest {
   @Test
   void runRecordsTheProgramsAndLibrariesOfItsServerAndItsSetUp() throws Exception {
     Path initdb = server.resolveSibling("initdb");
+    Path shell = Path.of("/bin/sh").toRealPath();
 
     assertThat(run.about().binaries())
         .containsEntry(server.toString(), sha256(server))
         .containsEntry(initdb.toString(), sha256(initdb))
-        .containsEntry("/bin/sh", sha256(Path.of("/bin/sh")));
+        .containsEntry(shell.toString(), sha256(shell));
     assertThat(run.about().binaries().keySet())
         .anyMatch(path -> path.endsWith("/libc.so.6"))
         .doesNotContain("/etc/ld.so.cache");

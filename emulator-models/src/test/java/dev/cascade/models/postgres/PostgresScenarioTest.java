@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.fault.FaultKind;
-import dev.cascade.fault.FaultSpace;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.jvm.MessageCheck;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
-import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.schedule.Schedule;
 import dev.cascade.testkit.EmulationAssertions;
 import java.io.File;
 import java.io.IOException;
@@ -69,7 +68,12 @@ class PostgresScenarioTest {
             .entry(db.entry())
             .entry(
                 JvmProgram.of("writer", writers)
-                    .main(Clients.Writer.class, db.postgresUrl())
+                    .main(
+                        Clients.Writer.class,
+                        db
+                            .postgresUrl()) // The JDK's 30 s would keep it at a former primary for
+                                            // longer than progressWithin.
+                    .property("sun.net.inetaddr.ttl", "5")
                     .entry())
             .entry(
                 JvmProgram.of("audit", 1)
@@ -279,10 +283,12 @@ class PostgresScenarioTest {
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }
 
-  /** A run with {@code survives} hashes what its sockets carry, and the server's log. */
+  /** A run with a schedule hashes what its sockets carry, and the server's log. */
   private static long bytesOfRandomWork() {
-    return sessions(DB, Clients.RANDOM_WORK, Clients.RANDOM_WORK)
-        .with(ScenarioPatch.EMPTY.set("survives", FaultSpace.of()))
+    return Emulation.of(
+            sessions(DB, Clients.RANDOM_WORK, Clients.RANDOM_WORK)
+                .scenario()
+                .schedule(Schedule.RANDOM))
         .run()
         .findings()
         .checks()
