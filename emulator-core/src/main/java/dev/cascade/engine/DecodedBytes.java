@@ -18,6 +18,9 @@ public interface DecodedBytes {
 
   Slice slice();
 
+  /** Whether the end that has accepted its connection sends it. */
+  boolean isFromServer();
+
   /**
    * Some bytes of a stream, one character for each.
    *

@@ -10,6 +10,7 @@ import dev.cascade.node.internal.MovingName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -49,9 +50,14 @@ public abstract class HostKernel {
         ((ProcessEnv<?>) process).runtime().kernel, "The host has no kernel.");
   }
 
-  /** A process hands a message to its kernel. Returns false if a crash falls before that. */
-  public static boolean handOver(Env<?> process, Address to, WireMessage message) {
-    return ((ProcessEnv<?>) process).sends(to, message);
+  /**
+   * Runs a process's send of a message, unless a crash falls before it; a pause there delays it.
+   */
+  public static void sendAsEffect(Env<?> process, Address to, WireMessage message, Runnable send) {
+    ProcessEnv<?> sender = (ProcessEnv<?>) process;
+    if (sender.sends(to, message)) {
+      sender.runtime().sendWhenThawed(ActorTree.queueOf(sender.context()), send);
+    }
   }
 
   static Behavior<Object> behavior(HostRuntime host, Function<Env<Object>, HostKernel> factory) {
@@ -76,6 +82,18 @@ public abstract class HostKernel {
   }
 
   protected abstract void handle(Object message);
+
+  /**
+   * A connection whose client waits for no reply.
+   *
+   * @param breaker takes whether it is dropped in silence, or else reset
+   */
+  public record IdleConnection(String client, String server, Consumer<Boolean> breaker) {}
+
+  /** The idle connections whose client's end it keeps, the oldest first. */
+  protected List<IdleConnection> idleConnections() {
+    return List.of();
+  }
 
   public final Env<Object> env() {
     return env;

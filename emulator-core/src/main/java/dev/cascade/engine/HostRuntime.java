@@ -63,6 +63,10 @@ final class HostRuntime implements Cpu.Clock {
   private long history;
   private long wireHistory;
   private boolean paused;
+
+  /** The sends of the one instant in which a pause has begun inside a turn; else null. */
+  private @Nullable List<Runnable> frozenSends;
+
   private boolean thrashing;
   private boolean syncsInline;
   private boolean up = true;
@@ -477,7 +481,38 @@ final class HostRuntime implements Cpu.Clock {
 
   void pause(boolean stop) {
     paused = stop;
+    shard.inspection().holdups().pause(name(), stop, nowNanos());
+    List<Runnable> sends = stop ? null : frozenSends;
+    if (sends != null) {
+      frozenSends = null;
+      sends.forEach(Runnable::run);
+    }
     heldChanged();
+  }
+
+  /**
+   * Begins a pause inside a turn. The turn goes on, but its sends wait for the end of that pause.
+   */
+  void freeze() {
+    frozenSends = frozenSends == null ? new ArrayList<>() : frozenSends;
+  }
+
+  boolean isFrozen() {
+    return frozenSends != null;
+  }
+
+  /** Makes a process's send now, or after the pause if the process then still lives. */
+  void sendWhenThawed(@Nullable ProcessQueue sender, Runnable send) {
+    if (frozenSends == null || sender == null || sender.isKernel) {
+      send.run();
+    } else {
+      frozenSends.add(
+          () -> {
+            if (!sender.isDead()) {
+              send.run();
+            }
+          });
+    }
   }
 
   /** Stalls all processes like a pause, but independently of faults. */
@@ -498,6 +533,7 @@ final class HostRuntime implements Cpu.Clock {
   void pause(String process, boolean stop) {
     ProcessQueue paused = shard.machines().process(Address.of(name(), process));
     if (paused != null) {
+      shard.inspection().holdups().pause(name() + "/" + process, stop, nowNanos());
       for (ProcessQueue queue : queues()) {
         if (queue.isWithin(paused)) {
           queue.pause(stop);
@@ -531,6 +567,8 @@ final class HostRuntime implements Cpu.Clock {
   /** Cuts the power without notifying any peer. */
   void powerOff() {
     up = false;
+    frozenSends = null;
+    shard.inspection().holdups().pause(name(), false, nowNanos());
     connections.powerOff();
     if (disk != null) {
       disk.powerOff();

@@ -3,9 +3,11 @@ package dev.cascade.engine;
 import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.Activity;
 import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.check.Holdups;
 import dev.cascade.engine.check.Invariants;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.check.Patterns;
+import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.engine.check.Scrutiny;
@@ -23,10 +25,12 @@ import dev.cascade.history.SequentialOperation;
 import dev.cascade.network.LinkEnd;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
+import dev.cascade.node.HostInfo;
 import dev.cascade.node.Observation;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.World;
 import dev.cascade.random.Hash64;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -45,6 +49,8 @@ public final class Inspection {
   private final Shard shard;
   private final Scrutiny scrutiny;
   private final Activity activity = new Activity();
+  private final Holdups holdups = new Holdups();
+  private final ProgramFaults programFaults;
   private final VoidStates voidStates = new VoidStates();
   private final UnisolatedNodes unisolatedNodes = new UnisolatedNodes();
   private final SortedMap<Address, ProgramLife> programs = new TreeMap<>();
@@ -68,6 +74,7 @@ public final class Inspection {
         new Invariants(
             scrutiny, watch -> shard.guard().violated(watch.violation(), watch.thrown()));
     this.operations = new OperationLog(shard::nowNanos, this::frozen);
+    this.programFaults = new ProgramFaults(shard::nowNanos, activity, holdups);
   }
 
   /** Returns a copy that later changes do not reach; fails the run if there can be none. */
@@ -139,6 +146,55 @@ public final class Inspection {
     return programs;
   }
 
+  /** The whole program that a process runs, or has run. */
+  public Optional<ProgramLife> programAt(Address process) {
+    return Optional.ofNullable(programs.get(process));
+  }
+
+  /** The whole program of a host, which has the name of its entry. */
+  public Optional<ProgramLife> programOn(HostInfo host) {
+    return programAt(Address.of(host.name(), host.entry()));
+  }
+
+  public ProgramFaults programFaults() {
+    return programFaults;
+  }
+
+  public Holdups holdups() {
+    return holdups;
+  }
+
+  /** Breaks one of the idle connections that a fault is aimed at, while the engine is paused. */
+  public void breakIdleConnection(ProgramFaults.Begun fault, boolean isSilent) {
+    List<Runnable> breaks = new ArrayList<>();
+    for (HostRuntime host : shard.machines().hosts().values()) {
+      if (host.isUp() && host.kernel != null) {
+        for (HostKernel.IdleConnection one : host.kernel.idleConnections()) {
+          if (fault.joins(one.client(), one.server())) {
+            breaks.add(
+                () -> {
+                  programFaults.broke(
+                      fault,
+                      "an idle connection from %s to %s".formatted(one.client(), one.server()));
+                  shard.on(host, () -> one.breaker().accept(isSilent));
+                });
+          }
+        }
+      }
+    }
+    if (!breaks.isEmpty()) { // by the time alone, as shrinking renames steps
+      breaks.get(Math.floorMod(Hash64.mix(shard.nowNanos()), breaks.size())).run();
+    }
+  }
+
+  /** A thread of a program is the first to reach a place at which it can be stalled. */
+  void reachedPlace(HostInfo host, String place, boolean isOwn) {
+    if (cues != null) {
+      cues.atNewPlace(shard.nowNanos(), host, place, isOwn);
+      shard.pauseAt(cues.pauseAtNanos());
+    }
+  }
+
   /** The whole programs that run now, in the order of their addresses. */
   public List<RunningProgram> runningPrograms() {
     return programs.values().stream().flatMap(life -> life.running().stream()).toList();
@@ -184,6 +240,13 @@ public final class Inspection {
     Objects.requireNonNull(shard.machines().host(host)).halt(process);
   }
 
+  /**
+   * Holds a host's further sends back until it has been paused and resumed; a pause must follow.
+   */
+  public void freeze(String host) {
+    Objects.requireNonNull(shard.machines().host(host)).freeze();
+  }
+
   /** Keeps all further messages off their links; returns what a paused engine frees them with. */
   public Runnable holdMessages() {
     shard.transport().holdBack();
@@ -205,6 +268,9 @@ public final class Inspection {
               from,
               far == null ? null : far.host(),
               "",
+              message instanceof DecodedBytes bytes
+                  ? new TurnEffect.Stream(bytes.slice().stream(), bytes.isFromServer())
+                  : null,
               isObserved));
     }
   }
@@ -215,7 +281,8 @@ public final class Inspection {
       activity.usedDisk();
     }
     if (cues != null) {
-      before(new TurnEffect(kind, file, host.info(), process, null, request.get(), isObserved));
+      before(
+          new TurnEffect(kind, file, host.info(), process, null, request.get(), null, isObserved));
     }
   }
 
@@ -314,6 +381,10 @@ public final class Inspection {
   }
 
   void ended(ProcessQueue process) {
+    operations.ended(Objects.requireNonNull(process.address()));
+    if (holdups.hasPauses()) {
+      holdups.pause(String.valueOf(process.address()), false, shard.nowNanos());
+    }
     if (isTesting()) {
       invariants.ended(Objects.requireNonNull(process.address()), shard.nowNanos());
     }

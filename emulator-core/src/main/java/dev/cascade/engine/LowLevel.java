@@ -1,6 +1,7 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.agent.UnisolatedNodes;
+import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.host.HostFiles;
 import java.util.Optional;
@@ -10,6 +11,9 @@ import java.util.function.Supplier;
 public interface LowLevel {
   /** Whether a crash has fallen inside this turn, so that the process has no further effect. */
   boolean isHalted();
+
+  /** Whether a pause has begun inside this turn, so that a program must stop until its next one. */
+  boolean isFrozen();
 
   /** Adds a line to the run's log of programs. That changes no run. */
   void print(String line);
@@ -36,6 +40,15 @@ public interface LowLevel {
 
   /** Returns the record of this address's program, which this process runs from now on. */
   ProgramLife life();
+
+  /** The faults that wait for a connection, a look-up or a thread. */
+  ProgramFaults programFaults();
+
+  /** Whether a stall may hold the threads of this host. */
+  boolean mayBeStalled();
+
+  /** Tells a search that a thread is the first of its process at a place. */
+  void reachedPlace(String place, boolean isOwn);
 
   /** Returns the run's record of the nodes that share their classes. */
   UnisolatedNodes unisolatedNodes();

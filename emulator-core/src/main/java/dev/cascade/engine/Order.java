@@ -325,6 +325,7 @@ public sealed interface Order<A extends Record> {
                   shard ->
                       shard.processFaults().hasReached(name)
                           || shard.requestFaults().hasReached(name)
+                          || shard.inspection().programFaults().hasReached(name)
                           || shard.transport().network().hasReached(name + "/")));
     }
 

@@ -4,6 +4,7 @@ import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.OperationLog;
+import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.copy.Copied;
 import dev.cascade.history.Invocation;
@@ -737,6 +738,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   }
 
   @Override
+  public boolean isFrozen() {
+    return host.isFrozen();
+  }
+
+  @Override
   public boolean isHalted() {
     return !isAlive();
   }
@@ -779,6 +785,23 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   public Runnable onRunEnd(Runnable action) {
     shard.endings.add(action);
     return () -> shard.endings.remove(action);
+  }
+
+  @Override
+  public ProgramFaults programFaults() {
+    return shard.inspection().programFaults();
+  }
+
+  @Override
+  public boolean mayBeStalled() {
+    return shard.inspection().scrutiny().stalledEntries().contains(host.info().entry());
+  }
+
+  @Override
+  public void reachedPlace(String place, boolean isOwn) {
+    if (isAlive()) {
+      shard.inspection().reachedPlace(host.info(), place, isOwn);
+    }
   }
 
   @Override

@@ -230,6 +230,14 @@ final class Transport {
   }
 
   private void dispatch(HostRuntime host, Message plain) {
+    if (host.isFrozen()) {
+      host.sendWhenThawed(shard.current(), () -> depart(host, plain));
+    } else {
+      depart(host, plain);
+    }
+  }
+
+  private void depart(HostRuntime host, Message plain) {
     shard.ledger().sent();
     host.acts();
     shard.inspection().sent(plain);

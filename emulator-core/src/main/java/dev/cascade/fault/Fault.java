@@ -72,6 +72,10 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = DiskSpaceFault.Fill.class, name = "disk-fill"),
   @JsonSubTypes.Type(value = DiskSpaceFault.Grow.class, name = "disk-grow"),
   @JsonSubTypes.Type(value = DiskSpaceFault.Free.class, name = "disk-free"),
+  @JsonSubTypes.Type(value = ProgramFault.Reset.class, name = "reset"),
+  @JsonSubTypes.Type(value = ProgramFault.Drop.class, name = "connection-drop"),
+  @JsonSubTypes.Type(value = ProgramFault.Dns.class, name = "dns"),
+  @JsonSubTypes.Type(value = ProgramFault.Stall.class, name = "stall"),
 })
 public sealed interface Fault {
   /** Applies the fault's effects. */
@@ -128,7 +132,7 @@ public sealed interface Fault {
 
   /** A fault of hosts or of their processes. */
   sealed interface OnHosts extends Fault
-      permits Crash, Restart, Pause, Resume, Cpu, Clock, Disk, DiskSpaceFault {
+      permits Crash, Restart, Pause, Resume, Cpu, Clock, Disk, DiskSpaceFault, ProgramFault {
     /** The affected hosts or processes. */
     Target target();
 

@@ -21,5 +21,11 @@ final class FaultDocs {
   static final String DURATION =
       "Time after which the fault is undone. If absent, it is not undone by itself.";
 
+  static final String CONNECTION_END = "Entry, host or zone (zone:a) at one end of the connection.";
+  static final String OTHER_END = "The other end, written as a target. If absent, any other host.";
+  static final String MOMENT =
+      "Moment at which it breaks: the next write of a client (before-request) or of a server (before-reply, mid-reply), or at once if one is idle.";
+  static final String WAIT = "Time for which the fault waits to meet something.";
+
   private FaultDocs() {}
 }

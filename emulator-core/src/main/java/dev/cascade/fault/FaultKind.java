@@ -1,6 +1,7 @@
 package dev.cascade.fault;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.HostInfo;
@@ -21,12 +22,17 @@ public record FaultKind(
             "Maximum length of one such fault; its hosts are then spared for as long. If absent, it may last until all faults end.")
         @Nullable Duration longest,
     @JsonPropertyDescription(
-            "Maximum added latency of a link or disk, or offset of a clock. If absent, it is half of the period of faults.")
+            "Maximum added latency of a link or disk, or offset of a clock; if absent, half of the period of faults. Also the longest look-up (10s) and stall (1s).")
         @Nullable Duration upTo,
     @JsonPropertyDescription(
             "Number of hosts that a last crash keeps down in half of the runs. The others must make progress without them.")
         @JsonProperty(defaultValue = "0")
-        int staysDown) {
+        int staysDown,
+    @JsonPropertyDescription(
+            "Whether the crash points of a crash or kill include a program's first start, before its sign of readiness.")
+        @JsonProperty(defaultValue = "false")
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT)
+        boolean firstStart) {
   /** The kinds. */
   public enum Type {
     /** Hosts freeze, and go on with their state. */
@@ -54,7 +60,20 @@ public record FaultKind(
     /** An entry gets one more host. */
     JOIN,
     /** The primary of an entry loses power, and a standby takes its place and the entry's name. */
-    FAILOVER;
+    FAILOVER,
+    /** One thread of a JVM program is held where it synchronizes, while the others go on. */
+    STALL,
+    /** One connection of a real program is reset. */
+    RESET,
+    /** One connection of a real program loses all further packets, without a sign. */
+    CONNECTION_DROP,
+    /** The look-ups of a real program fail, or take long. */
+    DNS;
+
+    /** Whether only real programs can meet it. */
+    public boolean isOfPrograms() {
+      return this == STALL || this == RESET || this == CONNECTION_DROP || this == DNS;
+    }
 
     /** Whether it is an action, which only some models offer. */
     public boolean isAction() {
@@ -92,15 +111,34 @@ public record FaultKind(
           "The staysDown (%d) needs the kind crash with targets, and cannot be negative."
               .formatted(staysDown));
     }
+    if (firstStart && kind != Type.CRASH && kind != Type.KILL) {
+      throw new IllegalArgumentException(
+          "The firstStart has no effect on the kind (%s). Maybe crash or kill?".formatted(kind));
+    }
     if (kind == Type.JOIN && (longest != null || upTo != null)) {
       throw new IllegalArgumentException(
           "A join has no length and no amount. Maybe leave out longest and upTo?");
     }
-    if (upTo != null && kind != Type.LATENCY && kind != Type.CLOCK && kind != Type.DISK) {
+    if (upTo != null
+        && kind != Type.LATENCY
+        && kind != Type.CLOCK
+        && kind != Type.DISK
+        && kind != Type.DNS
+        && kind != Type.STALL) {
       throw new IllegalArgumentException(
           "The upTo has no effect on the kind (%s). Maybe longest, which limits its length?"
               .formatted(kind));
     }
+  }
+
+  /** A kind that leaves first starts out. */
+  public FaultKind(
+      Type kind,
+      List<String> targets,
+      @Nullable Duration longest,
+      @Nullable Duration upTo,
+      int staysDown) {
+    this(kind, targets, longest, upTo, staysDown, false);
   }
 
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
@@ -178,21 +216,49 @@ public record FaultKind(
     return on(Type.FAILOVER, entries);
   }
 
-  /** Returns a copy whose faults last at most this long. */
-  public FaultKind longest(Duration limit) {
-    return new FaultKind(kind, targets, limit, upTo, staysDown);
+  /** {@link Type#STALL} of these entries and hosts, or of any JVM program. */
+  public static FaultKind stalls(String... targets) {
+    return on(Type.STALL, targets);
   }
 
-  /** Returns a copy whose latency or offset is at most this. */
+  /** {@link Type#RESET} of the connections of these entries and hosts, or of any real program. */
+  public static FaultKind resets(String... targets) {
+    return on(Type.RESET, targets);
+  }
+
+  /**
+   * {@link Type#CONNECTION_DROP} of the connections of these entries and hosts, or of any real
+   * program.
+   */
+  public static FaultKind connectionDrops(String... targets) {
+    return on(Type.CONNECTION_DROP, targets);
+  }
+
+  /** {@link Type#DNS} of these entries and hosts, or of any real program. */
+  public static FaultKind dnsFailures(String... targets) {
+    return on(Type.DNS, targets);
+  }
+
+  /** Returns a copy whose faults last at most this long. */
+  public FaultKind longest(Duration limit) {
+    return new FaultKind(kind, targets, limit, upTo, staysDown, firstStart);
+  }
+
+  /** Returns a copy whose latency, offset or stall is at most this. */
   public FaultKind upTo(Duration limit) {
-    return new FaultKind(kind, targets, longest, limit, staysDown);
+    return new FaultKind(kind, targets, longest, limit, staysDown, firstStart);
   }
 
   /**
    * Returns a copy with which the system must also make progress while this many hosts stay down.
    */
   public FaultKind staysDown(int hosts) {
-    return new FaultKind(kind, targets, longest, upTo, hosts);
+    return new FaultKind(kind, targets, longest, upTo, hosts, firstStart);
+  }
+
+  /** Returns a copy whose crash points include the first start of the user's programs. */
+  public FaultKind withFirstStart() {
+    return new FaultKind(kind, targets, longest, upTo, staysDown, true);
   }
 
   /** Whether it may hit a host. */

@@ -2,13 +2,11 @@ package dev.cascade.fault;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The faults that a system should survive. Each run draws some of them from its seed. */
-@RecordBuilder
 public record FaultSpace(
     @JsonPropertyDescription("Kinds of fault. Each run uses some of them.") List<FaultKind> kinds,
     @JsonPropertyDescription(
@@ -27,7 +25,10 @@ public record FaultSpace(
     @JsonPropertyDescription(
             "Whether a run draws faults. It is false in a saved or shrunk run, whose method has them as steps.")
         @JsonProperty(defaultValue = "true")
-        boolean draw) {
+        boolean draw,
+    @JsonPropertyDescription(
+            "Longest time that a recorded operation may take, also during faults, without the pauses and stalls of its own client. If absent, there is no limit.")
+        @Nullable Duration operationsWithin) {
   /** A guess: enough for several bursts of faults, and few enough to leave time between them. */
   static final int PER_RUN = 24;
 
@@ -41,6 +42,18 @@ public record FaultSpace(
           "The perRun (%d) must range from 1 to 1000.".formatted(perRun));
     }
     requirePositive("progressWithin", progressWithin);
+    requirePositive("operationsWithin", operationsWithin);
+  }
+
+  /** A space without a limit on the time of operations. */
+  public FaultSpace(
+      List<FaultKind> kinds,
+      @Nullable Integer atOnce,
+      int perRun,
+      @Nullable Duration progressWithin,
+      boolean progress,
+      boolean draw) {
+    this(kinds, atOnce, perRun, progressWithin, progress, draw, null);
   }
 
   static void requirePositive(String key, @Nullable Duration time) {

@@ -65,6 +65,9 @@ public interface Injector {
   /** Makes servers work longer on requests. Overlapping faults add up, and factors multiply. */
   void slowRequests(Fault.OnRequests requests, Slowdown slowdown);
 
+  /** Lets a fault wait for a connection, a look-up or a thread of real programs. */
+  void impairPrograms(ProgramFault fault);
+
   /**
    * Mends cut links. It is never undone.
    *

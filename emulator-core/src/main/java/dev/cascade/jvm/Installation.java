@@ -57,6 +57,7 @@ import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.IdentityHashes;
 import dev.cascade.jvm.process.LiveFrames;
 import dev.cascade.jvm.process.Outside;
+import dev.cascade.jvm.process.StallPlaces;
 import dev.cascade.jvm.process.Statics;
 import dev.cascade.text.Wrapping;
 import java.lang.instrument.ClassFileTransformer;
@@ -102,6 +103,7 @@ public final class Installation implements ClassFileTransformer {
           ThreadHooks.class,
           BusyLoops.class,
           MonitorHooks.class,
+          StallPlaces.class,
           CostHooks.class,
           // Files
           DescriptorHooks.class,

@@ -17,6 +17,11 @@ interface Host {
   /** Whether a crash has fallen inside this turn. */
   boolean isHalted();
 
+  /** Whether a pause has begun inside this turn. */
+  default boolean isFrozen() {
+    return false;
+  }
+
   /** Asks for a turn soon. */
   void wake();
 

@@ -152,6 +152,11 @@ public final class LinuxLaunch {
     }
 
     @Override
+    public boolean isFrozen() {
+      return ((LowLevel) env).isFrozen();
+    }
+
+    @Override
     public void wake() {
       if (!isOver) {
         alarm.ringAt(env.monotonicNanos());

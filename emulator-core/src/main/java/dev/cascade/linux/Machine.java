@@ -139,8 +139,8 @@ final class Machine {
     isInTurn = true;
     try {
       while (!processes.hasEnded() && !host.isHalted()) {
-        if (nowNanos >= limitNanos) {
-          return nowNanos;
+        if (nowNanos >= limitNanos || host.isFrozen()) {
+          return Math.max(nowNanos, host.monotonicNanos() + CALL_NANOS);
         }
         hasChanged = false;
         long nextNanos = clocks.ringAlarms();
@@ -229,7 +229,7 @@ final class Machine {
       if (!task.hasEnded) {
         handle(task, task.real.resume(spinPlaces));
       }
-      if (task.hasEnded || task.wait != null) {
+      if (task.hasEnded || task.wait != null || host.isFrozen()) {
         return;
       }
     }

@@ -32,6 +32,7 @@ import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Timing;
 import dev.cascade.text.Wrapping;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -91,9 +92,14 @@ final class Checking {
 
   /** Returns the failure of a run in which a program never started. That is no find. */
   @Nullable RunFailure failedStart() {
+    if (scenario.faults() != null && outages.stream().anyMatch(Outage::wasCutShort)) {
+      return null; // it does not recover, and others may wait for it
+    }
 
     return outages.stream()
-        .filter(outage -> !outage.hasRun() && (isSearch() || outage.hasFailed()))
+        .filter(
+            outage ->
+                (!outage.hasRun() || outage.wasCutShort()) && (isSearch() || outage.hasFailed()))
         .min(Comparator.comparing(outage -> !outage.hasFailed())) // the others may wait for it
         .map(
             outage ->
@@ -279,6 +285,13 @@ final class Checking {
     if (!modelled.isEmpty()) {
       all.add(
           overflow == null ? linearizable(modelled) : Check.unknown(Checks.LINEARIZABLE, overflow));
+    }
+    Duration limit = scenario.faults() == null ? null : scenario.faults().operationsWithin();
+    if (limit != null) {
+      all.add(
+          overflow == null
+              ? new TimeLimit(limit, liveness.endNanos()).of(inspection)
+              : Check.unknown(Checks.TIME_LIMIT, overflow));
     }
     if (scenario.faults() != null) {
       addRecovery(scenario.faults(), all);

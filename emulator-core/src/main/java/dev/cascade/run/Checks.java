@@ -39,6 +39,9 @@ public record Checks(
   /** The check that operations succeed again after the last fault. */
   public static final String PROGRESS = "progress";
 
+  /** The name of the check that each operation ends within {@code operationsWithin}. */
+  public static final String TIME_LIMIT = "time limit";
+
   /** The check that each whole program runs again after the last fault; listed only if violated. */
   static final String RECOVERY = "programs recover";
 

@@ -8,10 +8,13 @@ import dev.cascade.engine.census.CensusPlan;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.fault.Fault;
+import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.node.SessionLimit;
 import dev.cascade.node.Surroundings;
 import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.FaultReach;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
@@ -21,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -151,7 +156,45 @@ public record Design(EngineSettings settings, List<Entry> entries) {
                 .anyMatch(entry -> entry.model().readiness().isPresent()),
         space.drawsAny() || countsEffects(scenario),
         scenario.timing().duration().minus(bound.dividedBy(3)).toNanos(),
-        scenario.timing().duration().minus(bound.dividedBy(6)).toNanos());
+        scenario.timing().duration().minus(bound.dividedBy(6)).toNanos(),
+        stalledEntries(scenario));
+  }
+
+  /** The entries that a written or drawn stall may hit. */
+  static List<String> stalledEntries(Scenario scenario) {
+    List<FaultKind> kinds = scenario.faults() == null ? List.of() : scenario.faults().kinds();
+    Set<String> entries = new TreeSet<>();
+    faultsOf(scenario)
+        .filter(ProgramFault.Stall.class::isInstance)
+        .forEach(stall -> entries.addAll(new FaultReach(scenario).entries(stall.targets().get(0))));
+    for (TopologyEntry<?> entry : scenario.topology()) {
+      if (kinds.stream()
+          .anyMatch(
+              kind ->
+                  kind.kind() == FaultKind.Type.STALL
+                      && (kind.targets().isEmpty()
+                          || kind.targets().stream()
+                              .anyMatch(target -> TopologyEntry.owns(entry.name(), target))))) {
+        entries.add(entry.name());
+      }
+    }
+    return List.copyOf(entries);
+  }
+
+  /**
+   * Whether a fault takes the first connection, look-up or thread that fits, among several hosts.
+   */
+  static boolean impairsPrograms(Scenario scenario) {
+    return faultsOf(scenario).anyMatch(ProgramFault.class::isInstance);
+  }
+
+  private static Stream<Fault> faultsOf(Scenario scenario) {
+    return MetricVocabulary.steps(scenario).stream()
+        .flatMap(
+            step ->
+                step.deed() instanceof MethodStep.Inject inject
+                    ? Stream.of(inject.fault())
+                    : Stream.empty());
   }
 
   /** The entries that run a user's plain processes. */
@@ -182,17 +225,16 @@ public record Design(EngineSettings settings, List<Entry> entries) {
     if (countsEffects(scenario)) {
       return "A step with afterEffects";
     }
+    if (impairsPrograms(scenario)) {
+      return "A reset, connection-drop, dns or stall";
+    }
     return countsRequests(scenario) ? "A fault with a count" : null;
   }
 
   /** Whether a fault counts requests at several hosts, which only a single shard has in order. */
   static boolean countsRequests(Scenario scenario) {
-    return MetricVocabulary.steps(scenario).stream()
-        .anyMatch(
-            step ->
-                step.deed() instanceof MethodStep.Inject inject
-                    && inject.fault() instanceof Fault.OnRequests requests
-                    && requests.count() != null);
+    return faultsOf(scenario)
+        .anyMatch(fault -> fault instanceof Fault.OnRequests requests && requests.count() != null);
   }
 
   private static <C> Entry entry(TopologyEntry<C> entry, Surroundings others) {

@@ -109,6 +109,13 @@ public final class Run implements AutoCloseable {
 
     /** Called at each tick while all shards are paused; returns whether to continue. */
     boolean onTick(Engine engine, long timeNanos);
+
+    /** A time at which {@link #look} is called, also between ticks. */
+    default long lookNanos() {
+      return Long.MAX_VALUE;
+    }
+
+    default void look(Engine engine) {}
   }
 
   /** Checks that a run repeats an earlier one, and throws if it does not. */
@@ -233,11 +240,15 @@ public final class Run implements AutoCloseable {
   }
 
   private void step(long timeNanos) {
+    long look = witness.lookNanos() > engine.nowNanos() ? witness.lookNanos() : endNanos;
     advance(
         Math.min(
-            Math.min(timeNanos, endNanos),
+            Math.min(timeNanos, Math.min(look, endNanos)),
             Math.min(lastTickNanos + samplingNanos, method.nextTimeNanos())));
     long now = engine.nowNanos();
+    if (failure == null && now == witness.lookNanos()) {
+      witness.look(engine);
+    }
     if (failure == null && (now == lastTickNanos + samplingNanos || now == endNanos)) {
       tick(now);
     }
@@ -314,7 +325,9 @@ public final class Run implements AutoCloseable {
   synchronized boolean goOnAs(Scenario next) {
     if (isOver()
         || !scenario.differsInStepsAtMost(next)
-        || (Design.countsRequests(next) && (engine.shards() > 1 || engine.teamwork() != null))
+        || ((Design.countsRequests(next) || Design.impairsPrograms(next))
+            && (engine.shards() > 1 || engine.teamwork() != null))
+        || !Design.stalledEntries(next).equals(Design.stalledEntries(scenario))
         || !method.takeStepsOf(next, engine.nowNanos())) {
       return false;
     }

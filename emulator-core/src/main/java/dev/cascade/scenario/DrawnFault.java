@@ -4,6 +4,9 @@ import dev.cascade.fault.ClockOffset;
 import dev.cascade.fault.Direction;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.FaultKind;
+import dev.cascade.fault.ProgramFault;
+import dev.cascade.fault.ProgramFault.Answer;
+import dev.cascade.fault.ProgramFault.Moment;
 import dev.cascade.fault.Target;
 import dev.cascade.node.JoinHost;
 import dev.cascade.node.Ratio;
@@ -31,10 +34,11 @@ import org.jspecify.annotations.Nullable;
  * @param entry the target of an action; else empty
  * @param hosts those that it hits; for a kill, one {@code host/process}
  * @param against the other side of its links; empty for all others, and if it has no links
- * @param amount a percentage of messages, or a latency or offset in nanoseconds, or the number of a
- *     joining host; else 0
+ * @param amount a percentage of messages, or a latency, offset or hold in nanoseconds, or the
+ *     number of a joining host; else 0
  * @param jitterNanos of a link's latency
  * @param isCued whether it follows a send, a write or an event
+ * @param aim what else a fault of programs needs
  * @param afterEffects as in {@link MethodStep.At}; null if it begins between turns
  */
 @RecordBuilder
@@ -49,7 +53,67 @@ public record DrawnFault(
     long amount,
     long jitterNanos,
     boolean isCued,
-    @Nullable Integer afterEffects) {
+    @Nullable Integer afterEffects,
+    Aim aim) {
+
+  /**
+   * The keys of a {@link ProgramFault}; each kind has its own, and other kinds have none.
+   *
+   * @param count of a stall; else 0
+   */
+  public record Aim(
+      @Nullable Moment moment, @Nullable Answer answer, @Nullable String place, int count) {
+    static final Aim NONE = new Aim(null, null, null, 0);
+
+    public static Aim moment(Moment moment) {
+      return new Aim(moment, null, null, 0);
+    }
+
+    public static Aim answering(Answer answer) {
+      return new Aim(null, answer, null, 0);
+    }
+
+    public static Aim at(String place, int count) {
+      return new Aim(null, null, place, count);
+    }
+
+    private static Aim of(Fault fault) {
+      if (fault instanceof ProgramFault.OnConnection connection) {
+        return moment(connection.moment());
+      } else if (fault instanceof ProgramFault.Dns dns) {
+        return answering(dns.answer());
+      }
+      return fault instanceof ProgramFault.Stall stall ? at(stall.place(), stall.count()) : NONE;
+    }
+  }
+
+  /** A fault of hosts or links. */
+  public DrawnFault(
+      FaultKind.Type kind,
+      Duration at,
+      Duration length,
+      String entry,
+      List<String> hosts,
+      List<String> against,
+      Direction direction,
+      long amount,
+      long jitterNanos,
+      boolean isCued,
+      @Nullable Integer afterEffects) {
+    this(
+        kind,
+        at,
+        length,
+        entry,
+        hosts,
+        against,
+        direction,
+        amount,
+        jitterNanos,
+        isCued,
+        afterEffects,
+        Aim.NONE);
+  }
 
   /** A fault that begins between turns. */
   public DrawnFault(
@@ -69,6 +133,20 @@ public record DrawnFault(
   public DrawnFault {
     hosts = List.copyOf(hosts);
     against = List.copyOf(against);
+    aim = Objects.requireNonNullElse(aim, Aim.NONE); // stored results of 0.6 have none
+  }
+
+  /** A fault that waits for a connection, a look-up or a thread of one host. */
+  public static DrawnFault ofProgram(
+      FaultKind.Type kind,
+      Duration at,
+      Duration length,
+      String host,
+      List<String> against,
+      long amount,
+      Aim aim) {
+    return new DrawnFault(
+        kind, at, length, "", List.of(host), against, Direction.BOTH, amount, 0, false, null, aim);
   }
 
   /** A rolling restart of these hosts, in this order. */
@@ -138,6 +216,14 @@ public record DrawnFault(
       case ROLLING_RESTART -> new RollingRestart.Keys(hosts, length);
       case JOIN -> new JoinHost.Keys((int) amount);
       case FAILOVER -> new Failover.Keys(length);
+      case RESET ->
+          new ProgramFault.Reset(target, other, Objects.requireNonNull(aim.moment), length);
+      case CONNECTION_DROP ->
+          new ProgramFault.Drop(target, other, Objects.requireNonNull(aim.moment), length);
+      case DNS -> new ProgramFault.Dns(target, Objects.requireNonNull(aim.answer), time, length);
+      case STALL ->
+          new ProgramFault.Stall(
+              target, Objects.requireNonNull(aim.place), time, aim.count, length);
     };
   }
 
@@ -191,7 +277,8 @@ public record DrawnFault(
                     amountOf(fault),
                     fault instanceof Fault.Latency latency ? latency.jitter().toNanos() : 0,
                     false,
-                    at.afterEffects()))
+                    at.afterEffects(),
+                    Aim.of(fault)))
         .filter(drawn -> drawn.injection(step.name()).isSameAs(step))
         .findFirst();
   }
@@ -226,6 +313,10 @@ public record DrawnFault(
       return Math.round(100 * duplicate.duplicate().value());
     } else if (fault instanceof Fault.Latency latency) {
       return latency.latency().toNanos();
+    } else if (fault instanceof ProgramFault.Dns dns) {
+      return dns.latency().toNanos();
+    } else if (fault instanceof ProgramFault.Stall stall) {
+      return stall.hold().toNanos();
     } else if (fault instanceof Fault.Clock clock) {
       return clock.offset().value().toNanos();
     }
@@ -252,6 +343,7 @@ public record DrawnFault(
     keys.computeIfPresent("against", (key, whole) -> side(against));
     keys.computeIfPresent("direction", (key, value) -> direction == Direction.BOTH ? null : value);
     keys.computeIfPresent("jitter", (key, value) -> jitterNanos == 0 ? null : value);
+    keys.computeIfPresent("count", (key, value) -> aim.count == 1 ? null : value);
     keys.remove("cut");
     return RecordWriter.mapping(keys);
   }
@@ -285,6 +377,17 @@ public record DrawnFault(
               "delay of %s%s %s".formatted(jitterNanos == 0 ? "" : "up to ", time, links);
           case CLOCK -> "clock of %s %s %s".formatted(own, time, amount < 0 ? "behind" : "ahead");
           case DISK -> "disk of %s %s slower".formatted(own, time);
+          case RESET -> "reset of a connection of " + own;
+          case CONNECTION_DROP -> "silent drop of a connection of " + own;
+          case DNS ->
+              aim.answer == Answer.RIGHT
+                  ? "look-ups of %s take %s".formatted(own, time)
+                  : "look-ups of %s %s%s"
+                      .formatted(
+                          own,
+                          aim.answer == Answer.UNKNOWN ? "find no host" : "fail",
+                          amount == 0 ? "" : " after " + time);
+          case STALL -> "stall of %s at %s".formatted(own, aim.place);
         };
     return "at %s%s: %s"
         .formatted(

@@ -1,8 +1,10 @@
 package dev.cascade.scenario;
 
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.fault.Target;
 import dev.cascade.node.Suggestion;
 import dev.cascade.random.DurationText;
@@ -11,14 +13,15 @@ import dev.cascade.scenario.config.SourceLocations;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Checks the section {@code survives}, and steps inside turns, against the rest of their scenario.
  */
 record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems problems) {
   void check(Set<String> entries, Set<String> hosts) {
-    scenario.method().forEach(step -> checkEffects(step, Section.METHOD));
-    scenario.rollbacks().forEach(step -> checkEffects(step, Section.ROLLBACKS));
+    scenario.method().forEach(step -> checkStep(step, Section.METHOD));
+    scenario.rollbacks().forEach(step -> checkStep(step, Section.ROLLBACKS));
     FaultSpace space = scenario.faults();
     if (space == null || !space.draw()) {
       return;
@@ -27,6 +30,25 @@ record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems proble
     for (FaultKind kind : space.kinds()) {
       if (kind.kind().isAction()) {
         checkAction(kind, space, entries, hosts);
+      }
+      if (kind.kind().isOfPrograms()) {
+        checkPrograms(
+            kind.kind().toString(),
+            kind.kind() == FaultKind.Type.STALL,
+            entry ->
+                kind.targets().isEmpty()
+                    || kind.kind() == FaultKind.Type.RESET
+                    || kind.kind() == FaultKind.Type.CONNECTION_DROP
+                    || kind.targets().stream()
+                        .anyMatch(target -> TopologyEntry.owns(entry, target)),
+            where.ofWord(kind.kind().toString(), key, "kinds"));
+      }
+      if (kind.firstStart()
+          && (!scenario.timing().warmup().isZero() || scenario.steadyState() != null)) {
+        problems.error(
+            where.of(key, "kinds"),
+            "The firstStart of the kind (%s) needs faults from the start of the run on. Maybe leave out the warmup and the steadyState?"
+                .formatted(kind.kind()));
       }
       for (String target : kind.targets()) {
         if (!entries.contains(target) && !hosts.contains(target)) {
@@ -66,23 +88,73 @@ record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems proble
     }
   }
 
+  private void checkStep(MethodStep step, Section section) {
+    checkEffects(step, section);
+    if (step.deed() instanceof MethodStep.Inject inject
+        && inject.fault() instanceof ProgramFault fault) {
+      checkPrograms(
+          fault.action(),
+          fault instanceof ProgramFault.Stall,
+          entry ->
+              fault instanceof ProgramFault.OnConnection
+                  || fault.target().name() == null
+                  || TopologyEntry.owns(entry, fault.target().name()),
+          where.of(section.key, step.name(), "target"));
+    }
+  }
+
+  /**
+   * Requires a program that a fault can meet.
+   *
+   * @param isMeant tells the entries at which it is aimed; one end of a connection may be a model
+   */
+  private void checkPrograms(
+      String fault, boolean needsJvm, Predicate<String> isMeant, Location at) {
+    List<String> fitting =
+        scenario.topology().stream()
+            .filter(entry -> runsProgram(entry, needsJvm))
+            .map(TopologyEntry::name)
+            .toList();
+    if (fitting.stream().noneMatch(isMeant)) {
+      problems.error(
+          at,
+          "The fault (%s) needs a %s program as target. Maybe %s?"
+              .formatted(
+                  fault,
+                  needsJvm ? "JVM" : "real",
+                  fitting.isEmpty()
+                      ? "pause, partition or latency, which models meet too"
+                      : String.join(" or ", fitting)));
+    }
+  }
+
+  private static <C> boolean runsProgram(TopologyEntry<C> entry, boolean needsJvm) {
+    return entry.model() instanceof ProgramModel<C> model
+        && model.runsProgram(entry.config())
+        && (model.runsJvms() || !needsJvm);
+  }
+
   private void checkEffects(MethodStep step, Section section) {
     if (!(step.trigger() instanceof MethodStep.At at) || at.afterEffects() == null) {
       return;
     }
     Location place = where.of(section.key, step.name(), "afterEffects");
     if (!(step.deed() instanceof MethodStep.Inject inject
-        && (inject.fault() instanceof Fault.Crash || inject.fault() instanceof Fault.OnLinks))) {
+        && (inject.fault() instanceof Fault.Crash
+            || inject.fault() instanceof Fault.Pause
+            || inject.fault() instanceof Fault.OnLinks
+            || (inject.fault() instanceof ProgramFault.OnConnection one
+                && one.moment() != ProgramFault.Moment.IDLE)))) {
       problems.error(
           place,
-          "Only a crash or a fault of links can begin inside a turn. Maybe leave out afterEffects?");
+          "Only a crash, a pause, a fault of links, or a reset or drop at a write can begin inside a turn. Maybe leave out afterEffects?");
       return;
     }
     Target target = inject.fault().targets().get(0);
     if (target.mode() != Target.Mode.ALL
         || !target.zones().isEmpty()
         || !target.labels().isEmpty()
-        || (target.process() != null && inject.fault() instanceof Fault.OnLinks)) {
+        || (target.process() != null && !(inject.fault() instanceof Fault.Crash))) {
       problems.error(
           place,
           "The afterEffects needs a target that names an entry or hosts, or for a crash also a host/process. Maybe name one host?");

@@ -22,8 +22,20 @@ public record Branch(Duration at, int seed, String host, boolean isCrashPoint) {
   /** Seeds have at most nine digits. */
   public static final int SEEDS = 1_000_000_000;
 
+  private static final String CALM = "none";
+
   public Branch(Duration at, int seed, String host) {
     this(at, seed, host, false);
+  }
+
+  /** The branch of a run without faults, which lists crash points. */
+  public static Branch calm() {
+    return new Branch(Duration.ZERO, 0, "", true);
+  }
+
+  /** Whether it aims at no host, so that no fault follows it. */
+  public boolean isCalm() {
+    return isCrashPoint && host.isEmpty();
   }
 
   /** Reads branches such as {@code 0s/17+1200ms/5/node-1}. */
@@ -33,6 +45,9 @@ public record Branch(Duration at, int seed, String host, boolean isCrashPoint) {
 
   @JsonCreator
   private static Branch parse(String text) {
+    if (text.equals(CALM)) {
+      return calm();
+    }
     String[] parts = text.split("/", 3);
     boolean isCrashPoint =
         parts.length == 3 && parts[1].matches("p[0-9]{1,9}") && !parts[2].isEmpty();
@@ -51,6 +66,9 @@ public record Branch(Duration at, int seed, String host, boolean isCrashPoint) {
   @Override
   @JsonValue
   public String toString() {
+    if (isCalm()) {
+      return CALM;
+    }
     return DurationText.format(at)
         + (isCrashPoint ? "/p" : "/")
         + seed

@@ -41,6 +41,7 @@ final class FaultChoice {
   private final FailedHosts failures;
   private final FaultPeriod period;
   private final ActionChoice actions;
+  private final ProgramFaultChoice programs;
 
   /** The branches that have not begun. */
   private final Collection<Branch> branches;
@@ -58,6 +59,7 @@ final class FaultChoice {
     this.failures = limits.failures();
     this.period = limits.period();
     this.actions = new ActionChoice(scenario, engine, limits);
+    this.programs = new ProgramFaultChoice(engine, limits);
     this.branches = branches;
     this.mix = mix;
   }
@@ -74,9 +76,10 @@ final class FaultChoice {
    * Draws a fault that begins now, between turns.
    *
    * @param suspects the hosts of a cue and its receiver, which are preferred; empty without a cue
+   * @param upSinceNanos the time at which all programs were first ready
    */
   @Nullable DrawnFault betweenTurns(
-      RandomStream random, List<FaultKind> kinds, List<String> suspects) {
+      RandomStream random, List<FaultKind> kinds, List<String> suspects, long upSinceNanos) {
     long nowNanos = engine.nowNanos();
     if (!limits.allowsAnyAt(nowNanos)) {
       return null;
@@ -84,6 +87,10 @@ final class FaultChoice {
     FaultKind kind = random.pick(kinds);
     long length = length(random, kind, nowNanos);
     FaultKind.Type type = kind.kind();
+    if (type.isOfPrograms()) {
+      DrawnFault fault = programs.draw(random, mix, kind, length, suspects, upSinceNanos);
+      return fault == null ? null : limits.add(fault);
+    }
     Set<String> failed = failures.at(nowNanos);
     int room = failures.room(type, nowNanos, failed);
     if (type.isAction()) {
@@ -128,7 +135,8 @@ final class FaultChoice {
   }
 
   /**
-   * Draws a crash or kill that prevents an effect, or a fault of links that is sure to meet it.
+   * Draws a crash or kill that prevents an effect, a pause that delays it, or a fault of links that
+   * is sure to meet it.
    *
    * @param passed counts the effects that its step must let pass
    */
@@ -149,6 +157,11 @@ final class FaultChoice {
     FaultKind.Type type = kind.kind();
     List<HostInfo> ends = endsOf(effect, kind);
     List<HostInfo> free = limits.free(kind, nowNanos, ends, failures.at(nowNanos));
+    if (type.isOfPrograms()) {
+      return free.isEmpty()
+          ? null
+          : atWrite(random, kind, nowNanos, effect, random.pick(free), passed);
+    }
     boolean isShare = type == FaultKind.Type.LOSS || type == FaultKind.Type.DUPLICATE;
     boolean isBrief = isShare || (type.isOfLinks() && random.chance(BRIEF_AT_EFFECT));
     long length = Math.min(length(random, kind, nowNanos), isBrief ? BRIEF_NANOS : Long.MAX_VALUE);
@@ -177,12 +190,64 @@ final class FaultChoice {
     return limits.add(DrawnFaultCopy.of(fault).afterEffects(passed.applyAsInt(fault)).build());
   }
 
+  private DrawnFault atWrite(
+      RandomStream random,
+      FaultKind kind,
+      long nowNanos,
+      TurnEffect effect,
+      HostInfo target,
+      ToIntFunction<DrawnFault> passed) {
+    DrawnFault fault =
+        DrawnFault.ofProgram(
+            kind.kind(),
+            Duration.ofNanos(nowNanos),
+            Duration.ofNanos(
+                Math.min(
+                    Math.min(BRIEF_NANOS, limits.longestNanos(kind)),
+                    period.untilNanos() - nowNanos)),
+            target.name(),
+            Hosts.names(endsOf(effect, kind).stream().filter(end -> !end.equals(target)).toList()),
+            0,
+            DrawnFault.Aim.moment(
+                ProgramFaultChoice.momentOf(random, Objects.requireNonNull(effect.stream()))));
+    return limits.add(
+        DrawnFaultCopy.of(fault).isCued(true).afterEffects(passed.applyAsInt(fault)).build());
+  }
+
+  /** May draw a stall of the first thread at a place. */
+  @Nullable DrawnFault atNewPlace(
+      RandomStream random,
+      List<FaultKind> kinds,
+      long nowNanos,
+      HostInfo host,
+      String place,
+      boolean isOwn) {
+    DrawnFault stall =
+        kinds.stream()
+            .filter(
+                kind ->
+                    kind.kind() == FaultKind.Type.STALL
+                        && limits.allowsAnyAt(nowNanos)
+                        && !limits.rested(kind, nowNanos, List.of(host)).isEmpty())
+            .findFirst()
+            .map(kind -> programs.stalls().atNewPlace(random, kind, host, place, isOwn, nowNanos))
+            .orElse(null);
+    return stall == null ? null : limits.add(stall);
+  }
+
   /** The hosts at which a kind of fault can meet an effect. */
   private static List<HostInfo> endsOf(TurnEffect effect, FaultKind kind) {
-    if (kind.kind().isOfLinks() && effect.crossesLink()) {
+    boolean breaks =
+        effect.stream() != null
+            && (kind.kind() == FaultKind.Type.RESET
+                || kind.kind() == FaultKind.Type.CONNECTION_DROP);
+    if ((kind.kind().isOfLinks() || breaks) && effect.crossesLink()) {
       return List.of(effect.host(), Objects.requireNonNull(effect.receiver()));
     }
-    return FaultLimits.restarts(kind) ? List.of(effect.host()) : List.of();
+    boolean delays =
+        kind.kind() == FaultKind.Type.PAUSE
+            && effect.crossesLink(); // else no other host could tell
+    return FaultLimits.restarts(kind) || delays ? List.of(effect.host()) : List.of();
   }
 
   /** Draws the delay or loss that lasts for most of a storm; also null if the storm has none. */
@@ -310,7 +375,18 @@ final class FaultChoice {
   private long amount(RandomStream random, FaultKind kind, long endNanos) {
     long most = limits.greatestNanos(kind);
     return switch (kind.kind()) {
-      case PAUSE, CRASH, KILL, PARTITION, ROLLING_RESTART, JOIN, FAILOVER -> 0;
+      case PAUSE,
+          CRASH,
+          KILL,
+          PARTITION,
+          ROLLING_RESTART,
+          JOIN,
+          FAILOVER,
+          STALL,
+          RESET,
+          CONNECTION_DROP,
+          DNS ->
+          0;
       case LOSS -> random.pick(List.of(5, 20, 50, 80));
       case DUPLICATE -> random.pick(List.of(20, 50, 100));
       case DISK -> Draws.time(random, most, FaultMix.SHORT_DELAY);

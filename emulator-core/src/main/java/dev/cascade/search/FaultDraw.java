@@ -9,6 +9,7 @@ import dev.cascade.engine.check.UsersWrites;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.node.Address;
+import dev.cascade.node.HostInfo;
 import dev.cascade.random.RandomStream;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnSteps;
@@ -87,7 +88,15 @@ public final class FaultDraw {
   private long interruptedNanos = -1;
   private final boolean awaitsRestarts;
   private final boolean isIndependent;
+  private final boolean isListing;
+
+  /** Whether the run has no fault but that of a crash point. */
+  private boolean isCalm;
+
   private boolean isSystemUp;
+  private long upSinceNanos;
+  private final long fromNanos;
+  private RandomStream newPlaces;
 
   /**
    * Plans the first draws.
@@ -105,6 +114,8 @@ public final class FaultDraw {
     this.scenario = scenario;
     this.engine = engine;
     this.timeline = timeline;
+    this.fromNanos = fromNanos;
+    this.newPlaces = engine.random("drawn stalls");
     this.space = Objects.requireNonNull(scenario.faults());
     this.random = engine.random("drawn faults");
     this.untilNanos = timing.warmup().plus(space.period(timing.measured())).toNanos();
@@ -119,7 +130,7 @@ public final class FaultDraw {
                 Duration.ofNanos(atNanos),
                 branch.seed(),
                 atNanos > fromNanos ? branch.host() : "",
-                atNanos > fromNanos && branch.isCrashPoint()));
+                branch.isCalm() || (atNanos > fromNanos && branch.isCrashPoint())));
         timeline.at(atNanos, place++, this::branch);
       }
     }
@@ -131,6 +142,7 @@ public final class FaultDraw {
                   branches.isEmpty() ? fromNanos : branches.getLast().at().toNanos(), untilNanos));
     }
     this.isIndependent = branches.isEmpty();
+    this.isListing = branches.size() == 1 && branches.getFirst().isCalm();
     this.limits = new FaultLimits(scenario, engine, period, timeline::drainedAfter);
     this.choice = new FaultChoice(scenario, engine, limits, branches, Swarm.draw(random, space));
     this.kinds = choice.mix().kinds();
@@ -175,6 +187,11 @@ public final class FaultDraw {
           List.of(),
           random);
     }
+    // A stall meets one place of hundreds, and seldom harms. So a run has many, mostly early ones.
+    for (int i = mayDraw(FaultKind.Type.STALL) ? space.perRun() / 2 : 0; i > 0; i--) {
+      long timeNanos = fromNanos + grainNanos * (1 + random.nextLong(periodNanos / grainNanos / 2));
+      plan(timeNanos, () -> draw(timeNanos, List.of(), random, true));
+    }
     // At a uniform time, a rolling restart is often cut short, or does not fit. Some runs keep
     // that risk, so that an upgrade also meets a system that has run for long.
     if (mayDraw(FaultKind.Type.ROLLING_RESTART) && random.chance(ROLLS_EARLY)) {
@@ -192,14 +209,17 @@ public final class FaultDraw {
   private void branch() {
     Branch branch = branches.remove();
     long nowNanos = branch.at().toNanos();
-    aim = branch.isCrashPoint() ? branch : null;
-    if (aim != null) {
+    isCalm = branch.isCalm() || (isCalm && branch.isCrashPoint());
+    aim = branch.isCrashPoint() && !branch.isCalm() ? branch : null;
+    if (branch.isCrashPoint()) {
+      kinds = isCalm ? space.kinds() : kinds;
       cues.spendAll();
       lottery.spendAll();
       return;
     }
     random = RandomStream.of(branch.seed());
     lottery = new EffectLottery(random.fork("effects"), nowNanos, periodNanos);
+    newPlaces = random.fork("stalls");
     cues =
         new CueLottery(
             random,
@@ -266,6 +286,7 @@ public final class FaultDraw {
   private boolean mustWait(long nowNanos) {
     boolean isStartingUp = !isSystemUp && engine.inspection().hasProgram(ProgramLife::isStartingUp);
     isSystemUp = !isStartingUp && nowNanos > 0; // at first, some hosts have yet to boot
+    upSinceNanos = isStartingUp ? nowNanos : upSinceNanos;
     return isStartingUp
         || (awaitsRestarts && engine.inspection().hasProgram(ProgramLife::isUnready));
   }
@@ -285,14 +306,20 @@ public final class FaultDraw {
       TurnEffect effect,
       List<TurnEffect> earlier,
       ToIntFunction<DrawnFault> passed) {
-    if (nowNanos == interruptedNanos
-        || mustWait(nowNanos)
-        || splitsTransaction(effect, earlier)
-        || syncsOneWrite(effect, earlier)
-        || !picks(nowNanos, effect, earlier)) {
+    points.follow(effect);
+    if (nowNanos == interruptedNanos) {
       return null;
     }
-    DrawnFault fault = choice.beforeEffect(lottery.random(), kinds, nowNanos, effect, passed);
+    boolean mustWait = mustWait(nowNanos);
+    if ((mustWait && isSystemUp)
+        || splitsTransaction(effect, earlier)
+        || syncsOneWrite(effect, earlier)
+        || !picks(nowNanos, effect, earlier, mustWait)) {
+      return null;
+    }
+    // The points of one listing share their seed, and would else all last equally long.
+    RandomStream choices = isCalm && aim != null ? RandomStream.of(aim.seed()) : lottery.random();
+    DrawnFault fault = choice.beforeEffect(choices, kinds, nowNanos, effect, passed);
     if (fault == null) {
       return null;
     }
@@ -306,13 +333,15 @@ public final class FaultDraw {
     return fault.step(DrawnSteps.name(drawn().size() - 1), scenario);
   }
 
-  private boolean picks(long nowNanos, TurnEffect effect, List<TurnEffect> earlier) {
-    if (isIndependent) {
-      points.note(nowNanos, effect, earlier);
+  private boolean picks(
+      long nowNanos, TurnEffect effect, List<TurnEffect> earlier, boolean isStartingUp) {
+    if (isIndependent || isListing) {
+      points.note(nowNanos, effect, earlier, isListing, isStartingUp);
     }
-    List<FaultKind> aimed = aim == null ? List.of() : points.aimedBy(aim, effect, earlier);
+    List<FaultKind> aimed =
+        aim == null ? List.of() : points.aimedBy(aim, effect, earlier, isStartingUp);
     if (aimed.isEmpty()) {
-      return lottery.picks(nowNanos, effect, earlier);
+      return !isStartingUp && lottery.picks(nowNanos, effect, earlier);
     }
     kinds = aimed;
     return true;
@@ -346,6 +375,28 @@ public final class FaultDraw {
                 one -> one.kind() == Cues.Kind.WRITE && one.process().equals(effect.process()));
   }
 
+  /**
+   * Draws a stall of the first thread at a place, at most one fault in an instant; null for none.
+   */
+  public @Nullable MethodStep atNewPlace(
+      long nowNanos, HostInfo host, String place, boolean isOwn) {
+    if (nowNanos <= fromNanos
+        || nowNanos == interruptedNanos
+        || isCalm
+        || aim != null
+        || !mayDraw(FaultKind.Type.STALL)
+        || mustWait(nowNanos)) {
+      return null;
+    }
+    DrawnFault stall = choice.atNewPlace(newPlaces, kinds, nowNanos, host, place, isOwn);
+    if (stall == null) {
+      return null;
+    }
+    interruptedNanos = nowNanos;
+    endPatternsIfSpent(nowNanos);
+    return stall.step(DrawnSteps.name(drawn().size() - 1), scenario);
+  }
+
   /** May plan a fault for right after a cue. */
   public void after(
       long nowNanos, Cues.Kind kind, String label, Address process, @Nullable Address receiver) {
@@ -363,7 +414,7 @@ public final class FaultDraw {
   }
 
   private void plan(long timeNanos, List<String> suspects, RandomStream choices) {
-    plan(timeNanos, () -> draw(timeNanos, suspects, choices));
+    plan(timeNanos, () -> draw(timeNanos, suspects, choices, false));
   }
 
   private void plan(long timeNanos, Runnable draw) {
@@ -375,12 +426,16 @@ public final class FaultDraw {
     }
   }
 
-  private void draw(long nowNanos, List<String> suspects, RandomStream choices) {
+  private void draw(long nowNanos, List<String> suspects, RandomStream choices, boolean isStall) {
     if (mustWait(nowNanos)) {
-      plan(nowNanos + 1 + random.nextLong(untilNanos - nowNanos), suspects, choices);
+      long laterNanos = nowNanos + 1 + random.nextLong(untilNanos - nowNanos);
+      plan(laterNanos, () -> draw(laterNanos, suspects, choices, isStall));
       return;
     }
-    DrawnFault fault = choice.betweenTurns(choices, kinds, suspects);
+    List<FaultKind> wanted =
+        kinds.stream().filter(kind -> !isStall || kind.kind() == FaultKind.Type.STALL).toList();
+    DrawnFault fault =
+        wanted.isEmpty() ? null : choice.betweenTurns(choices, wanted, suspects, upSinceNanos);
     if (fault == null) {
       return;
     }
@@ -398,7 +453,7 @@ public final class FaultDraw {
   private void planFollowers(DrawnFault fault) {
     endPatternsIfSpent(fault.at().toNanos());
     for (long edgeNanos : new long[] {fault.at().toNanos(), FaultLimits.endOf(fault)}) {
-      if (choice.mix().hasFollowers() && cues.isFollowed()) {
+      if (!isCalm && choice.mix().hasFollowers() && cues.isFollowed()) {
         plan(edgeNanos + Draws.time(random, periodNanos / 8, 0.4), List.of(), random);
       }
     }

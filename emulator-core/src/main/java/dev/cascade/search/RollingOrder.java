@@ -50,7 +50,18 @@ enum RollingOrder {
   private static boolean startsHosts(FaultKind.Type kind) {
     return switch (kind) {
       case CRASH, KILL, ROLLING_RESTART, JOIN, FAILOVER -> true;
-      case PAUSE, PARTITION, LOSS, DUPLICATE, LATENCY, CLOCK, DISK -> false;
+      case PAUSE,
+          PARTITION,
+          LOSS,
+          DUPLICATE,
+          LATENCY,
+          CLOCK,
+          DISK,
+          STALL,
+          RESET,
+          CONNECTION_DROP,
+          DNS ->
+          false;
     };
   }
 }

@@ -1,8 +1,7 @@
 package dev.cascade.testkit;
 
-import static dev.cascade.study.explore.FaultShrinker.runOnce;
-
 import dev.cascade.engine.agent.SharedState;
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Design;
 import dev.cascade.run.RunResult;
@@ -12,6 +11,7 @@ import dev.cascade.run.remote.RunPool;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.study.explore.CheckedSearch;
 import dev.cascade.study.explore.Coverage;
 import dev.cascade.study.explore.FaultShrinker;
@@ -69,6 +69,9 @@ final class AssertedSearch implements AutoCloseable {
   /** The time for repeats with other clocks, which begins when the runs end. */
   private BooleanSupplier isCheckOver = () -> false;
 
+  private BooleanSupplier isShrinkingOver = () -> false;
+  private int shrinkRuns;
+
   AssertedSearch(
       Search plain,
       Budget budget,
@@ -78,13 +81,24 @@ final class AssertedSearch implements AutoCloseable {
     if (budget.runs() < 1) {
       throw new IllegalArgumentException("At least one run is needed, not " + budget.runs() + ".");
     }
-    this.search = new CheckedSearch(plain, this::warn);
+    this.search = new CheckedSearch(plain, this::warn).shrinkingBy(this::shrinker);
     this.scenario = plain.scenario();
     this.budget = budget;
     this.shrinking = shrinking;
     this.folder = folder;
-    this.ownsRunner = given == null && budget.time() != null;
+    this.ownsRunner =
+        given == null && (budget.time() != null || (budget.runs() > 2 && isWorthCores(scenario)));
     this.runner = given != null ? given : Runner.inCallingThread();
+  }
+
+  /** The lines that parallel runs print would be mixed in the test's consumer. */
+  private static boolean isWorthCores(Scenario scenario) {
+    return Design.runsPrograms(scenario)
+        && scenario.topology().stream().noneMatch(AssertedSearch::showsLines);
+  }
+
+  private static <C> boolean showsLines(TopologyEntry<C> entry) {
+    return entry.model() instanceof ProgramModel<C> model && model.showsLines(entry.config());
   }
 
   /** The first run has initialized the test's classes, whose fields can now be read. */
@@ -225,24 +239,37 @@ final class AssertedSearch implements AutoCloseable {
     }
   }
 
+  private FaultShrinker shrinker(RunResult found, String name) {
+    isShrinkingOver = shrinking.start();
+    shrinkRuns = 0;
+    return new FaultShrinker(
+            runner,
+            found,
+            name,
+            shrinking.runs(),
+            runs -> {
+              shrinkRuns = runs;
+              progress.shrunk(runs);
+            })
+        .until(isShrinkingOver);
+  }
+
   private Counterexample shrunk(Search.Outcome outcome, SearchVerdict verdict) {
     SearchRun hit = Objects.requireNonNull(verdict.run());
     String name = hit.hits().get(0);
-    // A violated property ends a run of the search early, which changes its hash.
-    boolean isWhole = scenario.properties().isEmpty();
-    RunResult found =
-        violating(
-            isWhole ? search.repeat(hit.plan()) : runOnce(search.plain().variant(hit.plan())),
-            name);
-    requireRepeat(verdict);
-    BooleanSupplier isOutOfTime = shrinking.start();
-    FaultShrinker fewer =
-        new FaultShrinker(runner, found, name, shrinking.runs(), progress::shrunk)
-            .until(isOutOfTime);
-    RunResult last = fewer.shrinkAndRepeat();
+    RunResult last =
+        search.shrunk(
+            hit,
+            found -> {
+              RunResult violating = violating(found, name);
+              requireRepeat(verdict);
+              return violating;
+            });
     List<DrawnFault> faults = DrawnSteps.of(last.scenario());
-    boolean isOutOfRuns = fewer.runs() >= shrinking.runs();
-    if (shrinking.runs() > 0 && !faults.isEmpty() && (isOutOfRuns || isOutOfTime.getAsBoolean())) {
+    boolean isOutOfRuns = shrinkRuns >= shrinking.runs();
+    if (shrinking.runs() > 0
+        && !faults.isEmpty()
+        && (isOutOfRuns || isShrinkingOver.getAsBoolean())) {
       Warnings.print(
           RunningTest.name(),
           "Shrinking stopped at its limit, so fewer or smaller faults may suffice. Maybe raise %s?"

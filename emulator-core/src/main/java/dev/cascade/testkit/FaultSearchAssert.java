@@ -84,6 +84,15 @@ public final class FaultSearchAssert {
   }
 
   /**
+   * Limits the time of each recorded operation, also during faults. The pauses and stalls of its
+   * own client do not count.
+   */
+  public FaultSearchAssert operationsWithin(Duration limit) {
+    space.operationsWithin(limit);
+    return this;
+  }
+
+  /**
    * Lets operations stop succeeding: for clients that end, or a system that promises only safety.
    */
   public FaultSearchAssert withoutProgress() {

@@ -38,7 +38,7 @@ class DrawnFaultsScenarioTest {
   private static final FaultSpace ALL =
       FaultSpace.of(
           Stream.of(Type.values())
-              .filter(type -> !type.isAction())
+              .filter(type -> !type.isAction() && !type.isOfPrograms())
               .map(type -> new FaultKind(type, List.of(), null, null, 0))
               .toArray(FaultKind[]::new));
 

@@ -252,6 +252,23 @@ class FaultsInTurnsScenarioTest {
   }
 
   @Test
+  void pauseHoldsBackTheLaterSendsOfItsTurn() {
+    String pause = "{at: 0s, afterEffects: 1, action: pause, target: client, duration: 1s}";
+    FaultSearchAssert first =
+        assertThat(greeting(Duration.ofMillis(100)))
+            .under()
+            .always("first", world -> !world.ever(Integer.class).contains(1));
+    FaultSearchAssert second =
+        assertThat(greeting(Duration.ofMillis(100)))
+            .under()
+            .always("second", world -> !world.ever(Integer.class).contains(2));
+
+    assertThatThrownBy(() -> first.holdsWith(1, pause)).hasMessageContaining("violated at 10");
+    assertThatThrownBy(() -> second.holdsWith(1, pause)).hasMessageContaining("violated at 1.00");
+    second.holdsWith(1, pause, "{at: 500ms, action: crash, target: client}");
+  }
+
+  @Test
   void meetsTheFirstMessage() {
     assertThat(findsAndRepeats(greets(Duration.ZERO, loss())).faults())
         .singleElement()
@@ -301,7 +318,8 @@ class FaultsInTurnsScenarioTest {
       delimiter = '|',
       value = {
         "{at: 1s, afterEffects: -1, action: crash, target: client} | cannot be negative",
-        "{at: 1s, afterEffects: 1, action: pause, target: client} | Only a crash or a fault of links",
+        "{at: 1s, afterEffects: 1, action: restart, target: client} | Only a crash, a pause",
+        "{at: 1s, afterEffects: 1, action: pause, target: client/client} | Maybe name one host",
         "{at: 1s, afterEffects: 1, action: crash, target: {name: client, mode: one}} | Maybe name one host",
         "{when: 'seconds() > 1', afterEffects: 1, action: crash, target: client} | only be used with at"
       })

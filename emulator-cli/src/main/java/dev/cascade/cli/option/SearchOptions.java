@@ -139,6 +139,9 @@ public final class SearchOptions {
     known.addAll(List.of(Checks.ASSERTIONS, Checks.LINEARIZABLE));
     if (scenario.faults() != null) {
       known.addAll(List.of(Checks.EXCEPTIONS, Checks.PROGRESS));
+      if (scenario.faults().operationsWithin() != null) {
+        known.add(Checks.TIME_LIMIT);
+      }
     }
     for (String property : properties) {
       require(

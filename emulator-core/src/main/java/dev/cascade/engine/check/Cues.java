@@ -1,6 +1,7 @@
 package dev.cascade.engine.check;
 
 import dev.cascade.node.Address;
+import dev.cascade.node.HostInfo;
 import org.jspecify.annotations.Nullable;
 
 /** Learns of the moments at which a fault may do the most harm. */
@@ -23,6 +24,9 @@ public interface Cues {
 
   /** Called before an effect; it may {@code halt} the process or {@code holdMessages}. */
   void before(long nowNanos, TurnEffect effect);
+
+  /** Called when a program's thread is the first at a place, where a stall may hold it at once. */
+  void atNewPlace(long nowNanos, HostInfo host, String place, boolean isOwn);
 
   /** The time at which the engine must pause, at the latest. */
   long pauseAtNanos();

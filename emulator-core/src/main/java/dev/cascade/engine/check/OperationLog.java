@@ -11,11 +11,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The operations that the clients of a run invoke. */
@@ -30,6 +33,15 @@ public final class OperationLog {
   private long order;
   private long leftOut;
   private @Nullable RecordedOperation stalled;
+  private @Nullable RecordedOperation overdue;
+
+  /**
+   * By client: the moments at which it has ended after an operation, and so at most one for each.
+   */
+  private final Map<String, List<Point>> clientEnds = new TreeMap<>();
+
+  /** The clients that have invoked an operation since their last end. */
+  private final Set<String> active = new TreeSet<>();
 
   /** An operation without a sequential model. */
   public record Unmodelled(String name) implements SequentialOperation<Object, Object> {
@@ -81,6 +93,7 @@ public final class OperationLog {
       leftOut++;
     } else if (alive.getAsBoolean()) {
       all.add(open);
+      active.add(open.recorded.client());
     }
     return open;
   }
@@ -108,6 +121,28 @@ public final class OperationLog {
     abandonedUntil.put(client.toString(), order);
   }
 
+  /** A process or its program has ended, so nobody waits for its open operations. */
+  public void ended(Address client) {
+    if (!active.isEmpty() && active.remove(client.toString())) {
+      clientEnds
+          .computeIfAbsent(client.toString(), any -> new ArrayList<>())
+          .add(new Point(order, clock.getAsLong()));
+    }
+  }
+
+  /**
+   * The time of an operation's outcome, or else of its client's end; the largest long without one.
+   */
+  public long awaitedUntil(RecordedOperation one) {
+    return Stream.concat(
+            Stream.ofNullable(one.ended()),
+            clientEnds.getOrDefault(one.client(), List.of()).stream()
+                .filter(end -> end.order() > one.invoked().order()))
+        .mapToLong(Point::timeNanos)
+        .findFirst()
+        .orElse(Long.MAX_VALUE);
+  }
+
   /** The last operation of each group, if its client lives and it has no outcome yet. */
   public List<RecordedOperation> awaited(Function<RecordedOperation, ?> group) {
     Map<Object, Open<?>> last = new LinkedHashMap<>();
@@ -132,6 +167,15 @@ public final class OperationLog {
   /** That operation, for a diagram; null if there is none. */
   public @Nullable RecordedOperation stalled() {
     return stalled;
+  }
+
+  /** Marks the first operation that has passed its time limit. */
+  public void overdue(RecordedOperation first) {
+    overdue = first;
+  }
+
+  public @Nullable RecordedOperation overdue() {
+    return overdue;
   }
 
   /** A hash of the outcomes and results of all operations. */

@@ -2,9 +2,12 @@ package dev.cascade.engine.check;
 
 import dev.cascade.node.Address;
 import dev.cascade.random.Hash64;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +22,7 @@ public final class Patterns {
   /** Patterns of one run; a small Raft has some hundreds. */
   private static final int SIGHTINGS_MAX = 2_000;
 
-  /** Crash points that are noted; a search needs nine runs for each. */
+  /** Crash points that are noted; a search needs two to nine runs for each. */
   public static final int CRASH_POINTS_MAX = 500;
 
   /** Elements of logs that one run may read; some tens of milliseconds. */
@@ -36,13 +39,16 @@ public final class Patterns {
   private final Map<Address, Long> starts = new LinkedHashMap<>();
   private final HostComparison comparison = new HostComparison();
   private final Map<Long, Sighting> sightings = new LinkedHashMap<>();
-  private final Map<Integer, Sighting> crashPoints = new LinkedHashMap<>();
+  private final Map<Integer, Ranked> crashPoints = new LinkedHashMap<>();
+  private final Set<Sighting.Source> omissions = new TreeSet<>();
   private final TurnShapes turns = new TurnShapes(this::add);
   private final long fromNanos;
   private long untilNanos;
   private long elements;
   private @Nullable String changedHost;
   private long changedNanos;
+
+  private record Ranked(Sighting point, int rank) {}
 
   /** Notes the patterns between two times, both excluded. */
   public Patterns(long fromNanos, long untilNanos) {
@@ -121,25 +127,47 @@ public final class Patterns {
     }
   }
 
-  /** Whether a new crash point would be noted. */
+  /** Whether crash points are noted at this time. */
   public boolean takesCrashPoints(long nowNanos) {
-    return nowNanos > fromNanos && nowNanos < untilNanos && crashPoints.size() < CRASH_POINTS_MAX;
+    return nowNanos > fromNanos && nowNanos < untilNanos;
   }
 
   public boolean hasCrashPoint(int point) {
     return crashPoints.containsKey(point);
   }
 
-  /** A host has reached a new crash point. */
-  public void addCrashPoint(long nowNanos, String host, int point) {
-    crashPoints.put(point, new Sighting(Sighting.Source.CRASH_POINTS, point, nowNanos, host));
+  /**
+   * A host has reached a new crash point; returns whether there was room for it.
+   *
+   * @param rank the number of earlier points of its name; low ranks are listed first
+   */
+  public boolean addCrashPoint(long nowNanos, String host, int point, int rank) {
+    if (crashPoints.size() == CRASH_POINTS_MAX) {
+      omit(Sighting.Source.CRASH_POINTS_OMITTED);
+      return false;
+    }
+    crashPoints.put(
+        point, new Ranked(new Sighting(Sighting.Source.CRASH_POINTS, point, nowNanos, host), rank));
+    return true;
+  }
+
+  /** Notes a reason for which the crash points are not all. */
+  public void omit(Sighting.Source reason) {
+    omissions.add(reason);
   }
 
   /** The patterns so far. */
   public List<Sighting> sightings() {
     settle();
     turns.end();
-    return Stream.concat(sightings.values().stream(), crashPoints.values().stream()).toList();
+    return Stream.of(
+            sightings.values().stream(),
+            crashPoints.values().stream()
+                .sorted(Comparator.comparingInt(Ranked::rank))
+                .map(Ranked::point),
+            omissions.stream().map(reason -> new Sighting(reason, 0, 0, "")))
+        .flatMap(part -> part)
+        .toList();
   }
 
   /** Compares once for all changes of an instant. */

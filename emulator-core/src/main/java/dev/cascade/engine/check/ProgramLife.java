@@ -42,6 +42,10 @@ public final class ProgramLife {
 
   private boolean wasReady;
   private boolean hasSign;
+  private boolean isInfrastructure;
+
+  /** Whether a fault has ended a first start that had not failed. */
+  private boolean wasCutShort;
 
   private record Failure(
       long startNanos, long lifeNanos, boolean isError, Supplier<String> words) {}
@@ -51,8 +55,10 @@ public final class ProgramLife {
    *
    * @param hasRun whether any of its starts has succeeded
    * @param hasFailed false if it has exited with status 0
+   * @param wasCutShort whether a fault has ended its first start, and it was never ready since
    */
-  public record Outage(Address process, boolean hasRun, boolean hasFailed, String reason) {}
+  public record Outage(
+      Address process, boolean hasRun, boolean hasFailed, boolean wasCutShort, String reason) {}
 
   /** Names the process that runs the program now. */
   public void runBy(BooleanSupplier halted) {
@@ -107,6 +113,7 @@ public final class ProgramLife {
 
   public void started(long nowNanos) {
     hasRun |= startNanos >= 0 && !isDown;
+    wasCutShort |= startNanos >= 0 && !isDown && isStartingUp();
     startNanos = nowNanos;
     isDown = false;
   }
@@ -135,6 +142,15 @@ public final class ProgramLife {
     return isDown && startNanos < 0;
   }
 
+  /** Notes that it is a ready-made server, whose first start no drawn fault meets. */
+  public void markInfrastructure() {
+    isInfrastructure = true;
+  }
+
+  public boolean isInfrastructure() {
+    return isInfrastructure;
+  }
+
   public boolean wasReady() {
     return wasReady;
   }
@@ -156,7 +172,7 @@ public final class ProgramLife {
             () ->
                 sign == null || isHalted.getAsBoolean()
                     ? Optional.empty()
-                    : Optional.of(new Outage(process, wasReady, true, sign.get())));
+                    : Optional.of(outage(process, wasReady, true, sign.get())));
   }
 
   private Optional<Outage> failure(Address process, long quietFromNanos, long endNanos) {
@@ -170,8 +186,12 @@ public final class ProgramLife {
             && endNanos - startNanos <= 2 * failure.lifeNanos() + MARGIN_NANOS;
     return isDown || isLooping
         ? Optional.of(
-            new Outage(
-                process, hasRun && !isStartingUp(), failure.isError(), failure.words().get()))
+            outage(process, hasRun && !isStartingUp(), failure.isError(), failure.words().get()))
         : Optional.empty();
+  }
+
+  private Outage outage(Address process, boolean hasServed, boolean hasFailed, String reason) {
+    return new Outage(
+        process, hasServed || wasCutShort, hasFailed, wasCutShort && !wasReady, reason);
   }
 }

@@ -54,6 +54,16 @@ public interface ProgramModel<C> extends Model<C>, UsersWrites {
     return Optional.empty();
   }
 
+  /** Whether it passes the lines that its programs print to a consumer of the test. */
+  default boolean showsLines(C config) {
+    return false;
+  }
+
+  /** Whether its programs are JVMs, whose threads can be stalled. */
+  default boolean runsJvms() {
+    return true;
+  }
+
   /** Returns settings for cheaper runs, which may be wrong; the same if the user has chosen. */
   default C withSharedClasses(C config) {
     return config;

@@ -14,6 +14,7 @@ import java.util.List;
  *     their first turns
  * @param endingNanos the time from which {@code Env.isEnding} is true
  * @param quietNanos the time, halfway from there to the end, at which last checks begin
+ * @param stalledEntries those whose threads a stall may hold, which costs some speed
  */
 public record Scrutiny(
     boolean isStrict,
@@ -22,12 +23,13 @@ public record Scrutiny(
     boolean keepsStates,
     boolean bootsLater,
     long endingNanos,
-    long quietNanos) {
+    long quietNanos,
+    List<String> stalledEntries) {
   public static final Scrutiny NONE = new Scrutiny(false, List.of());
 
   /** For a run in which no fault begins inside a turn. */
   public Scrutiny(boolean isStrict, List<Invariant> invariants) {
-    this(isStrict, invariants, List.of(), false, false, Long.MAX_VALUE, Long.MAX_VALUE);
+    this(isStrict, invariants, List.of(), false, false, Long.MAX_VALUE, Long.MAX_VALUE, List.of());
   }
 
   public Scrutiny {

@@ -16,6 +16,16 @@ public record Sighting(Source source, long pattern, long timeNanos, String host)
     TURNS,
 
     /** The sorts of effect before which a host may crash; each gets one branch. */
-    CRASH_POINTS
+    CRASH_POINTS,
+
+    /** Stands for crash points for which there was no room. */
+    CRASH_POINTS_OMITTED,
+
+    /** Stands for the effects of a first start that the kinds of fault leave out. */
+    FIRST_STARTS_OMITTED;
+
+    public boolean isOmission() {
+      return this == CRASH_POINTS_OMITTED || this == FIRST_STARTS_OMITTED;
+    }
   }
 }

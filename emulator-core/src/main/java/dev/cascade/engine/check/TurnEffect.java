@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param label the type of a message, or the name of a file
  * @param receiver the host to which a message goes; null for the other kinds, and if there is none
  * @param request the request that a program handles as it uses its disk; empty if that is unknown
+ * @param stream one direction of the TCP connection to which a program writes; else null
  * @param isObserved whether a state, an event or an outcome was recorded since the last effect
  */
 public record TurnEffect(
@@ -20,7 +21,15 @@ public record TurnEffect(
     Address process,
     @Nullable HostInfo receiver,
     String request,
+    @Nullable Stream stream,
     boolean isObserved) {
+
+  /**
+   * One direction of a connection.
+   *
+   * @param id equal for all its writes
+   */
+  public record Stream(Object id, boolean isFromServer) {}
 
   /** Whether it is a message that a fault of links can meet. */
   public boolean crossesLink() {

@@ -6,6 +6,18 @@ import java.util.List;
 public interface RunningProgram {
   ProgramDump dump();
 
+  /** Whether its threads can be stalled. */
+  boolean hasPlaces();
+
+  /** The places at which they have been, and can be stalled. */
+  List<ReachedPlace> places();
+
+  /**
+   * Hashes the program's frames in the system call that is under way, equally in each run; 0 if
+   * there is none.
+   */
+  long callSite();
+
   /**
    * Returns the threads with an {@link OpenCall} that have neither begun nor ended an operation
    * since a time.

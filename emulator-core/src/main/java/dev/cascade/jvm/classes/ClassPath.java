@@ -3,6 +3,7 @@ package dev.cascade.jvm.classes;
 import dev.cascade.history.Invocation;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.hook.ProgramRewriter;
+import dev.cascade.jvm.hook.StallPoints;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.jar.JarEntry;
@@ -52,6 +54,7 @@ public final class ClassPath {
   private final Map<File, Long> times = new ConcurrentHashMap<>();
 
   private final Map<String, Optional<String>> costProblems = new ConcurrentHashMap<>();
+  final StallPoints stallPoints = new StallPoints(this::fileOf);
   private final URLClassLoader finder;
   private final List<Long> stamps;
   private final Map<List<Object>, SharedClasses> shared = new LinkedHashMap<>();
@@ -78,9 +81,14 @@ public final class ClassPath {
   static final class ClassFile {
     final Source source;
     final byte[] bytes;
-    private byte @Nullable [] given;
-    private byte[] rewritten = {};
+
+    /** By whether they have points for stalls. */
+    private final Map<Boolean, Rewritten> rewritten = new TreeMap<>();
+
     private final Map<Adapter, byte[]> adapted = new ConcurrentHashMap<>(0);
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Rewritten(byte[] given, byte[] result) {}
 
     private ClassFile(Source source, byte[] bytes) {
       this.source = source;
@@ -99,12 +107,16 @@ public final class ClassPath {
     }
 
     /** Rewrites it for a fresh loader; another agent may have changed it first. */
-    synchronized byte[] rewrite(byte[] file) {
-      if (!Arrays.equals(file, given)) {
-        rewritten = ProgramRewriter.rewrite(file, null, false, List.of(), mayHoldInvocation());
-        given = Arrays.equals(file, bytes) ? bytes : file;
+    synchronized byte[] rewrite(byte[] file, @Nullable StallPoints points) {
+      Rewritten known = rewritten.get(points != null);
+      if (known == null || !Arrays.equals(file, known.given)) {
+        known =
+            new Rewritten(
+                Arrays.equals(file, bytes) ? bytes : file,
+                ProgramRewriter.rewrite(file, null, false, List.of(), mayHoldInvocation(), points));
+        rewritten.put(points != null, known);
       }
-      return rewritten;
+      return known.result;
     }
   }
 
@@ -323,7 +335,10 @@ public final class ClassPath {
     return found;
   }
 
-  /** A loader keeps its open packages, costs and adapter, so each choice has its own. */
+  /**
+   * A loader keeps its open packages, costs, points for stalls and adapter, so each choice has its
+   * own.
+   */
   synchronized SharedClasses shared(
       List<Object> choice, Function<SharedClasses, ProgramLoader> loader) {
     return shared.computeIfAbsent(choice, any -> new SharedClasses(loader));

@@ -6,6 +6,7 @@ import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.hook.JdkStatics;
 import dev.cascade.jvm.hook.ProgramRewriter;
+import dev.cascade.jvm.hook.StallPoints;
 import dev.cascade.jvm.hook.StaticLayout;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
@@ -48,6 +49,7 @@ public final class Loaders {
    * @param api the class of Cascade that drivers call
    * @param opens as in a {@code Launch}
    * @param costed the names of the methods that have a cost
+   * @param mayStall whether its classes get the points at which a stall holds a thread
    */
   public Loaders(
       ClassPath path,
@@ -55,14 +57,15 @@ public final class Loaders {
       Class<?> api,
       List<String> opens,
       List<String> costed,
+      boolean mayStall,
       @Nullable Adapter adapter) {
     this.system =
         isShared
             ? path.shared(
-                    List.of(opens, costed, Optional.ofNullable(adapter)),
-                    shared -> new ProgramLoader(path, shared, api, costed, adapter))
+                    List.of(opens, costed, mayStall, Optional.ofNullable(adapter)),
+                    shared -> new ProgramLoader(path, shared, api, costed, mayStall, adapter))
                 .loader
-            : new ProgramLoader(path, null, api, costed, adapter);
+            : new ProgramLoader(path, null, api, costed, mayStall, adapter);
     this.opens = opens;
     open(system);
   }
@@ -143,18 +146,21 @@ public final class Loaders {
     }
     ClassPath.ClassFile stored = program.find(name);
     boolean isInspected = stored != null && stored.mayHoldInvocation();
+    StallPoints points =
+        program.adapter != null && program.adapter.isInside(name) ? null : program.points;
     if (program.shared != null) {
       program.shared.add(name, file);
-      return ProgramRewriter.rewrite(file, program.shared, true, program.costed, isInspected);
+      return ProgramRewriter.rewrite(
+          file, program.shared, true, program.costed, isInspected, points);
     } else if (CostedMethods.areIn(name, program.costed)) { // the cache serves all programs
-      return ProgramRewriter.rewrite(file, null, false, program.costed, isInspected);
+      return ProgramRewriter.rewrite(file, null, false, program.costed, isInspected, points);
     }
-    return stored == null ? rewriteOwn(file) : stored.rewrite(file);
+    return stored == null ? rewriteOwn(file) : stored.rewrite(file, points);
   }
 
   /** Rewrites a class that only the calling process has. */
   static byte[] rewriteOwn(byte[] file) {
     ProgramLoader system = GuestJvm.current().part(Loaders.class).system;
-    return ProgramRewriter.rewrite(file, system.shared, false, system.costed, false);
+    return ProgramRewriter.rewrite(file, system.shared, false, system.costed, false, system.points);
   }
 }

@@ -2,6 +2,7 @@ package dev.cascade.jvm.classes;
 
 import dev.cascade.engine.agent.Origins;
 import dev.cascade.jvm.hook.JdkClasses;
+import dev.cascade.jvm.hook.StallPoints;
 import dev.cascade.jvm.process.IdentityHashes;
 import dev.cascade.jvm.process.Outside;
 import java.io.ByteArrayInputStream;
@@ -34,6 +35,9 @@ final class ProgramLoader extends SecureClassLoader implements Origins.Isolated 
   /** The names of the methods that have a cost. */
   final List<String> costed;
 
+  /** Null if no stall may hold its threads. */
+  final @Nullable StallPoints points;
+
   final @Nullable Adapter adapter;
   private final Class<?> api;
 
@@ -42,12 +46,14 @@ final class ProgramLoader extends SecureClassLoader implements Origins.Isolated 
       @Nullable SharedClasses shared,
       Class<?> api,
       List<String> costed,
+      boolean mayStall,
       @Nullable Adapter adapter) {
     super(getPlatformClassLoader());
     this.path = path;
     this.shared = shared;
     this.api = api;
     this.costed = costed;
+    this.points = mayStall ? path.stallPoints : null;
     this.adapter = adapter;
     clearAssertionStatus();
     IdentityHashes.stampWith(this, 1);

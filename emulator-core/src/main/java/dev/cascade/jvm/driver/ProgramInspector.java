@@ -1,9 +1,11 @@
 package dev.cascade.jvm.driver;
 
+import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.dump.Awaited;
 import dev.cascade.engine.dump.ConnectionState;
 import dev.cascade.engine.dump.OpenCall;
 import dev.cascade.engine.dump.ProgramDump;
+import dev.cascade.engine.dump.ReachedPlace;
 import dev.cascade.engine.dump.RunningProgram;
 import dev.cascade.engine.dump.ThreadState;
 import dev.cascade.engine.dump.ThreadState.Frame;
@@ -19,7 +21,9 @@ import dev.cascade.jvm.process.Deadlocks;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Locks;
+import dev.cascade.jvm.process.StallPlaces;
 import dev.cascade.jvm.process.Threads;
+import dev.cascade.random.Hash64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -50,6 +54,36 @@ public final class ProgramInspector implements RunningProgram {
   }
 
   @Override
+  public boolean hasPlaces() {
+    return jvm.stallPlaces() != null;
+  }
+
+  @Override
+  public List<ReachedPlace> places() {
+    StallPlaces places = jvm.stallPlaces();
+    return places == null ? List.of() : places.reached();
+  }
+
+  /** Shared classes run their static initializers from other frames, so the hash ends there. */
+  @Override
+  public long callSite() {
+    GuestThread caller = GuestThread.carried();
+    long site = 0;
+    for (StackTraceElement frame : caller == null ? List.<StackTraceElement>of() : caller.stack()) {
+      if (frame.getModuleName() == null) {
+        site =
+            Hash64.combine(
+                Hash64.combine(site, Patterns.withoutDigits(frame.getClassName())),
+                frame.getLineNumber());
+      }
+      if (frame.getMethodName().equals("<clinit>")) {
+        break;
+      }
+    }
+    return site;
+  }
+
+  @Override
   public List<ThreadState> callersSilentSince(long timeNanos) {
     if (jvm.part(DriverCalls.class).open().noneMatch(one -> one.timeNanos() < timeNanos)) {
       return List.of();
@@ -68,7 +102,7 @@ public final class ProgramInspector implements RunningProgram {
     return new ThreadState(
         jvm.env().host().name(),
         Threads.idOf(thread.thread()),
-        nameOf(thread.thread()),
+        thread.name(),
         awaited,
         thread.waitsSinceNanos(),
         thread.deadlineNanos(),
@@ -219,17 +253,13 @@ public final class ProgramInspector implements RunningProgram {
             ? holder.thread()
             : Deadlocks.ownerOf(blocker);
     if (owner != null) {
-      return new Awaited.Lock(blocker.getClass().getName(), Threads.idOf(owner), nameOf(owner));
+      return new Awaited.Lock(
+          blocker.getClass().getName(), Threads.idOf(owner), Threads.nameOf(owner));
     } else if (blocker instanceof StampedLock
         || blocker.getClass().getName().startsWith(ReentrantReadWriteLock.class.getName())) {
       return new Awaited.SharedLock(blocker.getClass().getName());
     }
     return blocker instanceof Future ? Awaited.Other.FUTURE : Awaited.Other.SIGNAL;
-  }
-
-  /** A virtual thread has no name by default. */
-  private static String nameOf(Thread thread) {
-    return thread.getName().isEmpty() ? "#" + Threads.idOf(thread) : thread.getName();
   }
 
   /** Whether a frame is of the user's own code. */

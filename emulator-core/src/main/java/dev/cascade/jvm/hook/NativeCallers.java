@@ -59,7 +59,7 @@ public final class NativeCallers {
         owner,
         target.getName(),
         descriptor);
-    byte[] file = ProgramRewriter.rewrite(type.toByteArray(), null, false, List.of(), false);
+    byte[] file = ProgramRewriter.rewrite(type.toByteArray(), null, false, List.of(), false, null);
     try {
       return MethodHandles.lookup()
           .defineHiddenClass(file, true)

@@ -46,6 +46,7 @@ public final class ProgramRewriter {
   private final boolean isShared;
   private final boolean isDebugged = table.has(Entry.CREATED);
   private final Set<String> tooLarge;
+  private final @Nullable StallPoints points;
 
   /** Describes the classes that processes share, each with its own static fields. */
   public interface Sharing {
@@ -60,7 +61,12 @@ public final class ProgramRewriter {
   }
 
   private ProgramRewriter(
-      ClassNode type, @Nullable Sharing sharing, boolean isShared, Set<String> tooLarge) {
+      ClassNode type,
+      @Nullable Sharing sharing,
+      boolean isShared,
+      Set<String> tooLarge,
+      @Nullable StallPoints points) {
+    this.points = points != null && points.takes(type) ? points : null;
     this.type = type;
     this.sharing = sharing;
     this.isShared = isShared;
@@ -74,13 +80,15 @@ public final class ProgramRewriter {
    * @param isShared false for a class of one of the program's own loaders
    * @param costed the names of the methods that have a cost
    * @param isInspected whether its objects must be visible in the frames of a waiting thread
+   * @param points null if no stall may hold its threads
    */
   public static byte[] rewrite(
       byte[] file,
       @Nullable Sharing sharing,
       boolean isShared,
       List<String> costed,
-      boolean isInspected) {
+      boolean isInspected,
+      @Nullable StallPoints points) {
     ClassReader reader = new ClassReader(file);
     Set<String> tooLarge = new LinkedHashSet<>();
     while (true) {
@@ -94,7 +102,7 @@ public final class ProgramRewriter {
       if (isShared) {
         StaticLayout.assignFirstValues(type);
       }
-      ProgramRewriter rewriter = new ProgramRewriter(type, sharing, isShared, tooLarge);
+      ProgramRewriter rewriter = new ProgramRewriter(type, sharing, isShared, tooLarge, points);
       List<Body> bodies = new ArrayList<>();
       for (int i = 0; i < type.methods.size(); i++) { // it may add some
         bodies.add(rewriter.rewrite(type.methods.get(i)));
@@ -118,6 +126,11 @@ public final class ProgramRewriter {
     AbstractInsnNode[] original = body.code.toArray();
     Polls.addTo(body);
     counters.addTo(body);
+    StallPoints stalls =
+        tooLarge.contains(method.name) || method.name.equals(Code.INITIALIZER) ? null : points;
+    if (stalls != null) {
+      stalls.addTo(body, original);
+    }
     for (AbstractInsnNode node : original) {
       rewrite(body, node);
     }
@@ -125,6 +138,9 @@ public final class ProgramRewriter {
       method.access &= ~ACC_SYNCHRONIZED;
       method.annotationDefault = true; // marks it for reflection; only abstract methods have one
       body.surround(Code.of(body.lock(), Entry.ENTER.call()), Entry.EXIT);
+      if (stalls != null) {
+        StallPoints.addBeforeMonitor(body, original);
+      }
     }
     if (method.name.equals("finalize") && method.desc.equals("()V")) { // not for the collector
       InsnList isReal =

@@ -2,6 +2,7 @@ package dev.cascade.jvm.net;
 
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.jvm.hook.Confines;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.process.GuestJvm;
@@ -35,6 +36,11 @@ public final class NameHooks {
 
   private static final int ECHO_PORT = 7;
 
+  /** The texts of gai_strerror in glibc, for EAI_NONAME and EAI_AGAIN. */
+  private static final String UNKNOWN = ": Name or service not known";
+
+  private static final String FAILURE = ": Temporary failure in name resolution";
+
   private NameHooks() {}
 
   @Hook(
@@ -65,14 +71,32 @@ public final class NameHooks {
   @Hook(at = INSTEAD, of = RESOLVER + "lookupAllHostAddr")
   public static InetAddress[] lookUp(Object resolver, String name) throws UnknownHostException {
     HostNames names = NetCalls.network().names();
+    meet(GuestThread.current().systemCall(() -> names.faultAt(name)), name);
     List<InetAddress> found = new ArrayList<>();
     for (int ip : GuestThread.current().systemCall(() -> names.addressesOf(name))) {
       found.add(Ipv4.toInet(name, ip));
     }
     if (found.isEmpty()) {
-      throw new UnknownHostException(name + ": Name or service not known");
+      throw new UnknownHostException(name + UNKNOWN);
     }
     return found.toArray(InetAddress[]::new);
+  }
+
+  /** No interrupt ends the wait, as none ends getaddrinfo. */
+  private static void meet(ProgramFault.@Nullable Dns fault, String name)
+      throws UnknownHostException {
+    if (fault == null) {
+      return;
+    }
+    GuestThread thread = GuestThread.current();
+    long untilNanos = thread.jvm().nowNanos() + fault.latency().toNanos();
+    while (thread.jvm().nowNanos() < untilNanos) {
+      thread.await(untilNanos, Thread.State.RUNNABLE);
+    }
+    if (fault.answer() != ProgramFault.Answer.RIGHT) {
+      throw new UnknownHostException(
+          name + (fault.answer() == ProgramFault.Answer.UNKNOWN ? UNKNOWN : FAILURE));
+    }
   }
 
   @Hook(at = INSTEAD, of = RESOLVER + "getHostByAddr")
@@ -80,6 +104,7 @@ public final class NameHooks {
     int ip = ByteBuffer.wrap(address).getInt();
     HostNetwork network = NetCalls.network();
     var unused = NetCalls.call(() -> network.hostAt(ip)); // refuses an address that two hosts have
+    meet(GuestThread.current().systemCall(() -> network.names().faultAt(ip)), "The address");
     return GuestThread.current()
         .systemCall(() -> network.names().nameAt(ip))
         .filter(any -> address.length == Integer.BYTES)

@@ -10,6 +10,7 @@ import dev.cascade.random.Hash64;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,7 @@ public final class GuestJvm {
   private final List<Object> parts = new ArrayList<>();
   private final List<Runnable> endings = new ArrayList<>();
   private @Nullable Costs costs;
+  private @Nullable StallPlaces stallPlaces;
   private @Nullable Throwable failure;
   private @Nullable Integer status;
   private long readNanos;
@@ -113,6 +115,20 @@ public final class GuestJvm {
   /** Returns null if all its code is free. */
   public @Nullable Costs costs() {
     return costs;
+  }
+
+  /**
+   * Lets stalls hold its threads, before its first turn.
+   *
+   * @param isOwn tells the names of the user's classes
+   */
+  public void allowStalls(Predicate<String> isOwn) {
+    stallPlaces = new StallPlaces(this, isOwn);
+  }
+
+  /** Returns null if no stall may hit it. */
+  public @Nullable StallPlaces stallPlaces() {
+    return stallPlaces;
   }
 
   public Monitors monitors() {
@@ -254,6 +270,10 @@ public final class GuestJvm {
 
   boolean isHalted() {
     return isDead || ((LowLevel) env).isHalted();
+  }
+
+  boolean isFrozen() {
+    return ((LowLevel) env).isFrozen();
   }
 
   public boolean isDead() {

@@ -56,6 +56,9 @@ public final class GuestThread {
   /** The monitor that must be free before it runs again. */
   @Nullable Object wanted;
 
+  /** The place of its last input or output, until that is known to make system calls. */
+  StallPlaces.@Nullable Place lastInputOrOutput;
+
   private final GuestJvm jvm;
   private final Thread thread;
   private final BegunOperations operations;
@@ -96,6 +99,10 @@ public final class GuestThread {
   /** The program's object for it. */
   public Thread thread() {
     return thread;
+  }
+
+  public String name() {
+    return Threads.nameOf(thread);
   }
 
   public BegunOperations operations() {
@@ -243,9 +250,14 @@ public final class GuestThread {
     jvm.threads().wake(this);
   }
 
-  /** Calls the engine. If a crash falls there, it does not return. */
+  /**
+   * Calls the engine. If a crash falls there, it does not return; after a pause it returns late.
+   */
   public <T extends @Nullable Object> T systemCall(Callable<T> call) {
     leaveIfDead();
+    if (lastInputOrOutput != null) {
+      Objects.requireNonNull(jvm.stallPlaces()).list(lastInputOrOutput);
+    }
     try {
       return Outside.get(() -> Objects.requireNonNull(carrier).callEngine(call));
     } catch (RuntimeException thrown) {
@@ -257,6 +269,8 @@ public final class GuestThread {
     } finally {
       if (jvm.isHalted()) {
         var unused = stop();
+      } else if (jvm.isFrozen()) {
+        await(jvm.nowNanos() + 1, Thread.State.RUNNABLE);
       }
     }
   }

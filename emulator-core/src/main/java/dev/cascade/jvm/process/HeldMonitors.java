@@ -50,6 +50,18 @@ final class HeldMonitors {
     return false;
   }
 
+  /**
+   * A thread is not stalled in a static initializer, nor while the JDK holds a real monitor for it.
+   */
+  boolean allowsStall() {
+    for (int i = 0; i < count; i++) {
+      if (kinds[i] != Monitors.Kind.PROGRAM || Statics.isInitializer(objects[i])) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   boolean hasOtherThan(@Nullable Object monitor) {
     for (int i = 0; i < count; i++) {
       if (objects[i] != monitor) {

@@ -78,8 +78,12 @@ public final class Stacks {
 
   /** Returns a line break and a frame, without its package. */
   public static String line(StackTraceElement frame) {
+    return "\n    at " + words(frame);
+  }
+
+  static String words(StackTraceElement frame) {
     String type = frame.getClassName();
-    return "\n    at %s.%s(%s:%d)"
+    return "%s.%s(%s:%d)"
         .formatted(
             type.substring(type.lastIndexOf('.') + 1),
             frame.getMethodName(),

@@ -98,6 +98,11 @@ public final class Statics {
     }
   }
 
+  /** Whether a monitor stands for a static initializer that is under way. */
+  static boolean isInitializer(@Nullable Object monitor) {
+    return monitor instanceof Fields || monitor instanceof RealInitializer;
+  }
+
   private static void awaitRelease(GuestThread thread, Object monitor) {
     thread.jvm().monitors().enter(thread, monitor, Monitors.Kind.PROGRAM);
     thread.jvm().monitors().exit(thread);

@@ -53,6 +53,11 @@ public final class Threads {
     return UNSAFE.getLong(thread, ID);
   }
 
+  /** A virtual thread has no name by default. */
+  public static String nameOf(Thread thread) {
+    return thread.getName().isEmpty() ? "#" + idOf(thread) : thread.getName();
+  }
+
   public static boolean isVirtual(Thread thread) {
     return thread.getClass().getName().equals("java.lang.ThreadBuilders$BoundVirtualThread");
   }

@@ -80,7 +80,7 @@ final class Backlog {
     if (ready.size() > length) {
       return null;
     }
-    Kernel.Pair pair = listener.network.tcp.pair(client);
+    Kernel.Pair pair = listener.network.tcp.pair(client, false);
     listener.sizeBuffers(pair.server());
     pair.server().write(Packet.Part.ACCEPT, "", Label.NONE);
     complete(new Connection(pair.server(), from, to));

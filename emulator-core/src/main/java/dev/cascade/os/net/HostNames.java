@@ -1,11 +1,14 @@
 package dev.cascade.os.net;
 
+import dev.cascade.engine.LowLevel;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.internal.MovingName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The names that a host can resolve, both through the JDK and through its {@link NameServer}. */
 public final class HostNames {
@@ -37,6 +40,19 @@ public final class HostNames {
       }
     }
     return found;
+  }
+
+  /** Returns the fault that a look-up meets; null if none does. A host knows itself without DNS. */
+  public ProgramFault.@Nullable Dns faultAt(String name) {
+    String own = network.env().host().name();
+    return plain(name).equals(LOCALHOST) || plain(name).equals(own)
+        ? null
+        : ((LowLevel) network.env()).programFaults().atLookUp(own, name);
+  }
+
+  /** The same for the look-up of an address. */
+  public ProgramFault.@Nullable Dns faultAt(int ip) {
+    return faultAt(nameAt(ip).orElse("an address"));
   }
 
   boolean moves(String name) {

@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public final class HostNetwork extends HostKernel {
   final Kernel tcp;
 
+  /** The queries that its {@link NameServer} has yet to answer. */
+  int delayedAnswers;
+
   private final NetworkNamespace namespace;
   private final HostNames names = new HostNames(this);
 
@@ -71,6 +74,11 @@ public final class HostNetwork extends HostKernel {
   @Override
   protected boolean takes(Object message) {
     return message instanceof Packet || bridge.takes(message);
+  }
+
+  @Override
+  protected List<IdleConnection> idleConnections() {
+    return tcp.idleConnections();
   }
 
   @Override
@@ -125,7 +133,7 @@ public final class HostNetwork extends HostKernel {
 
   /** Begins a connection to a model, and returns the program's end. */
   Socket connectToModel(Address server) {
-    Kernel.Pair pair = tcp.pair(server);
+    Kernel.Pair pair = tcp.pair(server, true);
     bridge.connect(server, pair);
     return pair.client();
   }

@@ -157,9 +157,8 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
         : new IpPort(usesLoopback(target.ip()) ? Ipv4.LOOPBACK : namespace.ip(), local.port());
   }
 
-  /** Describes bytes of the calling thread by the server's port, which may be its own. */
-  final Label label(int length, boolean isServer, int port) {
-    String thread = process.caller.threadName();
+  /** Describes bytes of a thread by the server's port, which may be its own. */
+  final Label label(int length, boolean isServer, int port, String thread) {
     if (!thread.equals(lastThread)) {
       lastThread = thread;
       threadKind = VARYING.matcher(thread).replaceAll(" ").trim().replaceAll(" +", "-");

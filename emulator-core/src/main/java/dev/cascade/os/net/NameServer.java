@@ -2,6 +2,8 @@ package dev.cascade.os.net;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.cascade.fault.ProgramFault;
+import dev.cascade.fault.ProgramFault.Answer;
 import dev.cascade.node.Caption;
 import dev.cascade.os.tcp.IpPort;
 import dev.cascade.os.tcp.Label;
@@ -33,6 +35,9 @@ final class NameServer {
   /** The size that RFC 6891 suggests. It also holds without EDNS, as no client can turn to TCP. */
   private static final int REPLY_BYTES_MAX = 4096;
 
+  /** The queries that a slow server keeps; a guess, as dnsmasq has 150. */
+  private static final int DELAYED_MAX = 1000;
+
   private static final int HEADER_BYTES = 12;
   private static final int RECORD_HEADER_BYTES = 12;
   private static final int LABEL_BYTES_MAX = 63;
@@ -46,6 +51,7 @@ final class NameServer {
   private static final int TRUNCATED = 0x200;
   private static final int RECURSION_DESIRED = 0x100;
   private static final int RECURSION_AVAILABLE = 0x80;
+  private static final int SERVER_FAILURE = 2;
   private static final int NO_SUCH_NAME = 3;
 
   // Types, and the only class
@@ -68,18 +74,47 @@ final class NameServer {
       return;
     }
     Optional<Integer> reverse = addressIn(query.name);
-    List<byte[]> records =
+    ProgramFault.Dns fault =
         reverse.isPresent()
-            ? host.names().nameAt(reverse.get()).map(NameServer::encode).stream().toList()
-            : host.names().addressesOf(query.name).stream()
-                .map(ip -> ByteBuffer.allocate(Integer.BYTES).putInt(ip).array())
-                .toList();
+            ? host.names().faultAt(reverse.get())
+            : host.names().faultAt(query.name);
+    Answer answer = fault == null ? Answer.RIGHT : fault.answer();
+    if (fault == null || fault.latency().isZero()) {
+      answer(host, datagram, query, answer);
+    } else if (host.delayedAnswers == DELAYED_MAX) {
+      host.env().dropped(datagram, "name-server-full");
+    } else {
+      host.delayedAnswers++;
+      host.tcp.after(
+          fault.latency().toNanos(),
+          () -> {
+            host.delayedAnswers--;
+            answer(host, datagram, query, answer);
+          });
+    }
+  }
+
+  private static void answer(
+      HostNetwork host, Packet.Datagram datagram, Query query, Answer answer) {
+    Optional<Integer> reverse = addressIn(query.name);
+    List<byte[]> records =
+        answer != Answer.RIGHT
+            ? List.of()
+            : reverse.isPresent()
+                ? host.names().nameAt(reverse.get()).map(NameServer::encode).stream().toList()
+                : host.names().addressesOf(query.name).stream()
+                    .map(ip -> ByteBuffer.allocate(Integer.BYTES).putInt(ip).array())
+                    .toList();
     Label label =
         records.isEmpty()
-            ? Label.decoded("DNS failed", "DNS failed: no host " + query.name, Caption.Role.DRAWN)
+            ? Label.decoded(
+                "DNS failed",
+                (answer == Answer.FAILURE ? "DNS failed: no answer for " : "DNS failed: no host ")
+                    + query.name,
+                Caption.Role.DRAWN)
             : ANSWER;
     int ttlSeconds = host.names().moves(query.name) ? MOVING_TTL_SECONDS : TTL_SECONDS;
-    String reply = reply(query, reverse.isPresent() ? PTR : A, records, ttlSeconds);
+    String reply = reply(query, reverse.isPresent() ? PTR : A, records, ttlSeconds, answer);
     host.env()
         .send(
             datagram.sender(),
@@ -134,9 +169,10 @@ final class NameServer {
   }
 
   /** A known name without a record of the wanted type, such as AAAA, gets an empty answer. */
-  private static String reply(Query query, int type, List<byte[]> records, int ttlSeconds) {
+  private static String reply(
+      Query query, int type, List<byte[]> records, int ttlSeconds, Answer answer) {
     int flags = RESPONSE | AUTHORITATIVE | RECURSION_AVAILABLE | (query.flags & RECURSION_DESIRED);
-    flags |= records.isEmpty() ? NO_SUCH_NAME : 0;
+    flags |= answer == Answer.FAILURE ? SERVER_FAILURE : records.isEmpty() ? NO_SUCH_NAME : 0;
     ByteBuffer out =
         ByteBuffer.allocate(REPLY_BYTES_MAX).position(HEADER_BYTES).put(query.question);
     int count = 0;

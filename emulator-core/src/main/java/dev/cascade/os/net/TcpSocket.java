@@ -348,20 +348,23 @@ public final class TcpSocket extends IpSocket {
     }
     int length = bytes.length;
     Label name = conversation.next(bytes, !isServer);
-    Label whole = label(name, length, true);
+    String thread = process.caller.threadName();
+    Label whole = label(name, length, true, thread);
     String payload = new String(bytes, StandardCharsets.ISO_8859_1);
-    if (HostKernel.handOver(
-        process.env, socket.peer(), socket.segment(Packet.Part.DATA, payload, whole))) {
-      socket.send(
-          payload,
-          process.random,
-          (count, isLast) -> count == length ? whole : label(name, count, isLast));
-    }
+    HostKernel.sendAsEffect(
+        process.env,
+        socket.peer(),
+        socket.segment(Packet.Part.DATA, payload, whole),
+        () ->
+            socket.send(
+                payload,
+                process.random,
+                (count, isLast) -> count == length ? whole : label(name, count, isLast, thread)));
   }
 
-  private Label label(@Nullable Label name, int length, boolean endsWrite) {
+  private Label label(@Nullable Label name, int length, boolean endsWrite, String thread) {
     if (name == null) {
-      return label(length, isServer, serverPort());
+      return label(length, isServer, serverPort(), thread);
     }
     return endsWrite ? name : name.part();
   }

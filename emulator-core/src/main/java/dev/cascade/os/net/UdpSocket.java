@@ -173,7 +173,8 @@ public final class UdpSocket extends IpSocket {
                 : label(
                     bytes.length,
                     source.port() < target.port(),
-                    Math.min(source.port(), target.port())));
+                    Math.min(source.port(), target.port()),
+                    process.caller.threadName()));
     for (Address receiver : receivers) {
       if (skipsLoopback
           && receiver.equals(network.env().self())

@@ -1,6 +1,9 @@
 package dev.cascade.os.tcp;
 
+import dev.cascade.engine.HostKernel;
+import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.TcpTimers;
+import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
@@ -20,9 +23,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -48,6 +53,9 @@ public final class Kernel {
   /** The packets between the ends of pairs, which their windows bound. */
   private final Deque<Packet> paired = new ArrayDeque<>();
 
+  /** The connections that faults have dropped in silence; at most one for each. */
+  private final Set<ReplyTo> dropped = new LinkedHashSet<>();
+
   private long pairs;
 
   /** Both ends of a connection whose packets stay in this kernel, and take no time. */
@@ -66,6 +74,9 @@ public final class Kernel {
   }
 
   public void arrived(Packet packet) {
+    if (packet instanceof Packet.Connected connected && isLost(connected)) {
+      return;
+    }
     if (packet instanceof Syn syn) {
       offer(syn);
     } else if (packet instanceof Segment segment) {
@@ -107,9 +118,11 @@ public final class Kernel {
   }
 
   /** Opens a pair, one end of which stands for a peer. The server has yet to write its ACCEPT. */
-  public Pair pair(Address peer) {
+  public Pair pair(Address peer, boolean isPeerServer) {
     End client = new End(new ReplyTo(peer, - ++pairs), false);
-    return new Pair(open(client, peer), open(client.other(), peer));
+    Pair pair = new Pair(open(client, peer), open(client.other(), peer));
+    (isPeerServer ? pair.server : pair.client).standsForPeer = true;
+    return pair;
   }
 
   private Socket open(End end, Address peer) {
@@ -131,7 +144,8 @@ public final class Kernel {
         outcome ->
             new Step(
                 () -> {
-                  if (!(outcome instanceof Outcome.Reply)) {
+                  if (!(outcome instanceof Outcome.Reply)
+                      && !dropped.contains(opened.get(0).connection())) {
                     find(opened.get(0))
                         .ifPresent(
                             socket ->
@@ -170,7 +184,7 @@ public final class Kernel {
     }
   }
 
-  Timers.Timer after(long nanos, Runnable task) {
+  public Timers.Timer after(long nanos, Runnable task) {
     return timers.after(nanos, task);
   }
 
@@ -184,7 +198,40 @@ public final class Kernel {
     env.dropped(packet, reason);
   }
 
+  ProgramFaults faults() {
+    return ((LowLevel) env).programFaults();
+  }
+
+  /** Loses all further packets of a connection, in both directions. */
+  void drop(End end) {
+    dropped.add(end.connection());
+  }
+
+  private boolean isLost(Packet.Connected packet) {
+    boolean isLost = !dropped.isEmpty() && dropped.contains(packet.to().connection());
+    if (isLost) {
+      dropped(packet, "connection-dropped");
+    }
+    return isLost;
+  }
+
+  /** Those whose client's end it keeps, the oldest first. */
+  public List<HostKernel.IdleConnection> idleConnections() {
+    return sockets.entrySet().stream()
+        .filter(one -> !one.getKey().isServer() && !dropped.contains(one.getKey().connection()))
+        .map(Map.Entry::getValue)
+        .filter(Socket::isIdle)
+        .map(
+            socket ->
+                new HostKernel.IdleConnection(
+                    socket.ownHost(), socket.otherHost(), socket::breakOff))
+        .toList();
+  }
+
   void send(Address to, Packet.Connected packet) {
+    if (isLost(packet)) {
+      return;
+    }
     if (!packet.to().isPaired()) {
       env.send(to, packet);
       return;

@@ -1,5 +1,6 @@
 package dev.cascade.os.tcp;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.cascade.engine.DecodedBytes;
 import dev.cascade.node.Address;
@@ -85,6 +86,12 @@ public sealed interface Packet extends WireMessage {
     @Override
     public @Nullable String cue() {
       return frame.cue();
+    }
+
+    @Override
+    @JsonIgnore
+    public boolean isFromServer() {
+      return !to.isServer();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.cascade.os.tcp;
 
 import dev.cascade.engine.TcpTimers;
 import dev.cascade.engine.dump.ConnectionState;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.node.Address;
 import dev.cascade.os.Timers;
 import dev.cascade.os.tcp.Packet.Ack;
@@ -9,6 +10,7 @@ import dev.cascade.os.tcp.Packet.End;
 import dev.cascade.os.tcp.Packet.Part;
 import dev.cascade.os.tcp.Packet.Rst;
 import dev.cascade.os.tcp.Packet.Segment;
+import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
 import java.net.ConnectException;
 import java.util.ArrayDeque;
@@ -89,6 +91,9 @@ public final class Socket {
     Label of(int length, boolean isLast);
   }
 
+  /** Whether it is the end of a pair at which a model reads and writes. */
+  boolean standsForPeer;
+
   private final Kernel kernel;
   private final End end;
   private final Address peer;
@@ -131,6 +136,11 @@ public final class Socket {
   private boolean isClosed;
   private boolean isPeerFull;
   private boolean hidesPaths;
+  private boolean hasWrittenLast;
+
+  /** Whether a fault has broken it, so that a reset follows in this instant. */
+  private boolean isBroken;
+
   private @Nullable Failure error;
 
   Socket(Kernel kernel, End end, Address peer) {
@@ -187,7 +197,8 @@ public final class Socket {
   }
 
   /** Sends an application's write, which the seed may cut, or join to the one before. */
-  public void send(String bytes, RandomStream random, Labels labels) {
+  public void send(String all, RandomStream random, Labels labels) {
+    String bytes = passFaults(all, labels);
     int length = bytes.length();
     if (append(bytes, labels.of(length, true))) {
       return;
@@ -207,10 +218,73 @@ public final class Socket {
     }
   }
 
+  /** Sends a model's bytes as one segment. */
+  public void send(String bytes) {
+    write(Part.DATA, passFaults(bytes, (length, isLast) -> Label.NONE), Label.NONE);
+  }
+
+  /** Lets a fault break it at a write. Returns the bytes that have not left before that. */
+  private String passFaults(String bytes, Labels labels) {
+    hasWrittenLast = true;
+    int length = bytes.length();
+    ProgramFault.OnConnection fault =
+        kernel.faults().isEmpty() || error != null || isBroken || hasSentFin
+            ? null
+            : kernel
+                .faults()
+                .atWrite(
+                    ownHost(), otherHost(), end.isServer(), length, labels.of(length, true).text());
+    if (fault == null) {
+      return bytes;
+    }
+    int cut = 0;
+    if (fault.moment() == ProgramFault.Moment.MID_REPLY) {
+      cut = 1 + Math.floorMod(Hash64.mix(kernel.nowNanos()), length - 1);
+      write(Part.DATA, bytes.substring(0, cut), labels.of(cut, false));
+    }
+    breakOff(fault instanceof ProgramFault.Drop);
+    return bytes.substring(cut);
+  }
+
+  /** Breaks it on the way, as a middlebox does. What has left still arrives. */
+  void breakOff(boolean isSilent) {
+    if (isSilent) {
+      kernel.drop(end);
+      return;
+    }
+    isBroken = true;
+    kernel.after(
+        0,
+        () -> {
+          kernel.send(peer, new Rst(end.other(), written - unsent.size()));
+          fail(Failure.RESET);
+        });
+  }
+
+  String ownHost() {
+    return (standsForPeer ? peer : kernel.self()).host();
+  }
+
+  String otherHost() {
+    return (standsForPeer ? kernel.self() : peer).host();
+  }
+
+  /** Whether it is open, and has nothing to send, to read or to wait for. */
+  boolean isIdle() {
+    return isConnected
+        && !isBroken
+        && !hasSentFin
+        && !hasGotFin
+        && !hasWrittenLast
+        && isFlushed()
+        && unread.size() == 0;
+  }
+
   /** Adds bytes to a small segment that has yet to leave; false if there is none. */
   private boolean append(String bytes, Label label) {
     Segment last = unsent.peekLast();
     if (last == null
+        || isBroken
         || last.part() != Part.DATA
         || last.bytes().length() + bytes.length() > MSS_BYTES) {
       return false;
@@ -235,7 +309,7 @@ public final class Socket {
   }
 
   public void write(Part part, String bytes, Label label) {
-    if (error == null && !hasSentFin) {
+    if (error == null && !hasSentFin && !isBroken) {
       hasSentFin = part == Part.FIN;
       hidesPaths |=
           (written == 0 && bytes.startsWith(TLS_HELLO)) || bytes.startsWith(HTTP2_PREFACE);
@@ -371,6 +445,7 @@ public final class Socket {
       expected++;
       isConnected = true;
       hasGotFin = next.part() == Part.FIN;
+      hasWrittenLast &= next.bytes().isEmpty();
       unread.add(next.bytes());
     }
     acknowledge();

@@ -1,6 +1,7 @@
 package dev.cascade.run.diagram;
 
 import dev.cascade.fault.Fault;
+import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.Target;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.internal.Failover;
@@ -77,6 +78,19 @@ final class Bands {
           from + drawn.length().toNanos(),
           processes.stream().filter(one -> drawn.hosts().contains(Labels.host(one))).toList(),
           false,
+          false);
+    }
+    if (drawn != null
+        && drawn.kind().isOfPrograms()
+        && drawn.kind() != FaultKind.Type.DNS
+        && entry.fields().containsKey(Method.MET)) {
+      long metNanos = FaultWords.metNanos(entry);
+      return new Band(
+          FaultWords.of(drawn, entry),
+          metNanos,
+          metNanos + drawn.amount(),
+          processes.stream().filter(one -> drawn.hosts().contains(Labels.host(one))).toList(),
+          drawn.kind() != FaultKind.Type.STALL,
           false);
     }
     String at = "at " + DurationText.instant(Duration.ofNanos(from));

@@ -236,6 +236,8 @@ final class Causes {
               Comparator.comparing((RecordedOperation one) -> !one.equals(judgement.culprit()))
                   .thenComparingLong(one -> one.invoked().timeNanos() - endNanos(one)))
           .forEach(one -> ofOperation(one, one.equals(judgement.culprit())));
+    } else if (name.equals(Checks.TIME_LIMIT)) {
+      ofStandstill(List.of(Objects.requireNonNull(inspection.operations().overdue())));
     } else if (name.equals(Checks.PROGRESS)) {
       RecordedOperation stalled = inspection.operations().stalled();
       ofStandstill(stalled == null ? inspection.operations().history() : List.of(stalled));

@@ -1,10 +1,13 @@
 package dev.cascade.run.diagram;
 
+import dev.cascade.random.DurationText;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.method.Method;
+import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.MethodStep;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +28,40 @@ public final class FaultWords {
               .findFirst();
       DrawnSteps.drawn(step)
           .ifPresent(
-              fault ->
-                  lines.add(
-                      done.map(entry -> fault.words(entry.timeNanos()) + place(entry))
-                          .orElseGet(fault::words)));
+              fault -> lines.add(done.map(entry -> of(fault, entry)).orElseGet(fault::words)));
     }
     return lines;
+  }
+
+  /**
+   * Describes a fault whose step was done. One of programs is told by the last thing that it met.
+   */
+  static String of(DrawnFault fault, JournalEntry step) {
+    String met = step.fields().get(Method.MET);
+    if (met == null) {
+      return fault.words(step.timeNanos()) + place(step);
+    }
+    String at = DurationText.instant(Duration.ofNanos(metNanos(step)));
+    int count = Integer.parseInt(step.fields().getOrDefault(Method.MET_COUNT, "1"));
+    return switch (fault.kind()) {
+      case DNS ->
+          "%s; %s at %s%s"
+              .formatted(fault.words(), met, at, count == 1 ? "" : ", the last of " + count);
+      case STALL ->
+          "at %s for %s: %s%s"
+              .formatted(
+                  at,
+                  DurationText.brief(Duration.ofNanos(fault.amount())),
+                  met,
+                  count == 1 ? "" : " (the last of %d stalls there)".formatted(count));
+      default -> "at %s: %s".formatted(at, met);
+    };
+  }
+
+  /** The time at which a fault of programs last met something; else that of its step. */
+  static long metNanos(JournalEntry step) {
+    String at = step.fields().get(Method.MET_AT);
+    return at == null ? step.timeNanos() : DurationText.parse(at).toNanos();
   }
 
   /** The end of a step's sentence; empty if it began between turns. */

@@ -8,6 +8,7 @@ import dev.cascade.node.Metrics;
 import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.random.DurationText;
+import dev.cascade.run.Checks;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.Run;
 import dev.cascade.run.RunListener;
@@ -87,13 +88,27 @@ final class Recorder implements Run.Witness {
     tape.endAt(violation.toNanos());
   }
 
+  /** An operation may begin and pass its limit between two ticks. */
+  @Override
+  public long lookNanos() {
+    return name.equals(Checks.TIME_LIMIT) ? violation.toNanos() : Long.MAX_VALUE;
+  }
+
+  @Override
+  public void look(Engine running) {
+    dumps = running.inspection().runningPrograms().stream().map(RunningProgram::dump).toList();
+    dumpNanos = running.nowNanos();
+  }
+
   @Override
   public boolean onTick(Engine running, long timeNanos) {
     // At the last tick before a deadline, since a wait that has missed it may end before the run.
     long leftNanos = violation.toNanos() - timeNanos;
-    if (property == null && leftNanos >= 0 && leftNanos < timeNanos - lastTickNanos) {
-      dumps = running.inspection().runningPrograms().stream().map(RunningProgram::dump).toList();
-      dumpNanos = timeNanos;
+    if (property == null
+        && dumpNanos != violation.toNanos()
+        && leftNanos >= 0
+        && leftNanos < timeNanos - lastTickNanos) {
+      look(running);
     }
     lastTickNanos = timeNanos;
     return property == null || timeNanos < violation.toNanos(); // a history is judged at the end

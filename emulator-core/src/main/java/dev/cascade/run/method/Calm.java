@@ -1,6 +1,7 @@
 package dev.cascade.run.method;
 
 import dev.cascade.fault.Fault;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.node.RollingRestart;
 import dev.cascade.node.internal.Failover;
 import dev.cascade.scenario.DrawableActions;
@@ -57,6 +58,10 @@ final class Calm {
       lastChangeNanos = staysDown ? lastChangeNanos : Math.max(lastChangeNanos, endNanos);
       if (fault instanceof Fault.Latency links) {
         drainedNanos = drainedAfter(endNanos) + links.latency().plus(links.jitter()).toNanos();
+      } else if (fault instanceof ProgramFault.Dns dns) {
+        lastChangeNanos = Math.max(lastChangeNanos, endNanos + dns.latency().toNanos());
+      } else if (fault instanceof ProgramFault.Stall stall) {
+        lastChangeNanos = Math.max(lastChangeNanos, endNanos + stall.hold().toNanos());
       } else if (fault instanceof Fault.Delay requests) {
         drainedNanos = drainedAfter(endNanos) + requests.latency().toNanos();
       }

@@ -3,8 +3,10 @@ package dev.cascade.run.method;
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.ProcessFault;
 import dev.cascade.engine.RequestFault;
+import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Injector;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.fault.Target;
 import dev.cascade.network.HostSet;
 import dev.cascade.network.LinkFault;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,7 @@ final class Injection implements Injector {
   private final Footprint footprint;
   private final MessageInjection messages;
   private final List<Runnable> undos = new ArrayList<>();
+  private ProgramFaults.@Nullable Begun programFault;
 
   Injection(
       Engine engine,
@@ -242,6 +246,35 @@ final class Injection implements Injector {
     if (target.mode() == Target.Mode.ALL && targets.isOfHosts(target)) {
       quorums.regain(targets.quorums(target)::contains, target.zones(), way, any -> true);
     }
+  }
+
+  // ---- programs
+
+  @Override
+  public void impairPrograms(ProgramFault fault) {
+    List<String> hosts = new ArrayList<>();
+    for (HostInfo host : targets.present(fault.target(), step)) {
+      hosts.add(host.name());
+      footprint.add(host, null);
+    }
+    List<String> peers =
+        fault.targets().size() < 2
+            ? null
+            : targets.present(fault.targets().get(1), step).stream().map(HostInfo::name).toList();
+    ProgramFaults faults = engine.inspection().programFaults();
+    ProgramFaults.Begun begun = faults.begin(step, fault, hosts, peers);
+    if (fault instanceof ProgramFault.OnConnection one
+        && one.moment() == ProgramFault.Moment.IDLE) {
+      engine.inspection().breakIdleConnection(begun, fault instanceof ProgramFault.Drop);
+    }
+    footprint.await(step);
+    programFault = begun;
+    undos.add(() -> faults.end(begun));
+  }
+
+  /** Empty unless its fault waits for something of a program. */
+  Optional<ProgramFaults.Begun> programFault() {
+    return Optional.ofNullable(programFault);
   }
 
   // ---- requests and links

@@ -2,10 +2,13 @@ package dev.cascade.run.method;
 
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Fault;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.fault.Target;
 import dev.cascade.node.Address;
+import dev.cascade.node.HostInfo;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
@@ -20,16 +23,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Begins faults inside turns, for the steps with {@code afterEffects}, written or drawn. At the
- * effect, a crash halts its target, and a fault of links holds messages back. The step itself is
- * done one nanosecond later, while the engine is paused, like any other.
+ * effect, a crash halts its target, a pause freezes it, a reset meets the write, and a fault of
+ * links holds messages back. The step itself is done one nanosecond later, while the engine is
+ * paused, like any other.
  */
 final class Interruptions implements Cues {
   /** Effects of one instant at which a fault can be drawn; a start of 1,000 hosts has fewer. */
   private static final int INSTANT_MAX = 10_000;
 
-  /** Does a step that has begun before an effect. */
+  /** Does a step that has begun inside a turn, perhaps before an effect. */
   interface Performer {
-    void perform(MethodStep step, TurnEffect before);
+    void perform(MethodStep step, @Nullable TurnEffect before);
   }
 
   private final Scenario scenario;
@@ -109,9 +113,26 @@ final class Interruptions implements Cues {
       MethodStep step = draw.before(nowNanos, effect, ofInstant, this::countSoFar);
       ofInstant.add(effect);
       if (step != null) {
-        begin(nowNanos, step, scenario.method().size() + draw.drawn().size() - 1, effect);
+        begin(nowNanos, step, placeOfLast(draw), effect);
       }
     }
+  }
+
+  /** Written, its step is done before this instant's turns, and so holds the same thread. */
+  @Override
+  public void atNewPlace(long nowNanos, HostInfo host, String place, boolean isOwn) {
+    MethodStep step = draw == null ? null : draw.atNewPlace(nowNanos, host, place, isOwn);
+    if (draw != null && step != null) {
+      agenda.addStep(nowNanos + 1, placeOfLast(draw), () -> performer.perform(step, null));
+      var unused =
+          inspection
+              .programFaults()
+              .begin(step.name(), (ProgramFault) faultOf(step), List.of(host.name()), null);
+    }
+  }
+
+  private int placeOfLast(FaultDraw from) {
+    return scenario.method().size() + from.drawn().size() - 1;
   }
 
   private int countSoFar(DrawnFault drawn) {
@@ -122,6 +143,15 @@ final class Interruptions implements Cues {
   private static boolean counts(Fault fault, TurnEffect effect) {
     Target target = fault.targets().get(0);
     boolean isOwn = target.matches(effect.host(), Map.of());
+    if (fault instanceof ProgramFault.OnConnection connection) {
+      HostInfo receiver = effect.receiver();
+      return effect.stream() != null
+          && receiver != null
+          && effect.crossesLink()
+          && ProgramFaults.fits(connection.moment(), effect.stream().isFromServer())
+          && (leads(connection, effect.host(), receiver)
+              || leads(connection, receiver, effect.host()));
+    }
     if (fault instanceof Fault.OnLinks) {
       return effect.crossesLink()
           && (isOwn || target.matches(Objects.requireNonNull(effect.receiver()), Map.of()));
@@ -131,10 +161,27 @@ final class Interruptions implements Cues {
             || (effect.process().process() + "/").startsWith(target.process() + "/"));
   }
 
+  private static boolean leads(ProgramFault.OnConnection fault, HostInfo from, HostInfo to) {
+    Target against = fault.against();
+    return fault.target().matches(from, Map.of())
+        && (against == null || against.matches(to, Map.of()));
+  }
+
   private void begin(long nowNanos, MethodStep step, int place, TurnEffect effect) {
     agenda.addStep(nowNanos + 1, place, () -> performer.perform(step, effect));
     if (faultOf(step) instanceof Fault.Crash crash) {
       inspection.halt(effect.host().name(), crash.target().process());
+    } else if (faultOf(step) instanceof ProgramFault fault) {
+      var unused =
+          inspection
+              .programFaults()
+              .begin(
+                  step.name(),
+                  fault,
+                  List.of(effect.host().name()),
+                  List.of(Objects.requireNonNull(effect.receiver()).name()));
+    } else if (faultOf(step) instanceof Fault.Pause) {
+      inspection.freeze(effect.host().name());
     } else {
       agenda.add(nowNanos + 1, inspection.holdMessages());
     }

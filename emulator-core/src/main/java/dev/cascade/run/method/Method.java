@@ -1,8 +1,10 @@
 package dev.cascade.run.method;
 
 import dev.cascade.engine.Engine;
+import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Fault;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.fault.Target;
 import dev.cascade.metrics.Readings;
 import dev.cascade.node.HostInfo;
@@ -61,6 +63,12 @@ public final class Method {
   /** The field of a failover that says where the name went, as in {@code to db-2}. */
   public static final String MOVED = "moved";
 
+  /** The fields of a fault of programs: the last thing that it met, when, and how many it met. */
+  public static final String MET = "met";
+
+  public static final String MET_AT = "metAt";
+  public static final String MET_COUNT = "metCount";
+
   private static final int ROLLBACKS = 1 << 30;
 
   private Scenario scenario;
@@ -81,6 +89,7 @@ public final class Method {
   private final @Nullable FailedHosts replayed;
   private final Calm calm;
   private final Interruptions interruptions;
+  private final List<Runnable> lastNotes = new ArrayList<>(); // one for each fault of programs
   private final Set<String> seen = new TreeSet<>();
   private final Map<String, Integer> runs = new TreeMap<>(); // of steps with a condition
 
@@ -262,6 +271,7 @@ public final class Method {
    */
   public List<MissedFault> finish() {
     interruptions.unmet(engine.nowNanos()).forEach(misses::foundNoEffect);
+    lastNotes.forEach(Runnable::run);
     List<MissedFault> missed = misses.all();
     missed.forEach(
         fault ->
@@ -307,9 +317,11 @@ public final class Method {
   }
 
   /** Does a step that began inside a turn, and journals before which effect. */
-  private void perform(MethodStep step, TurnEffect before) {
+  private void perform(MethodStep step, @Nullable TurnEffect before) {
     perform(step);
-    journal.amend(step.name(), engine.nowNanos(), BEFORE, before.words());
+    if (before != null) {
+      journal.amend(step.name(), engine.nowNanos(), BEFORE, before.words());
+    }
   }
 
   private void perform(MethodStep step) {
@@ -330,9 +342,12 @@ public final class Method {
     events.accept(new Occurrence(now, step.name(), new TreeMap<>(), ""));
   }
 
-  /** The time from which the duration of the present step counts. */
+  /** The time from which the duration of the present step counts; it may have begun in a turn. */
   private long startNanos(MethodStep step) {
-    return step.trigger() instanceof MethodStep.At at && at.afterEffects() != null
+    return step.trigger() instanceof MethodStep.At at
+            && (at.afterEffects() != null
+                || (step.deed() instanceof MethodStep.Inject inject
+                    && inject.fault() instanceof ProgramFault.Stall))
         ? at.time().toNanos()
         : engine.nowNanos();
   }
@@ -395,6 +410,7 @@ public final class Method {
         injection.footprint().names(),
         whyMissed,
         injection.footprint().controlPlanes());
+    injection.programFault().ifPresent(begun -> lastNotes.add(() -> noteHits(step, now, begun)));
     Duration duration = fault.duration();
     if (duration != null) {
       long over = startNanos(step) + duration.toNanos();
@@ -408,6 +424,21 @@ public final class Method {
             journal.note(over, JournalEntry.Kind.UNDO, step.name(), "action", action);
           });
     }
+  }
+
+  private void noteHits(MethodStep step, long stepNanos, ProgramFaults.Begun begun) {
+    begun
+        .last()
+        .ifPresent(
+            hit -> {
+              journal.amend(step.name(), stepNanos, MET, hit.words());
+              journal.amend(
+                  step.name(),
+                  stepNanos,
+                  MET_AT,
+                  DurationText.format(Duration.ofNanos(hit.timeNanos())));
+              journal.amend(step.name(), stepNanos, MET_COUNT, Integer.toString(begun.hits()));
+            });
   }
 
   private <C, P> void operate(long now, MethodStep step, MethodStep.Operate<C, P> operate) {

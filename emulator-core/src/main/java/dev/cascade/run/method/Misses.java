@@ -2,6 +2,7 @@ package dev.cascade.run.method;
 
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.FaultText;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.fault.Target;
 import dev.cascade.property.Occurrence;
 import dev.cascade.run.MissedFault;
@@ -42,6 +43,21 @@ final class Misses {
       new Miss(
           "its target had no further send, write or sync within its duration",
           "Maybe a lower `afterEffects`, or a longer `duration`?");
+
+  private static final Miss NO_CONNECTION =
+      new Miss(
+          "no connection between its target and another host came to that moment",
+          "Maybe another `moment`, or a longer `duration`?");
+
+  private static final Miss NO_LOOK_UP =
+      new Miss(
+          "its target looked up no other host",
+          "Maybe a longer `duration`? The JDK keeps an address for 30 s.");
+
+  private static final Miss NO_THREAD =
+      new Miss(
+          "no thread synchronized at its place",
+          "Maybe the lines have moved, or it needs a longer `duration`?");
 
   private static final Miss NO_STANDBY =
       new Miss(
@@ -90,6 +106,11 @@ final class Misses {
   }
 
   private Miss unlessReached(Fault fault, Footprint footprint) {
+    if (fault instanceof ProgramFault.OnConnection) {
+      return NO_CONNECTION;
+    } else if (fault instanceof ProgramFault) {
+      return fault instanceof ProgramFault.Dns ? NO_LOOK_UP : NO_THREAD;
+    }
     if (fault instanceof Fault.OnHosts onHosts) {
       return nothingMatched(onHosts.target());
     }

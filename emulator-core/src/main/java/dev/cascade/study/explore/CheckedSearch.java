@@ -2,13 +2,17 @@ package dev.cascade.study.explore;
 
 import dev.cascade.engine.RunFailure;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.RunResultCopy;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.search.Plan;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,11 +30,27 @@ public final class CheckedSearch {
 
   private boolean isConfirmed;
 
+  /** Makes the shrinker of a violation; null if the caller shrinks none. */
+  private @Nullable BiFunction<RunResult, String, FaultShrinker> shrinkers;
+
+  /** The shrunk violation, if its repeat with fresh classes has confirmed the search. */
+  private @Nullable RunResult smallest;
+
   private record Repeat(Plan plan, RunResult result) {}
 
   public CheckedSearch(Search search, Consumer<String> warnings) {
     this.search = search;
     this.warnings = warnings;
+  }
+
+  /**
+   * Shrinks a violation before it is confirmed, so that one repeat with fresh classes serves both.
+   *
+   * @param factory takes the run and the violated check
+   */
+  public CheckedSearch shrinkingBy(BiFunction<RunResult, String, FaultShrinker> factory) {
+    shrinkers = factory;
+    return this;
   }
 
   /** The search as the user gave it. */
@@ -61,6 +81,11 @@ public final class CheckedSearch {
     if (hasMetRealLimit(outcome.tally())) {
       return outcome; // no repeat would end at the same event
     }
+    smallest = shrunkAndConfirmed(outcome);
+    if (smallest != null) {
+      isConfirmed = true;
+      return noted(outcome, "shared; the shrunk run repeated with fresh ones");
+    }
     List<SearchRun> samples = samples(outcome);
     for (SearchRun sample : samples) {
       RunResult fresh = repeat(sample.plan());
@@ -77,6 +102,37 @@ public final class CheckedSearch {
     }
     return noted(
         outcome, "shared; %d of the runs repeated with fresh ones".formatted(samples.size()));
+  }
+
+  /** A violated property ends a run of the search early, so its repeat could not be compared. */
+  private @Nullable RunResult shrunkAndConfirmed(Search.Outcome outcome) {
+    RunResult found = outcome.firstHit();
+    if (shrinkers == null || found == null || !search.scenario().properties().isEmpty()) {
+      return null;
+    }
+    SearchRun hit = outcome.tally().hits().get(0);
+    return shrinkers
+        .apply(
+            RunResultCopy.of(found).scenario(search.variant(hit.plan())).build(), hit.hits().get(0))
+        .shrinkAndConfirm();
+  }
+
+  /**
+   * Returns the smallest run of a violation, with its recording.
+   *
+   * @param require takes the whole run before it is shrunk, and throws if that is unfit
+   */
+  public RunResult shrunk(SearchRun hit, UnaryOperator<RunResult> require) {
+    if (smallest != null) {
+      return smallest;
+    }
+    RunResult found =
+        search.scenario().properties().isEmpty()
+            ? repeat(hit.plan())
+            : FaultShrinker.runOnce(search.variant(hit.plan()));
+    return Objects.requireNonNull(shrinkers)
+        .apply(require.apply(found), hit.hits().get(0))
+        .shrinkAndRepeat();
   }
 
   /** Whether the real heap or the real time of a turn has ended the search. */

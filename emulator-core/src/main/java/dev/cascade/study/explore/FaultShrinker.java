@@ -50,6 +50,9 @@ public final class FaultShrinker {
    */
   private static final int COSTLY_DRAWS = 4;
 
+  /** No fault is halved to less than this where runs are costly: it would read no better. */
+  private static final Duration COSTLY_LENGTH_MIN = Duration.ofMillis(500);
+
   /** The seeds and faults that have been run, at most one for each run of the budget. */
   private final Set<List<Object>> tried = new LinkedHashSet<>();
 
@@ -101,6 +104,21 @@ public final class FaultShrinker {
     return reduce();
   }
 
+  /**
+   * Shrinks a run that had shared classes, and repeats the result with fresh ones. Returns that
+   * repeat, or null if it differs.
+   */
+  public @Nullable RunResult shrinkAndConfirm() {
+    sharesClasses = true;
+    RunResult shared = faults().isEmpty() ? smallest : reduce();
+    RunResult fresh = runOnce(shared.scenario());
+    return isSame(shared, fresh) ? fresh : null;
+  }
+
+  private static boolean isSame(RunResult shared, RunResult fresh) {
+    return ClassSharing.difference(SearchRun.of(shared), SearchRun.of(fresh)).isEmpty();
+  }
+
   /** Returns the smallest failing run with its recording. */
   public RunResult shrinkAndRepeat() {
     Scenario scenario = shrink().scenario();
@@ -117,9 +135,7 @@ public final class FaultShrinker {
       return null;
     }
     RunResult fresh = faults().equals(given) ? failing : runOnce(shared.scenario());
-    return ClassSharing.difference(SearchRun.of(shared), SearchRun.of(fresh)).isEmpty()
-        ? fresh
-        : null;
+    return isSame(shared, fresh) ? fresh : null;
   }
 
   /** Runs a scenario in this thread. */
@@ -192,10 +208,33 @@ public final class FaultShrinker {
                     index,
                     DrawnFaultCopy.of(fault.get()).against(without(fault.get().against(), some))),
         this::isOver);
-    for (int i = 0; i < HALVINGS_MAX; i++) {
+    holdFewer(index);
+    boolean waits = fault.get().kind().isOfPrograms() && fault.get().kind() != FaultKind.Type.DNS;
+    for (int i = 0; i < HALVINGS_MAX && !waits; i++) {
       Duration half = Duration.ofMillis(fault.get().length().toMillis() / 2);
-      if (half.isZero() || !accept(index, DrawnFaultCopy.of(fault.get()).length(half))) {
+      boolean isShort =
+          Design.hasCostlyRuns(smallest.scenario())
+              ? half.compareTo(COSTLY_LENGTH_MIN) < 0
+              : half.isZero();
+      if (isShort || !accept(index, DrawnFaultCopy.of(fault.get()).length(half))) {
         break;
+      }
+    }
+  }
+
+  /** Bisects the count of a stall, so that its last thread is the one that matters. */
+  private void holdFewer(int index) {
+    int tooFew = 0;
+    DrawnFault.Aim aim = faults().get(index).aim();
+    for (int enough = aim.count(); enough - tooFew > 1; ) {
+      int count = tooFew == 0 && enough == aim.count() ? 1 : (tooFew + enough) / 2;
+      if (accept(
+          index,
+          DrawnFaultCopy.of(faults().get(index))
+              .aim(DrawnFault.Aim.at(Objects.requireNonNull(aim.place()), count)))) {
+        enough = count;
+      } else {
+        tooFew = count;
       }
     }
   }

@@ -1,7 +1,9 @@
 package dev.cascade.study.explore;
 
 import dev.cascade.engine.agent.SharedState;
+import dev.cascade.fault.FaultKind;
 import dev.cascade.node.Invariant;
+import dev.cascade.run.Design;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
@@ -15,6 +17,7 @@ import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.Variant;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.Timing;
+import dev.cascade.schedule.Branch;
 import dev.cascade.search.Plan;
 import dev.cascade.search.Planner;
 import java.time.Duration;
@@ -87,7 +90,7 @@ final class SearchLoop {
   Search.Outcome run() {
     Planner.State state = terms.file() == null ? anew() : resume();
     if (end == null) {
-      Planner plans = new Planner(state, branchesUntilNanos());
+      Planner plans = new Planner(state, branchesUntilNanos(), crashesPrograms());
       planner = plans;
       while (end == null && newRuns < terms.runs()) {
         runAll(plans.next(terms.runs() - newRuns));
@@ -104,6 +107,8 @@ final class SearchLoop {
                             ? ""
                             : ", and %d sightings of others ignored"
                                 .formatted(plans.patterns().ignored()))));
+      }
+      if (branched > 0 || crashesPrograms()) {
         plans
             .points()
             .summary()
@@ -131,6 +136,15 @@ final class SearchLoop {
             .plus(Objects.requireNonNull(search.scenario().faults()).period(timing.measured()))
             .toNanos()
         : 0;
+  }
+
+  private boolean crashesPrograms() {
+    Scenario scenario = search.scenario();
+    return scenario.drawsFaults()
+        && Design.runsPrograms(scenario)
+        && Objects.requireNonNull(scenario.faults()).kinds().stream()
+            .anyMatch(
+                kind -> kind.kind() == FaultKind.Type.CRASH || kind.kind() == FaultKind.Type.KILL);
   }
 
   private boolean takesBranches() {
@@ -238,7 +252,7 @@ final class SearchLoop {
       // A cure changes a run with a violation, so another is the better witness.
       witness = witness == null || !look.isHit() ? look : witness;
       newRuns++;
-      branched += plan.branches().isEmpty() ? 0 : 1;
+      branched += plan.branches().stream().allMatch(Branch::isCrashPoint) ? 0 : 1;
       planner.add(plan, result.findings().checks().sightings());
     }
     boolean isSample = planner != null && plan.branches().isEmpty();

@@ -76,6 +76,9 @@ final class Untested {
       case DUPLICATE -> "datagram";
       case DISK -> "disk wait";
       case CLOCK -> "clock reading";
+      case STALL -> "thread";
+      case RESET, CONNECTION_DROP -> "connection";
+      case DNS -> "look-up";
       case PAUSE, CRASH, KILL, ROLLING_RESTART, JOIN, FAILOVER -> null;
     };
   }

@@ -6,8 +6,6 @@ import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.os.Step;
-import dev.cascade.os.tcp.Label;
-import dev.cascade.os.tcp.Packet;
 import dev.cascade.os.tcp.Socket;
 import dev.cascade.port.HttpCodec;
 import java.net.ProtocolException;
@@ -58,10 +56,7 @@ final class HttpSocket {
   private void flush() {
     String bytes = codec.output();
     for (int from = 0; from < bytes.length(); from += WRITE_BYTES) {
-      socket.write(
-          Packet.Part.DATA,
-          bytes.substring(from, Math.min(bytes.length(), from + WRITE_BYTES)),
-          Label.NONE);
+      socket.send(bytes.substring(from, Math.min(bytes.length(), from + WRITE_BYTES)));
     }
   }
 

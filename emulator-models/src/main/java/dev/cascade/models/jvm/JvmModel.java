@@ -71,6 +71,11 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
     return jars.get();
   }
 
+  @Override
+  public boolean showsLines(JvmConfig config) {
+    return lines != null;
+  }
+
   /** The user's consumer of printed lines. */
   @Nullable Consumer<String> lines() {
     return lines;

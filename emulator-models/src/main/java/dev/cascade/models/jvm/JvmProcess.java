@@ -118,6 +118,7 @@ final class JvmProcess implements Guest, GuestJvm.Observer {
             options.opens(),
             config.cores());
     ClassPath path = model.jars().open(config, !isSetUp && isUpgraded());
+    boolean mayStall = ((LowLevel) env).mayBeStalled();
     launcher =
         new Launcher(
             env,
@@ -128,6 +129,7 @@ final class JvmProcess implements Guest, GuestJvm.Observer {
                 Driver.class,
                 options.opens(),
                 JvmCosts.methodsOf(config),
+                mayStall,
                 isSetUp ? null : adapter.classes()),
             this);
 
@@ -138,6 +140,9 @@ final class JvmProcess implements Guest, GuestJvm.Observer {
       jvm.part(ProcessSockets.class).decodeWith(() -> Decoders.create(type));
     }
     costs.applyTo(jvm);
+    if (mayStall && !isSetUp) {
+      jvm.allowStalls(type -> path.isOwn(type, main));
+    }
     jvm.add(new UncollectedErrors(jvm, life));
     life.runsAs(new ProgramInspector(jvm));
     jvm.onEnd(() -> life.runsAs(null));

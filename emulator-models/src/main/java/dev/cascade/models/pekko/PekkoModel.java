@@ -135,6 +135,11 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
   }
 
   @Override
+  public boolean showsLines(PekkoConfig config) {
+    return config.log() != null;
+  }
+
+  @Override
   public Optional<String> programKey() {
     return Optional.of("jvm");
   }

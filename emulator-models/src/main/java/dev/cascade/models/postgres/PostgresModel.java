@@ -159,6 +159,11 @@ public final class PostgresModel
   }
 
   @Override
+  public boolean runsJvms() {
+    return false;
+  }
+
+  @Override
   public void prepare() {
     LinuxPlatform.refusal()
         .ifPresent(

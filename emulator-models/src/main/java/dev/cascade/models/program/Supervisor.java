@@ -99,6 +99,9 @@ public final class Supervisor {
     this.startOrder = new StartOrder(env, timers, place.awaited());
     this.isAwaitedJob = place.isNamed() && config.readyAfter() == null;
     this.isFirstBoot = env.monotonicNanos() == 0;
+    if (config.sign() != null && config.sign().infrastructure()) {
+      life.markInfrastructure();
+    }
   }
 
   /**

@@ -131,6 +131,11 @@ final class CommandModel implements ProgramModel<CommandModel.Config> {
   }
 
   @Override
+  public boolean runsJvms() {
+    return false;
+  }
+
+  @Override
   public void prepare() {}
 
   @Override

@@ -70,9 +70,8 @@ class PostgresScenarioTest {
                 JvmProgram.of("writer", writers)
                     .main(
                         Clients.Writer.class,
-                        db
-                            .postgresUrl()) // The JDK's 30 s would keep it at a former primary for
-                                            // longer than progressWithin.
+                        db.postgresUrl()) // The JDK's 30 s would keep it at a former primary for
+                    // longer than progressWithin.
                     .property("sun.net.inetaddr.ttl", "5")
                     .entry())
             .entry(
@@ -237,6 +236,32 @@ class PostgresScenarioTest {
         .under(FaultKind.crashes("db"), FaultKind.kills("db"))
         .checking(MessageCheck.noneLost("stored"))
         .holdsIn(IS_FULL ? 200 : 6);
+  }
+
+  /** The server's next effect is the answer to the sleep, at 4.5 s. */
+  private static List<String> logWithAnswerHitBy(String keys) {
+    return logOf(
+        sessions(DB, "select pg_sleep_until('2026-01-01 00:00:04.5Z')")
+            .with(
+                DrawnSteps.adding(
+                    List.of(
+                        "{at: 4s, afterEffects: 0, target: db-1, duration: 2s, " + keys + "}"))));
+  }
+
+  @Test
+  void pauseBeforeAnAnswerDelaysIt() {
+    assertThat(logWithAnswerHitBy("action: pause"))
+        .filteredOn(line -> line.contains("s1> "))
+        .singleElement()
+        .asString()
+        .matches(" *6\\.00.* s1> ");
+  }
+
+  @Test
+  void resetBeforeAnAnswerReachesBothEnds() {
+    assertThat(logWithAnswerHitBy("action: reset"))
+        .anyMatch(line -> line.endsWith("s1> error 08006"))
+        .anyMatch(line -> line.contains("db-1") && line.contains("Connection reset by peer"));
   }
 
   @Test

@@ -191,6 +191,11 @@ public final class FakeModel implements ProgramModel<FakeModel.Config> {
   }
 
   @Override
+  public boolean runsJvms() {
+    return false;
+  }
+
+  @Override
   public void prepare() {}
 
   @Override

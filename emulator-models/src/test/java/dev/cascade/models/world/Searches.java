@@ -39,7 +39,7 @@ public final class Searches {
   /** Returns every kind of fault on these entries. */
   public static FaultKind[] allKinds(String... entries) {
     return Stream.of(FaultKind.Type.values())
-        .filter(type -> !type.isAction())
+        .filter(type -> !type.isAction() && !type.isOfPrograms())
         .map(type -> new FaultKind(type, List.of(entries), null, null, 0))
         .toArray(FaultKind[]::new);
   }

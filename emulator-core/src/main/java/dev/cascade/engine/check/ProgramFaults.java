@@ -1,0 +1,241 @@
+package dev.cascade.engine.check;
+
+import dev.cascade.fault.FaultKind;
+import dev.cascade.fault.ProgramFault;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The faults that wait for a connection, look-up or thread of a real program, and what they have
+ * met. A run with such faults has one shard. Its lists hold each run of a step at most once.
+ */
+public final class ProgramFaults {
+  private final LongSupplier clock;
+  private final Activity activity;
+  private final Holdups holdups;
+  private final List<Begun> all = new ArrayList<>();
+  private final List<Begun> inForce = new ArrayList<>();
+  private int changes;
+
+  /** One step's fault. */
+  public static final class Begun {
+    private final String step;
+    private final ProgramFault fault;
+    private final Collection<String> hosts;
+    private final @Nullable Collection<String> peers;
+    private @Nullable Hit last;
+    private int hits;
+
+    private Begun(
+        String step,
+        ProgramFault fault,
+        Collection<String> hosts,
+        @Nullable Collection<String> peers) {
+      this.step = step;
+      this.fault = fault;
+      this.hosts = hosts;
+      this.peers = peers;
+    }
+
+    /** The last thing that it has met; empty if there is none. */
+    public Optional<Hit> last() {
+      return Optional.ofNullable(last);
+    }
+
+    public int hits() {
+      return hits;
+    }
+
+    /** Whether it is aimed at the connections between two hosts. Loopback has no middlebox. */
+    public boolean joins(String one, String other) {
+      return !one.equals(other) && (leads(one, other) || leads(other, one));
+    }
+
+    private boolean leads(String from, String to) {
+      return hosts.contains(from) && (peers == null || peers.contains(to));
+    }
+  }
+
+  /** A connection, look-up or thread that a fault has met. */
+  public static final class Hit {
+    private final long timeNanos;
+    private final long lengthNanos;
+    private String words = "";
+
+    private Hit(long timeNanos, long lengthNanos) {
+      this.timeNanos = timeNanos;
+      this.lengthNanos = lengthNanos;
+    }
+
+    public long timeNanos() {
+      return timeNanos;
+    }
+
+    public long lengthNanos() {
+      return lengthNanos;
+    }
+
+    /** What happened, for people. */
+    public String words() {
+      return words;
+    }
+
+    public void describe(String newWords) {
+      words = newWords;
+    }
+  }
+
+  public ProgramFaults(LongSupplier clock, Activity activity, Holdups holdups) {
+    this.clock = clock;
+    this.activity = activity;
+    this.holdups = holdups;
+  }
+
+  /**
+   * Puts a step's fault in force, unless it has begun inside the last turn.
+   *
+   * @param peers the hosts at the other end of a connection; null for any
+   */
+  public Begun begin(
+      String step,
+      ProgramFault fault,
+      Collection<String> hosts,
+      @Nullable Collection<String> peers) {
+    for (Begun one : inForce) {
+      if (one.step.equals(step)) {
+        return one;
+      }
+    }
+    Begun begun = new Begun(step, fault, hosts, peers);
+    all.add(begun);
+    inForce.add(begun);
+    changes++;
+    return begun;
+  }
+
+  public void end(Begun begun) {
+    inForce.remove(begun);
+    changes++;
+  }
+
+  public boolean isEmpty() {
+    return inForce.isEmpty();
+  }
+
+  /** Rises whenever a fault begins or ends. */
+  public int changes() {
+    return changes;
+  }
+
+  /** Whether the last run of a step has met something. */
+  public boolean hasReached(String step) {
+    return all.stream()
+        .filter(one -> one.step.equals(step))
+        .reduce((earlier, later) -> later)
+        .filter(one -> one.hits > 0)
+        .isPresent();
+  }
+
+  private Hit hit(Begun begun, FaultKind.Type kind, long lengthNanos) {
+    Hit hit = new Hit(clock.getAsLong(), lengthNanos);
+    begun.last = hit;
+    begun.hits++;
+    activity.met(kind);
+    return hit;
+  }
+
+  // ---- connections
+
+  /** Whether a moment can be that of a write. */
+  public static boolean fits(ProgramFault.Moment moment, boolean isFromServer) {
+    return switch (moment) {
+      case BEFORE_REQUEST -> !isFromServer;
+      case BEFORE_REPLY, MID_REPLY -> isFromServer;
+      case IDLE -> false;
+    };
+  }
+
+  /** Returns the fault that breaks a connection at this write, and spends it; null if none does. */
+  public ProgramFault.@Nullable OnConnection atWrite(
+      String writer, String reader, boolean isFromServer, int length, String text) {
+    for (Begun one : inForce) {
+      if (one.hits == 0
+          && one.fault instanceof ProgramFault.OnConnection fault
+          && fits(fault.moment(), isFromServer)
+          && (length > 1 || fault.moment() != ProgramFault.Moment.MID_REPLY)
+          && one.joins(writer, reader)) {
+        broke(
+            one,
+            "a connection from %s to %s, %s %s sends %s"
+                .formatted(
+                    isFromServer ? reader : writer,
+                    isFromServer ? writer : reader,
+                    fault.moment() == ProgramFault.Moment.MID_REPLY ? "while" : "just before",
+                    writer,
+                    text));
+        return fault;
+      }
+    }
+    return null;
+  }
+
+  /** Notes that a fault has broken the connection that some words name. */
+  public void broke(Begun begun, String connection) {
+    boolean isReset = begun.fault instanceof ProgramFault.Reset;
+    hit(begun, isReset ? FaultKind.Type.RESET : FaultKind.Type.CONNECTION_DROP, 0)
+        .describe((isReset ? "reset of " : "silent drop of ") + connection);
+  }
+
+  // ---- look-ups
+
+  /** Returns the latest fault that meets a host's look-up of another's name; null if none does. */
+  public ProgramFault.@Nullable Dns atLookUp(String host, String name) {
+    for (int i = inForce.size() - 1; i >= 0; i--) {
+      Begun one = inForce.get(i);
+      if (one.fault instanceof ProgramFault.Dns fault && one.hosts.contains(host)) {
+        hit(one, FaultKind.Type.DNS, fault.latency().toNanos())
+            .describe("%s looks up %s".formatted(host, name));
+        return fault;
+      }
+    }
+    return null;
+  }
+
+  // ---- threads
+
+  /** Whether a stall may hold a thread at a place, until the next of the {@link #changes}. */
+  public boolean isAimedAt(String host, String place) {
+    return inForce.stream().anyMatch(one -> isAimedAt(one, host, place));
+  }
+
+  private static boolean isAimedAt(Begun one, String host, String place) {
+    return one.fault instanceof ProgramFault.Stall stall
+        && one.hits < stall.count()
+        && place.startsWith(stall.place())
+        && (place.length() == stall.place().length()
+            || ":/".indexOf(place.charAt(stall.place().length())) >= 0)
+        && one.hosts.contains(host);
+  }
+
+  /**
+   * Returns the stall of a thread that is at a place; null if it passes. A step holds one at a
+   * time.
+   */
+  public @Nullable Hit atPlace(String host, String place) {
+    long nowNanos = clock.getAsLong();
+    for (Begun one : inForce) {
+      if ((one.last == null || one.last.timeNanos + one.last.lengthNanos <= nowNanos)
+          && isAimedAt(one, host, place)) {
+        long nanos = ((ProgramFault.Stall) one.fault).hold().toNanos();
+        holdups.add(host, nowNanos, nowNanos + nanos);
+        changes++;
+        return hit(one, FaultKind.Type.STALL, nanos);
+      }
+    }
+    return null;
+  }
+}
