@@ -29,8 +29,13 @@ final class StallChoice {
   /** Threads that one step holds; a race that needs a lucky moment needs many. */
   private static final List<Integer> COUNTS = List.of(1, 4, 16, 16);
 
-  /** Stalls at a first visit in one run; a restart would else use up all faults. */
-  private static final int FIRST_VISITS_MAX = 3;
+  /** Stalls at a first visit in one run, early and late; a restart would else use up all faults. */
+  private static final int EARLY_VISITS_MAX = 3;
+
+  private static final int LATE_VISITS_MAX = 6;
+
+  /** The part of the period after which a program has reached its usual places. */
+  private static final int EARLY_PART = 16;
 
   private static final double OWN_CODE = 0.5;
   private static final double SHARED_PLACE = 0.7;
@@ -38,12 +43,14 @@ final class StallChoice {
   /** Otherwise a library is drawn first, so that a small one is not lost beside a framework. */
   private static final double ANY_LIBRARY_PLACE = 0.5;
 
+  private static final double LATE_FIRST_VISIT = 0.2;
   private static final double FIRST_VISIT_OF_OWN = 0.15;
   private static final double FIRST_VISIT_OF_LIBRARY = 0.005;
 
   private final Engine engine;
   private final FaultLimits limits;
-  private int firstVisits;
+  private int earlyVisits;
+  private int lateVisits;
 
   StallChoice(Engine engine, FaultLimits limits) {
     this.engine = engine;
@@ -97,8 +104,8 @@ final class StallChoice {
   }
 
   /**
-   * May draw a stall of the first thread at a place. Lazy initialization and the handling of a rare
-   * error race only then.
+   * May draw a stall of the first thread at a place. Lazy initialization races only then. A place
+   * that is first reached late mostly handles an error, and may not be reached after this outage.
    */
   @Nullable DrawnFault atNewPlace(
       RandomStream random,
@@ -107,12 +114,15 @@ final class StallChoice {
       String place,
       boolean isOwn,
       long nowNanos) {
-    if (firstVisits == FIRST_VISITS_MAX
-        || !random.chance(isOwn ? FIRST_VISIT_OF_OWN : FIRST_VISIT_OF_LIBRARY)) {
-      return null;
-    }
-    firstVisits++;
-    return stall(random, kind, host, place, nowNanos);
+    boolean isLate =
+        engine.inspection().programOn(host).orElseThrow().uptimeNanos(nowNanos)
+            > limits.period().lengthNanos() / EARLY_PART;
+    boolean isDrawn =
+        isLate
+            ? random.chance(LATE_FIRST_VISIT) && lateVisits++ < LATE_VISITS_MAX
+            : random.chance(isOwn ? FIRST_VISIT_OF_OWN : FIRST_VISIT_OF_LIBRARY)
+                && earlyVisits++ < EARLY_VISITS_MAX;
+    return isDrawn ? stall(random, kind, host, place, nowNanos) : null;
   }
 
   /** It waits for threads as long as the limits allow. Under a limit, it holds only one. */

@@ -155,6 +155,11 @@ public final class ProgramLife {
     return wasReady;
   }
 
+  /** The time since its present start; 0 while it is unready. */
+  public long uptimeNanos(long nowNanos) {
+    return isUnready() ? 0 : nowNanos - startNanos;
+  }
+
   /** Whether it has a sign of readiness, and is down or has yet to give that. */
   public boolean isUnready() {
     return missingSign != null || (hasSign && isHalted.getAsBoolean());

@@ -1,5 +1,6 @@
 package dev.cascade.run.diagram;
 
+import dev.cascade.fault.FaultKind;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
@@ -9,6 +10,7 @@ import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.MethodStep;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,9 +18,11 @@ import java.util.Optional;
 public final class FaultWords {
   private FaultWords() {}
 
-  /** A line for each drawn fault of a run that has them as steps. */
+  private record Line(long timeNanos, String text) {}
+
+  /** A line for each drawn fault of a run that has them as steps, by time. */
   public static List<String> ofDrawn(RunResult run) {
-    List<String> lines = new ArrayList<>();
+    List<Line> lines = new ArrayList<>();
     for (MethodStep step : run.scenario().method()) {
       Optional<JournalEntry> done =
           run.recording().journal().stream()
@@ -28,9 +32,21 @@ public final class FaultWords {
               .findFirst();
       DrawnSteps.drawn(step)
           .ifPresent(
-              fault -> lines.add(done.map(entry -> of(fault, entry)).orElseGet(fault::words)));
+              fault ->
+                  lines.add(
+                      done.map(
+                              entry ->
+                                  new Line(
+                                      fault.kind() == FaultKind.Type.DNS
+                                          ? entry.timeNanos()
+                                          : metNanos(entry),
+                                      of(fault, entry)))
+                          .orElseGet(() -> new Line(fault.at().toNanos(), fault.words()))));
     }
-    return lines;
+    return lines.stream()
+        .sorted(Comparator.comparingLong(Line::timeNanos))
+        .map(Line::text)
+        .toList();
   }
 
   /**

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,12 @@ public final class FaultShrinker {
 
   /** No fault is halved to less than this where runs are costly: it would read no better. */
   private static final Duration COSTLY_LENGTH_MIN = Duration.ofMillis(500);
+
+  /** The least budget that can take higher counts back. */
+  private static final int RUNS_FOR_MORE = 20;
+
+  /** The count of stalls while others are removed: four times the most that is drawn. */
+  private static final int MANY_THREADS = 64;
 
   /** The seeds and faults that have been run, at most one for each run of the budget. */
   private final Set<List<Object>> tried = new LinkedHashSet<>();
@@ -146,6 +153,9 @@ public final class FaultShrinker {
   }
 
   private RunResult reduce() {
+    if (budget >= RUNS_FOR_MORE) {
+      holdMore();
+    }
     do {
       Halving.leaveOut(this::faults, some -> accept(without(faults(), some)), this::isOver);
     } while (faults().size() > 1 && drawFewer());
@@ -222,16 +232,37 @@ public final class FaultShrinker {
     }
   }
 
+  /**
+   * Removing one stall shifts the threads that race at another. With more threads to hold, that
+   * race is likely to recur.
+   */
+  private void holdMore() {
+    Predicate<DrawnFault> isStall = fault -> fault.kind() == FaultKind.Type.STALL;
+    boolean isLimited =
+        Objects.requireNonNull(smallest.scenario().faults()).kinds().stream()
+            .anyMatch(kind -> kind.kind() == FaultKind.Type.STALL && kind.longest() != null);
+    if (!isLimited && faults().stream().filter(isStall).count() > 1) {
+      var unused =
+          accept(
+              faults().stream()
+                  .map(
+                      fault -> isStall.test(fault) ? withCount(fault, MANY_THREADS).build() : fault)
+                  .toList());
+    }
+  }
+
+  private static DrawnFaultCopy withCount(DrawnFault stall, int count) {
+    return DrawnFaultCopy.of(stall)
+        .aim(DrawnFault.Aim.at(Objects.requireNonNull(stall.aim().place()), count));
+  }
+
   /** Bisects the count of a stall, so that its last thread is the one that matters. */
   private void holdFewer(int index) {
     int tooFew = 0;
     DrawnFault.Aim aim = faults().get(index).aim();
     for (int enough = aim.count(); enough - tooFew > 1; ) {
       int count = tooFew == 0 && enough == aim.count() ? 1 : (tooFew + enough) / 2;
-      if (accept(
-          index,
-          DrawnFaultCopy.of(faults().get(index))
-              .aim(DrawnFault.Aim.at(Objects.requireNonNull(aim.place()), count)))) {
+      if (accept(index, withCount(faults().get(index), count))) {
         enough = count;
       } else {
         tooFew = count;

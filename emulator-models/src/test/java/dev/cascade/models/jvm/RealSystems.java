@@ -177,13 +177,19 @@ final class RealSystems {
           Files.readAllLines(SOURCES.resolve(name).resolve("jars.txt")),
           Files.createDirectories(folder));
     }
-    return new String[] {compiled(name, lib), lib + "/*"};
+    return new String[] {compiled(lib, name), lib + "/*"};
   }
 
-  /** Compiles drivers against a folder of jars, unless that is done, and returns their folder. */
-  static String compiled(String name, Path lib) throws IOException {
+  /**
+   * Compiles folders of drivers against a folder of jars, unless that is done; returns their
+   * classes.
+   */
+  static String compiled(Path lib, String... names) throws IOException {
     Path classes = lib.resolveSibling("classes");
-    List<String> sources = filesIn(SOURCES.resolve(name), ".java");
+    List<String> sources = new ArrayList<>();
+    for (String name : names) {
+      sources.addAll(filesIn(SOURCES.resolve(name), ".java"));
+    }
     if (sources.stream()
         .anyMatch(source -> new File(source).lastModified() > classes.toFile().lastModified())) {
       List<String> arguments =
@@ -208,15 +214,15 @@ final class RealSystems {
     return classes.toString();
   }
 
-  /** Fetches one artifact with its dependencies, unless that is done. */
+  /** Fetches artifacts, parted by spaces, with their dependencies, unless that is done. */
   static String jarsOf(String coordinates) throws Exception {
     return libOf(coordinates) + "/*";
   }
 
   static Path libOf(String coordinates) throws Exception {
-    Path folder = folderOf(coordinates.replace(':', '-'));
+    Path folder = folderOf(coordinates.replaceAll("[: ]", "-"));
     if (!Files.exists(folder.resolve("lib"))) {
-      fetch(List.of(coordinates), Files.createDirectories(folder));
+      fetch(List.of(coordinates.split(" ", -1)), Files.createDirectories(folder));
     }
     return folder.resolve("lib");
   }

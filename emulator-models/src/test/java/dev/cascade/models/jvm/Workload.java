@@ -67,7 +67,7 @@ enum Workload {
 
     String[] classPath(String release) throws Exception {
       return new String[] {
-        RealSystems.compiled(drivers, RealSystems.libOf(artifact + ":" + release)),
+        RealSystems.compiled(RealSystems.libOf(artifact + ":" + release), drivers),
         RealSystems.jarsOf("org.slf4j:slf4j-simple:1.7.36"), // before the product's own logger
         RealSystems.jarsOf(artifact + ":" + release),
         RealSystems.jarsOf("io.dropwizard.metrics:metrics-core:4.1.12.1"),
