@@ -72,10 +72,10 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = DiskSpaceFault.Fill.class, name = "disk-fill"),
   @JsonSubTypes.Type(value = DiskSpaceFault.Grow.class, name = "disk-grow"),
   @JsonSubTypes.Type(value = DiskSpaceFault.Free.class, name = "disk-free"),
-  @JsonSubTypes.Type(value = ProgramFault.Reset.class, name = "reset"),
+  @JsonSubTypes.Type(value = ProgramFault.Reset.class, name = "connection-reset"),
   @JsonSubTypes.Type(value = ProgramFault.Drop.class, name = "connection-drop"),
-  @JsonSubTypes.Type(value = ProgramFault.Dns.class, name = "dns"),
-  @JsonSubTypes.Type(value = ProgramFault.Stall.class, name = "stall"),
+  @JsonSubTypes.Type(value = ProgramFault.Dns.class, name = "dns-failure"),
+  @JsonSubTypes.Type(value = ProgramFault.Stall.class, name = "thread-stall"),
 })
 public sealed interface Fault {
   /** Applies the fault's effects. */

@@ -62,17 +62,20 @@ public record FaultKind(
     /** The primary of an entry loses power, and a standby takes its place and the entry's name. */
     FAILOVER,
     /** One thread of a JVM program is held where it synchronizes, while the others go on. */
-    STALL,
+    THREAD_STALL,
     /** One connection of a real program is reset. */
-    RESET,
+    CONNECTION_RESET,
     /** One connection of a real program loses all further packets, without a sign. */
     CONNECTION_DROP,
     /** The look-ups of a real program fail, or take long. */
-    DNS;
+    DNS_FAILURE;
 
     /** Whether only real programs can meet it. */
     public boolean isOfPrograms() {
-      return this == STALL || this == RESET || this == CONNECTION_DROP || this == DNS;
+      return this == THREAD_STALL
+          || this == CONNECTION_RESET
+          || this == CONNECTION_DROP
+          || this == DNS_FAILURE;
     }
 
     /** Whether it is an action, which only some models offer. */
@@ -123,8 +126,8 @@ public record FaultKind(
         && kind != Type.LATENCY
         && kind != Type.CLOCK
         && kind != Type.DISK
-        && kind != Type.DNS
-        && kind != Type.STALL) {
+        && kind != Type.DNS_FAILURE
+        && kind != Type.THREAD_STALL) {
       throw new IllegalArgumentException(
           "The upTo has no effect on the kind (%s). Maybe longest, which limits its length?"
               .formatted(kind));
@@ -216,14 +219,17 @@ public record FaultKind(
     return on(Type.FAILOVER, entries);
   }
 
-  /** {@link Type#STALL} of these entries and hosts, or of any JVM program. */
+  /** {@link Type#THREAD_STALL} of these entries and hosts, or of any JVM program. */
   public static FaultKind stalls(String... targets) {
-    return on(Type.STALL, targets);
+    return on(Type.THREAD_STALL, targets);
   }
 
-  /** {@link Type#RESET} of the connections of these entries and hosts, or of any real program. */
+  /**
+   * {@link Type#CONNECTION_RESET} of the connections of these entries and hosts, or of any real
+   * program.
+   */
   public static FaultKind resets(String... targets) {
-    return on(Type.RESET, targets);
+    return on(Type.CONNECTION_RESET, targets);
   }
 
   /**
@@ -234,9 +240,9 @@ public record FaultKind(
     return on(Type.CONNECTION_DROP, targets);
   }
 
-  /** {@link Type#DNS} of these entries and hosts, or of any real program. */
+  /** {@link Type#DNS_FAILURE} of these entries and hosts, or of any real program. */
   public static FaultKind dnsFailures(String... targets) {
-    return on(Type.DNS, targets);
+    return on(Type.DNS_FAILURE, targets);
   }
 
   /** Returns a copy whose faults last at most this long. */

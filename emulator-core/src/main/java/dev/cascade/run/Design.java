@@ -171,7 +171,7 @@ public record Design(EngineSettings settings, List<Entry> entries) {
       if (kinds.stream()
           .anyMatch(
               kind ->
-                  kind.kind() == FaultKind.Type.STALL
+                  kind.kind() == FaultKind.Type.THREAD_STALL
                       && (kind.targets().isEmpty()
                           || kind.targets().stream()
                               .anyMatch(target -> TopologyEntry.owns(entry.name(), target))))) {
@@ -226,7 +226,7 @@ public record Design(EngineSettings settings, List<Entry> entries) {
       return "A step with afterEffects";
     }
     if (impairsPrograms(scenario)) {
-      return "A reset, connection-drop, dns or stall";
+      return "A fault of a connection, a look-up or a thread";
     }
     return countsRequests(scenario) ? "A fault with a count" : null;
   }

@@ -216,12 +216,13 @@ public record DrawnFault(
       case ROLLING_RESTART -> new RollingRestart.Keys(hosts, length);
       case JOIN -> new JoinHost.Keys((int) amount);
       case FAILOVER -> new Failover.Keys(length);
-      case RESET ->
+      case CONNECTION_RESET ->
           new ProgramFault.Reset(target, other, Objects.requireNonNull(aim.moment), length);
       case CONNECTION_DROP ->
           new ProgramFault.Drop(target, other, Objects.requireNonNull(aim.moment), length);
-      case DNS -> new ProgramFault.Dns(target, Objects.requireNonNull(aim.answer), time, length);
-      case STALL ->
+      case DNS_FAILURE ->
+          new ProgramFault.Dns(target, Objects.requireNonNull(aim.answer), time, length);
+      case THREAD_STALL ->
           new ProgramFault.Stall(
               target, Objects.requireNonNull(aim.place), time, aim.count, length);
     };
@@ -377,9 +378,9 @@ public record DrawnFault(
               "delay of %s%s %s".formatted(jitterNanos == 0 ? "" : "up to ", time, links);
           case CLOCK -> "clock of %s %s %s".formatted(own, time, amount < 0 ? "behind" : "ahead");
           case DISK -> "disk of %s %s slower".formatted(own, time);
-          case RESET -> "reset of a connection of " + own;
+          case CONNECTION_RESET -> "reset of a connection of " + own;
           case CONNECTION_DROP -> "silent drop of a connection of " + own;
-          case DNS ->
+          case DNS_FAILURE ->
               aim.answer == Answer.RIGHT
                   ? "look-ups of %s take %s".formatted(own, time)
                   : "look-ups of %s %s%s"
@@ -387,7 +388,7 @@ public record DrawnFault(
                           own,
                           aim.answer == Answer.UNKNOWN ? "find no host" : "fail",
                           amount == 0 ? "" : " after " + time);
-          case STALL -> "stall of %s at %s".formatted(own, aim.place);
+          case THREAD_STALL -> "stall of %s at %s".formatted(own, aim.place);
         };
     return "at %s%s: %s"
         .formatted(

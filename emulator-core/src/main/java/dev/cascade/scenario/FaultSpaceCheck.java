@@ -34,10 +34,10 @@ record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems proble
       if (kind.kind().isOfPrograms()) {
         checkPrograms(
             kind.kind().toString(),
-            kind.kind() == FaultKind.Type.STALL,
+            kind.kind() == FaultKind.Type.THREAD_STALL,
             entry ->
                 kind.targets().isEmpty()
-                    || kind.kind() == FaultKind.Type.RESET
+                    || kind.kind() == FaultKind.Type.CONNECTION_RESET
                     || kind.kind() == FaultKind.Type.CONNECTION_DROP
                     || kind.targets().stream()
                         .anyMatch(target -> TopologyEntry.owns(entry, target)),

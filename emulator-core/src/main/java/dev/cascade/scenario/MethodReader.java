@@ -1,6 +1,7 @@
 package dev.cascade.scenario;
 
 import dev.cascade.fault.Fault;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.fault.Target;
 import dev.cascade.node.Action;
 import dev.cascade.node.Model;
@@ -92,7 +93,8 @@ final class MethodReader {
 
   private Optional<? extends Deed> deed(Mapping item, String action) {
     Class<?> fault = FAULTS.get(action);
-    if (fault != null) {
+    // A model of 0.6 may have an action with the name of a later fault.
+    if (fault != null && !(ProgramFault.class.isAssignableFrom(fault) && isOffered(action))) {
       if (Fault.OnLinks.class.isAssignableFrom(fault) && refusesKeysOfRequests(item, action)) {
         return Optional.empty();
       }

@@ -226,7 +226,7 @@ final class FaultChoice {
         kinds.stream()
             .filter(
                 kind ->
-                    kind.kind() == FaultKind.Type.STALL
+                    kind.kind() == FaultKind.Type.THREAD_STALL
                         && limits.allowsAnyAt(nowNanos)
                         && !limits.rested(kind, nowNanos, List.of(host)).isEmpty())
             .findFirst()
@@ -239,7 +239,7 @@ final class FaultChoice {
   private static List<HostInfo> endsOf(TurnEffect effect, FaultKind kind) {
     boolean breaks =
         effect.stream() != null
-            && (kind.kind() == FaultKind.Type.RESET
+            && (kind.kind() == FaultKind.Type.CONNECTION_RESET
                 || kind.kind() == FaultKind.Type.CONNECTION_DROP);
     if ((kind.kind().isOfLinks() || breaks) && effect.crossesLink()) {
       return List.of(effect.host(), Objects.requireNonNull(effect.receiver()));
@@ -382,10 +382,10 @@ final class FaultChoice {
           ROLLING_RESTART,
           JOIN,
           FAILOVER,
-          STALL,
-          RESET,
+          THREAD_STALL,
+          CONNECTION_RESET,
           CONNECTION_DROP,
-          DNS ->
+          DNS_FAILURE ->
           0;
       case LOSS -> random.pick(List.of(5, 20, 50, 80));
       case DUPLICATE -> random.pick(List.of(20, 50, 100));

@@ -188,7 +188,7 @@ public final class FaultDraw {
           random);
     }
     // A stall meets one place of hundreds, and seldom harms. So a run has many, mostly early ones.
-    for (int i = mayDraw(FaultKind.Type.STALL) ? space.perRun() / 2 : 0; i > 0; i--) {
+    for (int i = mayDraw(FaultKind.Type.THREAD_STALL) ? space.perRun() / 2 : 0; i > 0; i--) {
       long timeNanos = fromNanos + grainNanos * (1 + random.nextLong(periodNanos / grainNanos / 2));
       plan(timeNanos, () -> draw(timeNanos, List.of(), random, true));
     }
@@ -384,7 +384,7 @@ public final class FaultDraw {
         || nowNanos == interruptedNanos
         || isCalm
         || aim != null
-        || !mayDraw(FaultKind.Type.STALL)
+        || !mayDraw(FaultKind.Type.THREAD_STALL)
         || mustWait(nowNanos)) {
       return null;
     }
@@ -433,7 +433,9 @@ public final class FaultDraw {
       return;
     }
     List<FaultKind> wanted =
-        kinds.stream().filter(kind -> !isStall || kind.kind() == FaultKind.Type.STALL).toList();
+        kinds.stream()
+            .filter(kind -> !isStall || kind.kind() == FaultKind.Type.THREAD_STALL)
+            .toList();
     DrawnFault fault =
         wanted.isEmpty() ? null : choice.betweenTurns(choices, wanted, suspects, upSinceNanos);
     if (fault == null) {

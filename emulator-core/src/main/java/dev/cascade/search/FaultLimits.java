@@ -87,7 +87,8 @@ final class FaultLimits {
    * add up to more than its limits.
    */
   List<HostInfo> rested(FaultKind kind, long nowNanos, List<HostInfo> hosts) {
-    if (kind.kind() == FaultKind.Type.STALL && kind.longest() == null) { // each has its own place
+    if (kind.kind() == FaultKind.Type.THREAD_STALL
+        && kind.longest() == null) { // each has its own place
       return hosts.stream().filter(kind::mayHit).toList();
     }
     Set<String> busy =

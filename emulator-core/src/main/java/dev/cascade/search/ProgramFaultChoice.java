@@ -74,8 +74,8 @@ final class ProgramFaultChoice {
     HostInfo host = Hosts.draw(random, free, suspects, mix);
     DrawnFault fault =
         switch (kind.kind()) {
-          case STALL -> stalls.atKnownPlace(random, kind, host, upSinceNanos);
-          case DNS -> lookUps(random, kind, host, lengthNanos);
+          case THREAD_STALL -> stalls.atKnownPlace(random, kind, host, upSinceNanos);
+          case DNS_FAILURE -> lookUps(random, kind, host, lengthNanos);
           default -> connection(random, kind, host, suspects);
         };
     return fault == null ? null : DrawnFaultCopy.of(fault).isCued(!suspects.isEmpty()).build();
@@ -83,10 +83,10 @@ final class ProgramFaultChoice {
 
   /** A model is one end of a program's connections, so it counts if it is named. */
   private boolean canMeet(FaultKind kind, HostInfo host) {
-    return kind.kind() == FaultKind.Type.STALL
+    return kind.kind() == FaultKind.Type.THREAD_STALL
         ? stalls.hasPlaces(host)
         : engine.inspection().programOn(host).isPresent()
-            || (kind.kind() != FaultKind.Type.DNS && !kind.targets().isEmpty());
+            || (kind.kind() != FaultKind.Type.DNS_FAILURE && !kind.targets().isEmpty());
   }
 
   /** Right after a request, it meets the reply. */
@@ -123,7 +123,7 @@ final class ProgramFaultChoice {
     return length <= 0
         ? null
         : DrawnFault.ofProgram(
-            FaultKind.Type.DNS,
+            FaultKind.Type.DNS_FAILURE,
             Duration.ofNanos(nowNanos),
             Duration.ofNanos(length),
             host.name(),

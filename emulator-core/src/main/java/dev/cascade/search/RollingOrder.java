@@ -57,10 +57,10 @@ enum RollingOrder {
           LATENCY,
           CLOCK,
           DISK,
-          STALL,
-          RESET,
+          THREAD_STALL,
+          CONNECTION_RESET,
           CONNECTION_DROP,
-          DNS ->
+          DNS_FAILURE ->
           false;
     };
   }

@@ -139,7 +139,7 @@ final class StallChoice {
     return left <= 0
         ? null
         : DrawnFault.ofProgram(
-            FaultKind.Type.STALL,
+            FaultKind.Type.THREAD_STALL,
             Duration.ofNanos(nowNanos),
             Duration.ofNanos(Draws.twoDigits(left)),
             host.name(),

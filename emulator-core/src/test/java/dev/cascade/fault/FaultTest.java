@@ -41,7 +41,7 @@ class FaultTest {
             .<Class<?>>map(JsonSubTypes.Type::value)
             .toList();
     List<Class<?>> records =
-        Stream.of(Fault.class, DiskSpaceFault.class)
+        Stream.of(Fault.class, DiskSpaceFault.class, ProgramFault.class)
             .flatMap(holder -> Stream.of(holder.getDeclaredClasses()))
             .filter(Class::isRecord)
             .filter(Fault.class::isAssignableFrom)
@@ -81,7 +81,11 @@ class FaultTest {
         new DiskSpaceFault.Fill(EDGE, null, Ratio.parse("100%"), SECOND),
         new DiskSpaceFault.Fill(EDGE, Size.parse("1Gi"), null, null),
         new DiskSpaceFault.Grow(EDGE, Size.parse("1Gi")),
-        new DiskSpaceFault.Free(EDGE, Size.parse("1Gi")));
+        new DiskSpaceFault.Free(EDGE, Size.parse("1Gi")),
+        new ProgramFault.Reset(EDGE, PRICING, ProgramFault.Moment.MID_REPLY, SECOND),
+        new ProgramFault.Drop(EDGE, null, ProgramFault.Moment.IDLE, SECOND),
+        new ProgramFault.Dns(EDGE, ProgramFault.Answer.UNKNOWN, SECOND, null),
+        new ProgramFault.Stall(EDGE, "com.acme.Shop.sell:42/put", SECOND, 2, SECOND));
   }
 
   @Test

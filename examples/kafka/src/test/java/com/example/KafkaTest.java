@@ -1,13 +1,17 @@
 package com.example;
 
+import static dev.cascade.fault.FaultKind.dnsFailures;
 import static dev.cascade.fault.FaultKind.kills;
 import static dev.cascade.fault.FaultKind.partitions;
+import static dev.cascade.fault.FaultKind.resets;
+import static dev.cascade.fault.FaultKind.stalls;
 import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.example.Writer.Audit;
+import dev.cascade.fault.FaultKind;
 import dev.cascade.models.jvm.JvmConfig.Classes;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.node.World;
@@ -41,6 +45,11 @@ class KafkaTest {
               """);
 
   private static FaultSearchAssert search(JvmProgram brokers, String acks, String bytes) {
+    return search(brokers, acks, bytes, partitions("kafka"), kills("kafka"));
+  }
+
+  private static FaultSearchAssert search(
+      JvmProgram brokers, String acks, String bytes, FaultKind... kinds) {
     return assertThat(
             Emulation.of(
                 Scenario.named("kafka")
@@ -48,7 +57,7 @@ class KafkaTest {
                     .duration(ofSeconds(120))
                     .entry(brokers.entry())
                     .entry(JvmProgram.of("writer", 1).main(Writer.class, acks, bytes).entry())))
-        .under(partitions("kafka"), kills("kafka"))
+        .under(kinds)
         .perRun(6)
         .progressWithin(ofSeconds(48))
         .atEnd("the log can be read", world -> !world.current(Audit.class).isEmpty())
@@ -62,6 +71,14 @@ class KafkaTest {
   @Test
   void keepsConfirmedRecordsWithAcksAll() {
     search(BROKERS, "all", "10").always(NO_LOSS, KafkaTest::losesNothing).holdsIn(RUNS);
+  }
+
+  @Test
+  void keepsThemUnderStallsResetsAndDnsFaults() {
+    search(BROKERS, "all", "10", stalls("kafka"), resets(), dnsFailures())
+        .perRun(24)
+        .always(NO_LOSS, KafkaTest::losesNothing)
+        .holdsIn(RUNS);
   }
 
   @Test

@@ -1,9 +1,12 @@
 package com.example;
 
 import static dev.cascade.fault.FaultKind.crashes;
+import static dev.cascade.fault.FaultKind.dnsFailures;
 import static dev.cascade.fault.FaultKind.kills;
 import static dev.cascade.fault.FaultKind.partitions;
 import static dev.cascade.fault.FaultKind.pauses;
+import static dev.cascade.fault.FaultKind.resets;
+import static dev.cascade.fault.FaultKind.stalls;
 import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -75,6 +78,11 @@ class ZooKeeperTest {
   @Test
   void compareAndSetResumesAfterPausesAndPartitions() {
     search(SERVERS, RegisterClient.AFTER_WRITE, pauses("zk"), partitions("zk")).holdsIn(RUNS);
+  }
+
+  @Test
+  void staysLinearizableUnderStallsResetsAndDnsFaults() {
+    search(SERVERS, RegisterClient.AFTER_WRITE, stalls("zk"), resets(), dnsFailures()).holdsIn(RUNS);
   }
 
   /** The known bug ZOOKEEPER-2354. */

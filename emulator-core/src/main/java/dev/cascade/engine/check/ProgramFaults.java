@@ -186,7 +186,7 @@ public final class ProgramFaults {
   /** Notes that a fault has broken the connection that some words name. */
   public void broke(Begun begun, String connection) {
     boolean isReset = begun.fault instanceof ProgramFault.Reset;
-    hit(begun, isReset ? FaultKind.Type.RESET : FaultKind.Type.CONNECTION_DROP, 0)
+    hit(begun, isReset ? FaultKind.Type.CONNECTION_RESET : FaultKind.Type.CONNECTION_DROP, 0)
         .describe((isReset ? "reset of " : "silent drop of ") + connection);
   }
 
@@ -197,7 +197,7 @@ public final class ProgramFaults {
     for (int i = inForce.size() - 1; i >= 0; i--) {
       Begun one = inForce.get(i);
       if (one.fault instanceof ProgramFault.Dns fault && one.hosts.contains(host)) {
-        hit(one, FaultKind.Type.DNS, fault.latency().toNanos())
+        hit(one, FaultKind.Type.DNS_FAILURE, fault.latency().toNanos())
             .describe("%s looks up %s".formatted(host, name));
         return fault;
       }
@@ -233,7 +233,7 @@ public final class ProgramFaults {
         long nanos = ((ProgramFault.Stall) one.fault).hold().toNanos();
         holdups.add(host, nowNanos, nowNanos + nanos);
         changes++;
-        return hit(one, FaultKind.Type.STALL, nanos);
+        return hit(one, FaultKind.Type.THREAD_STALL, nanos);
       }
     }
     return null;

@@ -82,7 +82,7 @@ final class Bands {
     }
     if (drawn != null
         && drawn.kind().isOfPrograms()
-        && drawn.kind() != FaultKind.Type.DNS
+        && drawn.kind() != FaultKind.Type.DNS_FAILURE
         && entry.fields().containsKey(Method.MET)) {
       long metNanos = FaultWords.metNanos(entry);
       return new Band(
@@ -90,7 +90,7 @@ final class Bands {
           metNanos,
           metNanos + drawn.amount(),
           processes.stream().filter(one -> drawn.hosts().contains(Labels.host(one))).toList(),
-          drawn.kind() != FaultKind.Type.STALL,
+          drawn.kind() != FaultKind.Type.THREAD_STALL,
           false);
     }
     String at = "at " + DurationText.instant(Duration.ofNanos(from));

@@ -37,7 +37,7 @@ public final class FaultWords {
                       done.map(
                               entry ->
                                   new Line(
-                                      fault.kind() == FaultKind.Type.DNS
+                                      fault.kind() == FaultKind.Type.DNS_FAILURE
                                           ? entry.timeNanos()
                                           : metNanos(entry),
                                       of(fault, entry)))
@@ -60,10 +60,10 @@ public final class FaultWords {
     String at = DurationText.instant(Duration.ofNanos(metNanos(step)));
     int count = Integer.parseInt(step.fields().getOrDefault(Method.MET_COUNT, "1"));
     return switch (fault.kind()) {
-      case DNS ->
+      case DNS_FAILURE ->
           "%s; %s at %s%s"
               .formatted(fault.words(), met, at, count == 1 ? "" : ", the last of " + count);
-      case STALL ->
+      case THREAD_STALL ->
           "at %s for %s: %s%s"
               .formatted(
                   at,

@@ -219,7 +219,8 @@ public final class FaultShrinker {
                     DrawnFaultCopy.of(fault.get()).against(without(fault.get().against(), some))),
         this::isOver);
     holdFewer(index);
-    boolean waits = fault.get().kind().isOfPrograms() && fault.get().kind() != FaultKind.Type.DNS;
+    boolean waits =
+        fault.get().kind().isOfPrograms() && fault.get().kind() != FaultKind.Type.DNS_FAILURE;
     for (int i = 0; i < HALVINGS_MAX && !waits; i++) {
       Duration half = Duration.ofMillis(fault.get().length().toMillis() / 2);
       boolean isShort =
@@ -237,10 +238,10 @@ public final class FaultShrinker {
    * race is likely to recur.
    */
   private void holdMore() {
-    Predicate<DrawnFault> isStall = fault -> fault.kind() == FaultKind.Type.STALL;
+    Predicate<DrawnFault> isStall = fault -> fault.kind() == FaultKind.Type.THREAD_STALL;
     boolean isLimited =
         Objects.requireNonNull(smallest.scenario().faults()).kinds().stream()
-            .anyMatch(kind -> kind.kind() == FaultKind.Type.STALL && kind.longest() != null);
+            .anyMatch(kind -> kind.kind() == FaultKind.Type.THREAD_STALL && kind.longest() != null);
     if (!isLimited && faults().stream().filter(isStall).count() > 1) {
       var unused =
           accept(

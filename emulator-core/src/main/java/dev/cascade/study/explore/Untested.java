@@ -76,9 +76,9 @@ final class Untested {
       case DUPLICATE -> "datagram";
       case DISK -> "disk wait";
       case CLOCK -> "clock reading";
-      case STALL -> "thread";
-      case RESET, CONNECTION_DROP -> "connection";
-      case DNS -> "look-up";
+      case THREAD_STALL -> "thread";
+      case CONNECTION_RESET, CONNECTION_DROP -> "connection";
+      case DNS_FAILURE -> "look-up";
       case PAUSE, CRASH, KILL, ROLLING_RESTART, JOIN, FAILOVER -> null;
     };
   }

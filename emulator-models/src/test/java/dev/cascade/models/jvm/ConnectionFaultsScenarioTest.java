@@ -55,11 +55,11 @@ class ConnectionFaultsScenarioTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "reset, moment: before-request | Connection reset; server: Connection reset",
-        "reset, moment: before-reply | Connection reset; server got b; server: Connection reset",
-        "reset, moment: mid-reply | Connection reset after a part; server got b; server: Connection reset",
-        "reset, moment: idle | Connection reset by peer; server: Connection reset",
-        "reset, afterEffects: 0 | Connection reset; server got b; server: Connection reset",
+        "connection-reset, moment: before-request | Connection reset; server: Connection reset",
+        "connection-reset, moment: before-reply | Connection reset; server got b; server: Connection reset",
+        "connection-reset, moment: mid-reply | Connection reset after a part; server got b; server: Connection reset",
+        "connection-reset, moment: idle | Connection reset by peer; server: Connection reset",
+        "connection-reset, afterEffects: 0 | Connection reset; server got b; server: Connection reset",
         "connection-drop, moment: before-request | Read timed out",
         "connection-drop, moment: before-reply | Read timed out; server got b",
         "connection-drop, moment: mid-reply | Read timed out after a part; server got b",
@@ -85,11 +85,11 @@ class ConnectionFaultsScenarioTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "reset, moment: before-request | Connection reset",
-        "reset, moment: before-reply | Connection reset",
-        "reset, moment: mid-reply | Connection reset",
+        "connection-reset, moment: before-request | Connection reset",
+        "connection-reset, moment: before-reply | Connection reset",
+        "connection-reset, moment: mid-reply | Connection reset",
         "connection-drop, moment: before-reply | Read timed out",
-        "reset, moment: idle | HTTP/1.1 200"
+        "connection-reset, moment: idle | HTTP/1.1 200"
       })
   void breaksAConnectionToAModel(String action, String expected) {
     ServiceModel model = new ServiceModel();
@@ -115,7 +115,9 @@ class ConnectionFaultsScenarioTest {
   @Test
   void saysThatItMetNoConnection() {
     RunResult run =
-        run(system("echo", "askThreeTimes"), "{at: 7s, action: reset, target: app, duration: 1s}");
+        run(
+            system("echo", "askThreeTimes"),
+            "{at: 7s, action: connection-reset, target: app, duration: 1s}");
 
     assertThat(run.findings().missedFaults())
         .singleElement()
@@ -187,7 +189,8 @@ class ConnectionFaultsScenarioTest {
     assertThat(all)
         .filteredOn(one -> one.afterEffects() != null)
         .map(DrawnFault::kind)
-        .containsOnly(FaultKind.Type.RESET, FaultKind.Type.CONNECTION_DROP, FaultKind.Type.PAUSE);
+        .containsOnly(
+            FaultKind.Type.CONNECTION_RESET, FaultKind.Type.CONNECTION_DROP, FaultKind.Type.PAUSE);
     assertThat(all).map(one -> one.aim().moment()).contains(ProgramFault.Moment.values());
     assertThat(all).map(one -> one.aim().answer()).contains(ProgramFault.Answer.values());
   }
@@ -201,7 +204,7 @@ class ConnectionFaultsScenarioTest {
         "answer: right, latency: 300ms | found in 300 ms | code 0 in 300 ms"
       })
   void failsOrDelaysTheLookUpsOfOtherHosts(String keys, String inTheJdk, String atTheServer) {
-    String step = "{at: 1s, duration: 20s, action: dns, target: app, %s}".formatted(keys);
+    String step = "{at: 1s, duration: 20s, action: dns-failure, target: app, %s}".formatted(keys);
 
     assertThat(EverydayPrograms.results(run(system("echo", "lookUp"), step)))
         .containsExactly(inTheJdk, "found in 0 ms", "found in 0 ms");
@@ -235,7 +238,9 @@ class ConnectionFaultsScenarioTest {
           .hasMessageContaining("program as target");
     }
     assertThatThrownBy(
-            () -> models.with(DrawnSteps.adding(List.of("{at: 1s, action: reset, target: node}"))))
+            () ->
+                models.with(
+                    DrawnSteps.adding(List.of("{at: 1s, action: connection-reset, target: node}"))))
         .hasMessageContaining("needs a real program");
   }
 }

@@ -43,7 +43,7 @@ class StallScenarioTest {
         .with(
             DrawnSteps.adding(
                 List.of(
-                    "{at: 1s, action: stall, target: app, place: '%s.%s', hold: 70ms}"
+                    "{at: 1s, action: thread-stall, target: app, place: '%s.%s', hold: 70ms}"
                         .formatted(PLACES, place))))
         .run();
   }
@@ -138,7 +138,7 @@ class StallScenarioTest {
       assertThat(DrawnSteps.of(written.scenario())).map(DrawnFault::yaml).isEqualTo(steps);
     }
     assertThat(all)
-        .filteredOn(one -> one.kind() == FaultKind.Type.STALL)
+        .filteredOn(one -> one.kind() == FaultKind.Type.THREAD_STALL)
         .isNotEmpty()
         .allMatch(
             one ->
@@ -155,7 +155,7 @@ class StallScenarioTest {
         app("sellAtomically")
             .with(
                 DrawnSteps.adding(
-                    List.of("{at: 1s, action: stall, target: app, place: a.b, hold: 1s}")))
+                    List.of("{at: 1s, action: thread-stall, target: app, place: a.b, hold: 1s}")))
             .run();
 
     assertThat(with.recording().traceHash())
@@ -198,7 +198,7 @@ class StallScenarioTest {
                 app("oversell")
                     .with(
                         DrawnSteps.adding(
-                            List.of("{at: 1s, action: stall, target: app, " + keys + "}"))))
+                            List.of("{at: 1s, action: thread-stall, target: app, " + keys + "}"))))
         .hasMessageContaining(message);
   }
 }

@@ -61,7 +61,7 @@ class TimeLimitScenarioTest {
   @ValueSource(
       strings = {
         "{at: 5s, afterEffects: 0, action: pause, target: app, duration: 6s}",
-        "{at: 5s, action: stall, target: app, place: 'dev.cascade.models.jvm.EverydayPrograms$Client.ask', hold: 6s}"
+        "{at: 5s, action: thread-stall, target: app, place: 'dev.cascade.models.jvm.EverydayPrograms$Client.ask', hold: 6s}"
       })
   void leavesOutThePausesAndStallsOfTheClient(String step) {
     withinTwoSeconds("askWithoutATimeout").holdsWith(1, step);

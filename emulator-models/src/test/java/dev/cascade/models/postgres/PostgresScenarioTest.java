@@ -259,7 +259,7 @@ class PostgresScenarioTest {
 
   @Test
   void resetBeforeAnAnswerReachesBothEnds() {
-    assertThat(logWithAnswerHitBy("action: reset"))
+    assertThat(logWithAnswerHitBy("action: connection-reset"))
         .anyMatch(line -> line.endsWith("s1> error 08006"))
         .anyMatch(line -> line.contains("db-1") && line.contains("Connection reset by peer"));
   }

@@ -7,6 +7,7 @@ import static dev.cascade.fault.FaultKind.kills;
 import static dev.cascade.testkit.EmulationAssertions.assertThat;
 import static java.time.Duration.ofSeconds;
 
+import dev.cascade.fault.FaultKind;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.jvm.Kafka;
 import dev.cascade.models.jvm.SqlServer;
@@ -21,7 +22,15 @@ class OrdersTest {
   /** The real PostgreSQL needs Linux on x86-64. Elsewhere, run with -Ddatabase=h2. */
   private static final boolean IS_H2 = "h2".equals(System.getProperty("database"));
 
+  static final JvmProgram CURED = JvmProgram.of("orders", 2)
+      .main(OrdersApplication.class, "--orders.outbox=true", "--orders.idempotent=true");
+
   static FaultSearchAssert search(JvmProgram service, UnaryOperator<JvmProgram> broker) {
+    return search(service, broker, kills("orders"));
+  }
+
+  static FaultSearchAssert search(
+      JvmProgram service, UnaryOperator<JvmProgram> broker, FaultKind... kinds) {
     var kafka = Kafka.cluster(3);
     var db = IS_H2 ? SqlServer.named("db").entry() : Postgres.named("db").entry();
     var url = IS_H2 ? SqlServer.named("db").postgresUrl() : Postgres.named("db").postgresUrl();
@@ -35,7 +44,7 @@ class OrdersTest {
         .entry(broker.apply(kafka.program()).entry()).entry(db).entry(orders.entry())
         .entry(customer.entry()).entry(audit.asLastCheck().entry());
     return assertThat(Emulation.of(scenario).withSeed(Long.getLong("seed", 1)))
-        .under(kills("orders"))
+        .under(kinds)
         .perRun(6).progressWithin(ofSeconds(30)).shrinkingIn(3)
         .checking(noneLost("stored", "announced"), noneLost("charged"))
         .checking(noneTwice("charged"), inOrder("charged"));
@@ -43,8 +52,6 @@ class OrdersTest {
 
   @Test
   void eachOrderIsChargedOnce() {
-    var service = JvmProgram.of("orders", 2)
-        .main(OrdersApplication.class, "--orders.outbox=true", "--orders.idempotent=true");
-    search(service, broker -> broker).holdsIn(Integer.getInteger("runs", 3));
+    search(CURED, broker -> broker).holdsIn(Integer.getInteger("runs", 3));
   }
 }
