@@ -56,7 +56,7 @@ public abstract class HostKernel {
   public static void sendAsEffect(Env<?> process, Address to, WireMessage message, Runnable send) {
     ProcessEnv<?> sender = (ProcessEnv<?>) process;
     if (sender.sends(to, message)) {
-      sender.runtime().sendWhenThawed(ActorTree.queueOf(sender.context()), send);
+      sender.runtime().sendWhenThawed(ActorTree.queueOf(sender.context()), true, send);
     }
   }
 

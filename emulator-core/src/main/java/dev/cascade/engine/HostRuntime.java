@@ -65,7 +65,15 @@ final class HostRuntime implements Cpu.Clock {
   private boolean paused;
 
   /** The sends of the one instant in which a pause has begun inside a turn; else null. */
-  private @Nullable List<Runnable> frozenSends;
+  private @Nullable List<FrozenSend> frozenSends;
+
+  private record FrozenSend(@Nullable ProcessQueue waiter, Runnable send) {
+    void make() {
+      if (waiter == null || !waiter.isDead()) {
+        send.run();
+      }
+    }
+  }
 
   private boolean thrashing;
   private boolean syncsInline;
@@ -418,6 +426,7 @@ final class HostRuntime implements Cpu.Clock {
 
   /** Ends all effects of a process and its children; their actors have yet to be stopped. */
   void markDead(ProcessQueue process) {
+    releaseSendsOfEndedTurns();
     for (ProcessQueue queue : queues()) {
       if (queue.isWithin(process)) {
         queue.die();
@@ -482,10 +491,10 @@ final class HostRuntime implements Cpu.Clock {
   void pause(boolean stop) {
     paused = stop;
     shard.inspection().holdups().pause(name(), stop, nowNanos());
-    List<Runnable> sends = stop ? null : frozenSends;
+    List<FrozenSend> sends = stop ? null : frozenSends;
     if (sends != null) {
       frozenSends = null;
-      sends.forEach(Runnable::run);
+      sends.forEach(FrozenSend::make);
     }
     heldChanged();
   }
@@ -501,17 +510,24 @@ final class HostRuntime implements Cpu.Clock {
     return frozenSends != null;
   }
 
-  /** Makes a process's send now, or after the pause if the process then still lives. */
-  void sendWhenThawed(@Nullable ProcessQueue sender, Runnable send) {
+  /**
+   * Makes a process's send now, or after the pause.
+   *
+   * @param waits whether the sender's code waits for it, so that its death prevents the send
+   */
+  void sendWhenThawed(@Nullable ProcessQueue sender, boolean waits, Runnable send) {
     if (frozenSends == null || sender == null || sender.isKernel) {
       send.run();
     } else {
-      frozenSends.add(
-          () -> {
-            if (!sender.isDead()) {
-              send.run();
-            }
-          });
+      frozenSends.add(new FrozenSend(waits ? sender : null, send));
+    }
+  }
+
+  /** Precedes a death. A turn that has gone on after its sends may rely on them. */
+  void releaseSendsOfEndedTurns() {
+    if (frozenSends != null) {
+      frozenSends.stream().filter(one -> one.waiter() == null).forEach(FrozenSend::make);
+      frozenSends.removeIf(one -> one.waiter() == null);
     }
   }
 

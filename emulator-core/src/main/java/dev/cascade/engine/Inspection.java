@@ -173,9 +173,7 @@ public final class Inspection {
           if (fault.joins(one.client(), one.server())) {
             breaks.add(
                 () -> {
-                  programFaults.broke(
-                      fault,
-                      "an idle connection from %s to %s".formatted(one.client(), one.server()));
+                  programFaults.brokeIdle(fault, one.client(), one.server());
                   shard.on(host, () -> one.breaker().accept(isSilent));
                 });
           }
@@ -380,11 +378,20 @@ public final class Inspection {
     return programs.isEmpty();
   }
 
-  void ended(ProcessQueue process) {
+  /** The program of a process has ended, so nobody waits for its open operations. */
+  void programEnded(ProcessQueue process) {
     operations.ended(Objects.requireNonNull(process.address()));
+  }
+
+  void ended(ProcessQueue process) {
+    programEnded(process);
     if (holdups.hasPauses()) {
       holdups.pause(String.valueOf(process.address()), false, shard.nowNanos());
     }
+    endStates(process);
+  }
+
+  private void endStates(ProcessQueue process) {
     if (isTesting()) {
       invariants.ended(Objects.requireNonNull(process.address()), shard.nowNanos());
     }
@@ -393,7 +400,7 @@ public final class Inspection {
   /** A process has taken back its states, and given up its open operations. */
   void withdrawn(ProcessQueue process) {
     Address address = Objects.requireNonNull(process.address());
-    ended(process);
+    endStates(process);
     invariants.forget(address);
     operations.abandon(address);
   }

@@ -41,6 +41,9 @@ public interface LowLevel {
   /** Returns the record of this address's program, which this process runs from now on. */
   ProgramLife life();
 
+  /** Tells the time limit that this process's program has exited. */
+  void programEnded();
+
   /** The faults that wait for a connection, a look-up or a thread. */
   ProgramFaults programFaults();
 

@@ -100,6 +100,7 @@ final class Machines {
 
   /** Cuts a host's power: no peer is notified, and only synced files are sure to survive. */
   void crash(HostRuntime host) {
+    host.releaseSendsOfEndedTurns();
     host.losePageCache();
     host.powerOff();
     shard.enter(null);
@@ -109,6 +110,7 @@ final class Machines {
 
   /** Shuts a host down cleanly; its kernel resets the accepted connections. */
   void shutDown(HostRuntime host) {
+    host.releaseSendsOfEndedTurns();
     if (host.kernel != null) { // it closes the sockets of its process
       host.kill(host.info().entry());
       shard.drain();

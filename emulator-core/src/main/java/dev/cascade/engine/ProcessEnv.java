@@ -716,6 +716,13 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   }
 
   @Override
+  public void programEnded() {
+    if (isAlive()) {
+      shard.inspection().programEnded(queue);
+    }
+  }
+
+  @Override
   public Storage storage() {
     return new ProcessDisk.Raw(host, queue);
   }

@@ -231,7 +231,7 @@ final class Transport {
 
   private void dispatch(HostRuntime host, Message plain) {
     if (host.isFrozen()) {
-      host.sendWhenThawed(shard.current(), () -> depart(host, plain));
+      host.sendWhenThawed(shard.current(), false, () -> depart(host, plain));
     } else {
       depart(host, plain);
     }

@@ -93,7 +93,9 @@ final class FaultLimits {
     }
     Set<String> busy =
         failures.hostsOf(
-            fault -> fault.kind() == kind.kind() && endOf(fault) + restNanos(kind) >= nowNanos);
+            fault ->
+                fault.kind() == kind.kind()
+                    && endOf(fault) + holdOf(fault) + restNanos(kind) >= nowNanos);
     if (kind.kind().isOfLinks()) { // the links of any two hosts overlap
       boolean isLimited = kind.longest() != null || kind.upTo() != null;
       return isLimited && !busy.isEmpty()
@@ -101,6 +103,11 @@ final class FaultLimits {
           : hosts.stream().filter(kind::mayHit).toList();
     }
     return hosts.stream().filter(host -> kind.mayHit(host) && !busy.contains(host.name())).toList();
+  }
+
+  /** A stall may begin at the end of its step. */
+  private static long holdOf(DrawnFault fault) {
+    return fault.kind() == FaultKind.Type.THREAD_STALL ? fault.amount() : 0;
   }
 
   /** The rested hosts among some that may also fail beside those that have. */

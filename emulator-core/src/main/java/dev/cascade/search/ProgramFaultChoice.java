@@ -19,9 +19,6 @@ final class ProgramFaultChoice {
   /** The default of {@code upTo} for a look-up: glibc's two attempts of 5 s (resolv.conf(5)). */
   private static final long LOOK_UP_NANOS_MAX = 10_000_000_000L;
 
-  /** The wait of a fault that meets its connection at once. */
-  private static final long AT_ONCE_NANOS = 1_000_000;
-
   private static final List<Moment> MOMENTS =
       List.of(
           Moment.BEFORE_REQUEST,
@@ -93,8 +90,7 @@ final class ProgramFaultChoice {
   private DrawnFault connection(
       RandomStream random, FaultKind kind, HostInfo host, List<String> suspects) {
     Moment moment = random.pick(MOMENTS);
-    long wait =
-        moment == Moment.IDLE ? AT_ONCE_NANOS : Draws.twoDigits(limits.period().lengthNanos() / 16);
+    long wait = Draws.twoDigits(limits.period().lengthNanos() / 16);
     long left = limits.period().untilNanos() - engine.nowNanos();
     return DrawnFault.ofProgram(
         kind.kind(),

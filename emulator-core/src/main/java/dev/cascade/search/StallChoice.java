@@ -133,6 +133,7 @@ final class StallChoice {
         kind.upTo() == null
             ? Math.min(HOLD_NANOS_MAX, period.lengthNanos() / 4)
             : kind.upTo().toNanos();
+    most = kind.longest() == null ? most : Math.min(most, kind.longest().toNanos());
     long hold = Draws.twoDigits((long) (most / StrictMath.pow(HOLD_RANGE, random.nextDouble())));
     long left = Math.min(limits.longestNanos(kind), period.untilNanos() - hold - nowNanos);
     int count = kind.longest() == null ? random.pick(COUNTS) : 1;

@@ -265,7 +265,24 @@ class FaultsInTurnsScenarioTest {
 
     assertThatThrownBy(() -> first.holdsWith(1, pause)).hasMessageContaining("violated at 10");
     assertThatThrownBy(() -> second.holdsWith(1, pause)).hasMessageContaining("violated at 1.00");
-    second.holdsWith(1, pause, "{at: 500ms, action: crash, target: client}");
+  }
+
+  /** The turn has ended, so its writes and states may say that they were sent. */
+  @ParameterizedTest
+  @ValueSource(strings = {"client", "client-1/client"})
+  void crashDuringThatPauseLosesNoSendOfAPlainProcess(String target) {
+    FaultSearchAssert second =
+        assertThat(greeting(Duration.ofMillis(100)))
+            .under()
+            .always("second", world -> !world.ever(Integer.class).contains(2));
+
+    assertThatThrownBy(
+            () ->
+                second.holdsWith(
+                    1,
+                    "{at: 0s, afterEffects: 1, action: pause, target: client, duration: 1s}",
+                    "{at: 500ms, action: crash, target: %s}".formatted(target)))
+        .hasMessageContaining("violated at 50");
   }
 
   @Test

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -183,8 +184,25 @@ public final class ProgramFaults {
     return null;
   }
 
-  /** Notes that a fault has broken the connection that some words name. */
-  public void broke(Begun begun, String connection) {
+  /** The same for a connection that has become idle. */
+  public ProgramFault.@Nullable OnConnection atIdle(String client, String server) {
+    for (Begun one : inForce) {
+      if (one.hits == 0
+          && one.fault instanceof ProgramFault.OnConnection fault
+          && fault.moment() == ProgramFault.Moment.IDLE
+          && one.joins(client, server)) {
+        brokeIdle(one, client, server);
+        return fault;
+      }
+    }
+    return null;
+  }
+
+  public void brokeIdle(Begun begun, String client, String server) {
+    broke(begun, "an idle connection from %s to %s".formatted(client, server));
+  }
+
+  private void broke(Begun begun, String connection) {
     boolean isReset = begun.fault instanceof ProgramFault.Reset;
     hit(begun, isReset ? FaultKind.Type.CONNECTION_RESET : FaultKind.Type.CONNECTION_DROP, 0)
         .describe((isReset ? "reset of " : "silent drop of ") + connection);
@@ -225,11 +243,12 @@ public final class ProgramFaults {
    * Returns the stall of a thread that is at a place; null if it passes. A step holds one at a
    * time.
    */
-  public @Nullable Hit atPlace(String host, String place) {
+  public @Nullable Hit atPlace(String host, String place, BooleanSupplier canBeHeld) {
     long nowNanos = clock.getAsLong();
     for (Begun one : inForce) {
       if ((one.last == null || one.last.timeNanos + one.last.lengthNanos <= nowNanos)
-          && isAimedAt(one, host, place)) {
+          && isAimedAt(one, host, place)
+          && canBeHeld.getAsBoolean()) {
         long nanos = ((ProgramFault.Stall) one.fault).hold().toNanos();
         holdups.add(host, nowNanos, nowNanos + nanos);
         changes++;

@@ -59,6 +59,9 @@ public final class GuestThread {
   /** The place of its last input or output, until that is known to make system calls. */
   StallPlaces.@Nullable Place lastInputOrOutput;
 
+  /** Until then no stall holds it, so that those of a loop do not add up. */
+  long sparedUntilNanos;
+
   private final GuestJvm jvm;
   private final Thread thread;
   private final BegunOperations operations;
@@ -270,7 +273,7 @@ public final class GuestThread {
       if (jvm.isHalted()) {
         var unused = stop();
       } else if (jvm.isFrozen()) {
-        await(jvm.nowNanos() + 1, Thread.State.RUNNABLE);
+        jvm.threads().freeze(this);
       }
     }
   }

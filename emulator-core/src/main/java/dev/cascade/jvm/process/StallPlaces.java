@@ -245,7 +245,7 @@ public final class StallPlaces {
       place.aimedAsOf = faults.changes();
       place.isAimedAt = Outside.get(() -> faults.isAimedAt(host(), place.name));
     }
-    if (place.isAimedAt) {
+    if (place.isAimedAt && jvm.nowNanos() >= thread.sparedUntilNanos) {
       stall(thread, place);
     }
     for (int i = 0; i < held.size(); i++) {
@@ -254,7 +254,8 @@ public final class StallPlaces {
   }
 
   private void stall(GuestThread thread, Place place) {
-    ProgramFaults.Hit hit = Outside.get(() -> faults.atPlace(host(), place.name));
+    ProgramFaults.Hit hit =
+        Outside.get(() -> faults.atPlace(host(), place.name, () -> !isLoadingClass(thread)));
     if (hit == null) {
       return;
     }
@@ -273,6 +274,14 @@ public final class StallPlaces {
       thread.await(untilNanos, Thread.State.RUNNABLE);
     }
     held.remove(one);
+    thread.sparedUntilNanos = jvm.nowNanos() + hit.lengthNanos();
+  }
+
+  /** The real JVM may hold the loader's lock meanwhile, at which others would block unseen. */
+  private static boolean isLoadingClass(GuestThread thread) {
+    return thread.stack().stream()
+        .map(StackTraceElement::getMethodName)
+        .anyMatch(name -> name.equals("loadClass") || name.equals("findClass"));
   }
 
   private static void pass(GuestThread thread, Place place, Held other) {

@@ -38,6 +38,10 @@ public final class Threads {
   private final Map<Long, GuestThread> living = new LinkedHashMap<>();
   private final List<GuestThread> woken = new ArrayList<>();
   private @Nullable GuestThread running;
+
+  /** The thread in whose system call a pause has begun. It may hold monitors of the JDK. */
+  private @Nullable GuestThread frozen;
+
   private Runnable whenOnlyDaemons = () -> {};
   private long nextId = FIRST_ID;
   private long turns;
@@ -133,10 +137,21 @@ public final class Threads {
     thread.nextTurn = timers.after(nanos, () -> turn(thread));
   }
 
+  /** Stops the running thread for a pause, after which it goes on before all others. */
+  void freeze(GuestThread thread) {
+    frozen = thread;
+    thread.await(jvm.nowNanos() + 1, Thread.State.RUNNABLE);
+  }
+
   private void turn(GuestThread thread) {
     if (jvm.isHalted()) {
       return;
     }
+    if (frozen != null && !frozen.equals(thread)) {
+      continueAfter(thread, LATENCY_NANOS_MAX);
+      return;
+    }
+    frozen = null;
     thread.nextTurn = null;
     thread.isWoken = !jvm.monitors().admit(thread);
     if (!thread.isWoken) {
@@ -195,7 +210,9 @@ public final class Threads {
   void kill() {
     timers.cancelAll();
     List<GuestThread> all = all();
-    all.sort(Comparator.comparing(one -> one.wanted != null));
+    all.sort(
+        Comparator.comparing((GuestThread one) -> !one.equals(frozen))
+            .thenComparing(one -> one.wanted != null));
     for (GuestThread one : all) {
       if (one.carrier != null) {
         resume(one);

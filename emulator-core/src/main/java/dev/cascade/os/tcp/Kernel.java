@@ -207,6 +207,10 @@ public final class Kernel {
     dropped.add(end.connection());
   }
 
+  boolean isDropped(End end) {
+    return dropped.contains(end.connection());
+  }
+
   private boolean isLost(Packet.Connected packet) {
     boolean isLost = !dropped.isEmpty() && dropped.contains(packet.to().connection());
     if (isLost) {
@@ -218,7 +222,7 @@ public final class Kernel {
   /** Those whose client's end it keeps, the oldest first. */
   public List<HostKernel.IdleConnection> idleConnections() {
     return sockets.entrySet().stream()
-        .filter(one -> !one.getKey().isServer() && !dropped.contains(one.getKey().connection()))
+        .filter(one -> !one.getKey().isServer() && !isDropped(one.getKey()))
         .map(Map.Entry::getValue)
         .filter(Socket::isIdle)
         .map(

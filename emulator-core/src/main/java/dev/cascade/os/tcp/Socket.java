@@ -246,6 +246,15 @@ public final class Socket {
     return bytes.substring(cut);
   }
 
+  private void passFaultsIfIdle() {
+    if (!end.isServer() && !kernel.faults().isEmpty() && isIdle() && !kernel.isDropped(end)) {
+      ProgramFault.OnConnection fault = kernel.faults().atIdle(ownHost(), otherHost());
+      if (fault != null) {
+        breakOff(fault instanceof ProgramFault.Drop);
+      }
+    }
+  }
+
   /** Breaks it on the way, as a middlebox does. What has left still arrives. */
   void breakOff(boolean isSilent) {
     if (isSilent) {
@@ -419,6 +428,7 @@ public final class Socket {
     stalledNanos = -1;
     disarm();
     transmit();
+    passFaultsIfIdle();
     forgetIfDone();
     if ((wasFull && !isFull()) || (isClosed && isFlushed())) {
       onChange.run();
@@ -485,6 +495,7 @@ public final class Socket {
     if (wasFull && unread.size() < receiveBufferBytes) {
       acknowledge();
     }
+    passFaultsIfIdle();
     return bytes;
   }
 

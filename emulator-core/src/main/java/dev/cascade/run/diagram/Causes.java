@@ -65,6 +65,7 @@ final class Causes {
   private boolean missesDeadline;
   private long timeNanos;
   private boolean isStandstill;
+  private boolean isOverdue;
   private @Nullable Overlap overlap;
 
   Causes(Tape tape, long timeNanos) {
@@ -237,6 +238,7 @@ final class Causes {
                   .thenComparingLong(one -> one.invoked().timeNanos() - endNanos(one)))
           .forEach(one -> ofOperation(one, one.equals(judgement.culprit())));
     } else if (name.equals(Checks.TIME_LIMIT)) {
+      isOverdue = true;
       ofStandstill(List.of(Objects.requireNonNull(inspection.operations().overdue())));
     } else if (name.equals(Checks.PROGRESS)) {
       RecordedOperation stalled = inspection.operations().stalled();
@@ -250,7 +252,7 @@ final class Causes {
   /** Adds the state of the programs, if the check waited for something in vain. */
   void addWaits(long dumpNanos, List<ProgramDump> dumps) {
     if (missesDeadline) {
-      waits = new Waits(dumpNanos, dumps, unsuccessful);
+      waits = new Waits(dumpNanos, dumps, unsuccessful, isOverdue);
     }
     if (isStandstill) {
       Stream.concat(waits.awaitedConnections(), waits.stalled().stream())

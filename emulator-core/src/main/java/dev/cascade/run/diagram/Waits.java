@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * idle worker is not among these: it has no operation, no unanswered request and no lock to take.
  */
 public final class Waits {
-  static final Waits NONE = new Waits(0, List.of(), List.of());
+  static final Waits NONE = new Waits(0, List.of(), List.of(), false);
 
   /** A shorter wait counts as ordinary work; a guess, above a broker's usual long poll. */
   private static final long LONG_NANOS = 2_000_000_000;
@@ -33,8 +33,17 @@ public final class Waits {
   private final Set<ThreadState> stuck = new LinkedHashSet<>();
   private final List<ConnectionState> stalled;
 
-  /** Takes the operations that show a lack of progress; none for another check. */
-  Waits(long timeNanos, List<ProgramDump> programs, List<RecordedOperation> blamed) {
+  /**
+   * Picks the waits.
+   *
+   * @param blamed the operations that show a lack of progress; none for another check
+   * @param isDeadline whether that operation is just overdue, so that no wait need be long
+   */
+  Waits(
+      long timeNanos,
+      List<ProgramDump> programs,
+      List<RecordedOperation> blamed,
+      boolean isDeadline) {
     this.timeNanos = timeNanos;
     this.programs = programs;
     this.threads =
@@ -55,6 +64,12 @@ public final class Waits {
                 .filter(awaited -> !awaited.isLocal() && isStalled(awaited))
                 .isPresent());
     addAll(one -> one.awaited().isLock() && isLong(one.sinceNanos()));
+    if (isDeadline && stuck.isEmpty()) { // no thread holds an asynchronous operation
+      addAll(
+          one ->
+              clients.contains(one.host())
+                  && one.stack().stream().anyMatch(frame -> frame.origin() == Origin.OWN));
+    }
     List<ConnectionState> awaited = awaitedConnections().toList();
     // Without a reader, a stream that is never answered looks like an unanswered request.
     this.stalled =

@@ -1,5 +1,6 @@
 package dev.cascade.models.pekko;
 
+import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.engine.check.Swallowed;
 import dev.cascade.engine.check.Usage;
@@ -308,6 +309,7 @@ final class NodeObserver implements NodeEvents {
     }
     env.event("node-exited", "reason", exitReason);
     membersUp.set(0);
+    ((LowLevel) env).programEnded();
     env.withdraw();
   }
 }

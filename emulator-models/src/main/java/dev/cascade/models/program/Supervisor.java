@@ -424,6 +424,7 @@ public final class Supervisor {
     boolean isPlanned = rules.exited(status) || phase == Phase.TERMINATING;
     boolean hasFailed = status != 0 && !isPlanned;
     reports.exited(status, hasFailed);
+    ((LowLevel) env).programEnded();
     if (config.lastCheck()) { // its states stay, for the invariants at the end
       guest.takeAssertion().ifPresent(words -> failLastCheck(words, true));
       if (phase != Phase.DONE) {

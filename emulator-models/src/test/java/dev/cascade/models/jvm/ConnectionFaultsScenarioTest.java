@@ -50,6 +50,15 @@ class ConnectionFaultsScenarioTest {
     return run;
   }
 
+  @Test
+  void waitsUntilAConnectionIsIdle() {
+    RunResult run =
+        run(system("echo", "askWithoutABreak"), "{at: 5s, target: app, action: connection-drop}");
+
+    assertThat(run.findings().missedFaults()).isEmpty();
+    assertThat(EverydayPrograms.results(run)).contains("Read timed out");
+  }
+
   /** The client asks at 3, 6 and 15 s; the results are those between a and c, sorted. */
   @ParameterizedTest
   @CsvSource(

@@ -64,6 +64,15 @@ class EffectsScenarioTest {
   }
 
   @Test
+  void pauseMayBeginUnderAMonitorOfTheJdk() {
+    for (int seed = 1; seed <= 3; seed++) {
+      EmulationAssertions.assertThat(system("echo", 1, "shareAStream"))
+          .under()
+          .holdsWith(seed, PAUSE);
+    }
+  }
+
+  @Test
   void findsALeaseWithoutFencing() {
     assertThat(
             Programs.failureOf(

@@ -4,10 +4,13 @@ import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
+import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
+import java.io.DataOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -307,6 +310,29 @@ final class EverydayPrograms {
     System.out.println("= " + (System.nanoTime() - began) / 1_000_000 + " ms");
   }
 
+  /** Passes one place twenty times in a row, at 2 s. */
+  static void countInALoop() {
+    sleep(2000);
+    long began = System.nanoTime();
+    for (int i = 0; i < 20; i++) {
+      STOCK.incrementAndGet();
+    }
+    System.out.println("= " + (System.nanoTime() - began) / 1_000_000 + " ms");
+  }
+
+  static final class PlugInLoader extends ClassLoader {
+    @Override
+    protected Class<?> findClass(String name) {
+      STOCK.incrementAndGet();
+      return String.class;
+    }
+  }
+
+  static void loadAPlugIn() throws ClassNotFoundException {
+    sleep(2000);
+    System.out.println("= " + new PlugInLoader().loadClass("PlugIn").getSimpleName());
+  }
+
   // ---- servers, which answer each line
 
   private static void serve(UnaryOperator<String> answer) throws IOException {
@@ -460,6 +486,38 @@ final class EverydayPrograms {
   static void askWithoutATimeout() {
     Client client = new Client(0);
     repeat(1, () -> client.ask("a"));
+  }
+
+  /** Is always waiting for a reply, but for an instant. */
+  static void askWithoutABreak() {
+    Client client = new Client(1000);
+    sleep(4999);
+    try {
+      for (int i = 0; i < 100; i++) {
+        client.ask("a");
+      }
+    } catch (IOException failed) {
+      System.out.println("= " + failed.getMessage());
+    }
+  }
+
+  /** Two threads use one stream, which writes under a monitor of the JDK. */
+  static void shareAStream() throws IOException {
+    Socket socket = new Socket("server-1", PORT);
+    OutputStream out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream(), 1));
+    repeat(4, () -> out.write(new byte[] {'a', '\n'}, 0, 2));
+  }
+
+  /** Hands an operation to a worker that drops it, and takes its states back meanwhile. */
+  static void loseAnOperation() throws InterruptedException {
+    sleep(3000);
+    Thread worker = new Thread(() -> Driver.invoke("lost"));
+    worker.start();
+    worker.join();
+    for (int i = 0; i < 100; i++) {
+      Driver.withdraw();
+      sleep(300);
+    }
   }
 
   /** Sends a payment again if it has no answer. */

@@ -162,9 +162,35 @@ class StallScenarioTest {
         .isEqualTo(app("sellAtomically").run().recording().traceHash());
   }
 
+  private static RunResult stalledOften(String method, String place) {
+    return app(method)
+        .with(
+            DrawnSteps.adding(
+                List.of(
+                    "{at: 1s, action: thread-stall, target: app, place: '%s%s', hold: 70ms, count: 16}"
+                        .formatted(EverydayPrograms.class.getName(), place))))
+        .run();
+  }
+
   @Test
-  void keepsToItsLimits() {
-    FaultKind brief = FaultKind.stalls().upTo(Duration.ofMillis(5)).longest(Duration.ofSeconds(1));
+  void stallsOfALoopDoNotAddUp() {
+    assertThat(EverydayPrograms.results(stalledOften("countInALoop", ".countInALoop")))
+        .containsExactly("70 ms");
+  }
+
+  @Test
+  void sparesAThreadThatLoadsAClass() {
+    RunResult run = stalledOften("loadAPlugIn", "$PlugInLoader.findClass");
+
+    assertThat(EverydayPrograms.results(run)).containsExactly("String");
+    assertThat(run.findings().missedFaults()).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, 1000", "1000, 5"})
+  void keepsToItsLimits(int upTo, int longest) {
+    FaultKind brief =
+        FaultKind.stalls().upTo(Duration.ofMillis(upTo)).longest(Duration.ofMillis(longest));
     List<DrawnFault> drawn =
         app("sellAtomically")
             .with(ScenarioPatch.EMPTY.set("survives", FaultSpace.of(brief)))
@@ -179,7 +205,7 @@ class StallScenarioTest {
             one ->
                 one.amount() <= 5_000_000
                     && one.aim().count() == 1
-                    && one.length().toMillis() <= 1000);
+                    && one.length().toMillis() <= longest);
   }
 
   @ParameterizedTest

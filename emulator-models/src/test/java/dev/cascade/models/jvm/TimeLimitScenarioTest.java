@@ -94,6 +94,12 @@ class TimeLimitScenarioTest {
   }
 
   @Test
+  void showsTheClientOfAnOperationThatNoThreadHoldsAndNoWithdrawalEnds() {
+    assertThat(Programs.failureOf(() -> withinTwoSeconds("loseAnOperation").holdsWith(1)))
+        .contains("lost by app-1/app takes longer than 2s", "EverydayPrograms.loseAnOperation");
+  }
+
+  @Test
   void isInconclusiveWithoutOperations() {
     assertThat(
             Programs.failureOf(
