@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -48,7 +48,7 @@ public final class StallPoints {
       Pattern.compile("compareAnd.*|getAnd.*|putOrdered.*|.*Volatile");
 
   private final Function<String, byte @Nullable []> files;
-  private final Map<String, Optional<Outline>> outlines = new ConcurrentHashMap<>();
+  private final Map<String, Optional<Outline>> outlines = new ConcurrentSkipListMap<>();
 
   private record Outline(String parent, Set<String> fields, Set<String> volatileFields) {
     static Outline of(ClassNode type) {

@@ -179,7 +179,9 @@ class SharingScenarioTest {
   void violationThatSharingCausesIsNoFind() {
     search(app("leaky"), true).holdsIn(2);
 
-    assertThat(runs).containsExactly("shared", "fresh", "fresh", "fresh", "fresh");
+    // The find and its shrinking, a repeat of each, and the new search with its repeat.
+    assertThat(runs)
+        .containsExactly("shared", "shared", "fresh", "fresh", "fresh", "fresh", "fresh");
   }
 
   @Test
@@ -203,14 +205,14 @@ class SharingScenarioTest {
   }
 
   @Test
-  void shrunkFindNeedsTwoFreshRuns() {
+  void shrunkFindNeedsOneFreshRun() {
     Counterexample found =
         search(app("countsStarts"))
             .atEnd("starts once", world -> world.unique(String.class, host -> host))
             .failsIn(5);
 
     assertThat(found.faults()).hasSize(1);
-    assertThat(runs).endsWith("shared", "fresh").filteredOn("fresh"::equals).hasSize(2);
+    assertThat(runs).endsWith("shared", "fresh").filteredOn("fresh"::equals).hasSize(1);
     assertThat(found.run().recording().log()).anyMatch(line -> line.endsWith("app-2 fresh"));
   }
 }
