@@ -4,6 +4,8 @@ import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.host.HostFiles;
+import dev.cascade.node.Address;
+import dev.cascade.node.WireMessage;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -40,6 +42,9 @@ public interface LowLevel {
 
   /** Returns the record of this address's program, which this process runs from now on. */
   ProgramLife life();
+
+  /** Counts a message as sent, and as lost on its way. */
+  void sendInVain(Address to, WireMessage message, String reason);
 
   /** Tells the time limit that this process's program has exited. */
   void programEnded();

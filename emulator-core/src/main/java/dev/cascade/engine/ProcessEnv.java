@@ -168,6 +168,13 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   }
 
   @Override
+  public void sendInVain(Address to, WireMessage message, String reason) {
+    if (isAlive()) {
+      shard.transport().lose(host, self, to, message, reason);
+    }
+  }
+
+  @Override
   public void sendInOrder(Address to, WireMessage message) {
     if (sends(to, message)) {
       shard.transport().ordered(host, self, to, message);

@@ -141,6 +141,14 @@ final class Transport {
     }
   }
 
+  /** Counts a datagram that a middlebox discards. */
+  void lose(HostRuntime host, Address from, Address to, WireMessage payload, String reason) {
+    Message message = counted(host, Message.Kind.DATAGRAM, payload, from, to);
+    shard.ledger().sent();
+    shard.inspection().sent(message);
+    shard.ledger().dropAtSender(host, message, reason);
+  }
+
   void ordered(HostRuntime host, Address from, Address to, WireMessage payload) {
     dispatch(host, counted(host, Message.Kind.ORDERED, payload, from, to));
   }

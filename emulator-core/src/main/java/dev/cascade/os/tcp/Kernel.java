@@ -34,6 +34,7 @@ import java.util.function.LongConsumer;
 
 /** The TCP connections of a host. They live as long as the actor that holds them. */
 public final class Kernel {
+  private static final String DROPPED = "connection-dropped";
 
   /** The start of Linux's ip_local_port_range. */
   public static final int EPHEMERAL_PORT = 32768;
@@ -51,7 +52,7 @@ public final class Kernel {
   private final Map<Integer, Consumer<Syn>> listeners = new TreeMap<>();
 
   /** The packets between the ends of pairs, which their windows bound. */
-  private final Deque<Packet> paired = new ArrayDeque<>();
+  private final Deque<Packet.Connected> paired = new ArrayDeque<>();
 
   /** The connections that faults have dropped in silence; at most one for each. */
   private final Set<ReplyTo> dropped = new LinkedHashSet<>();
@@ -74,7 +75,8 @@ public final class Kernel {
   }
 
   public void arrived(Packet packet) {
-    if (packet instanceof Packet.Connected connected && isLost(connected)) {
+    if (packet instanceof Packet.Connected connected && isDropped(connected.to())) {
+      dropped(packet, DROPPED);
       return;
     }
     if (packet instanceof Syn syn) {
@@ -208,15 +210,7 @@ public final class Kernel {
   }
 
   boolean isDropped(End end) {
-    return dropped.contains(end.connection());
-  }
-
-  private boolean isLost(Packet.Connected packet) {
-    boolean isLost = !dropped.isEmpty() && dropped.contains(packet.to().connection());
-    if (isLost) {
-      dropped(packet, "connection-dropped");
-    }
-    return isLost;
+    return !dropped.isEmpty() && dropped.contains(end.connection());
   }
 
   /** Those whose client's end it keeps, the oldest first. */
@@ -233,7 +227,8 @@ public final class Kernel {
   }
 
   void send(Address to, Packet.Connected packet) {
-    if (isLost(packet)) {
+    if (isDropped(packet.to())) {
+      ((LowLevel) env).sendInVain(to, packet, DROPPED);
       return;
     }
     if (!packet.to().isPaired()) {
@@ -248,7 +243,12 @@ public final class Kernel {
 
   private void deliverPaired() {
     while (!paired.isEmpty()) {
-      arrived(paired.element()); // it stays meanwhile, so that answers start no further timer
+      Packet.Connected next = paired.element(); // it stays, so that answers start no further timer
+      if (isDropped(next.to())) {
+        ((LowLevel) env).sendInVain(self(), next, DROPPED);
+      } else {
+        arrived(next);
+      }
       paired.remove();
     }
   }

@@ -82,13 +82,12 @@ final class Bands {
     }
     if (drawn != null
         && drawn.kind().isOfPrograms()
-        && drawn.kind() != FaultKind.Type.DNS_FAILURE
-        && entry.fields().containsKey(Method.MET)) {
+        && drawn.kind() != FaultKind.Type.DNS_FAILURE) {
       long metNanos = FaultWords.metNanos(entry);
       return new Band(
           FaultWords.of(drawn, entry),
           metNanos,
-          metNanos + drawn.amount(),
+          metNanos + (entry.fields().containsKey(Method.MET) ? drawn.amount() : 0),
           processes.stream().filter(one -> drawn.hosts().contains(Labels.host(one))).toList(),
           drawn.kind() != FaultKind.Type.THREAD_STALL,
           false);

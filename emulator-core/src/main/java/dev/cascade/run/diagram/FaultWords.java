@@ -55,7 +55,8 @@ public final class FaultWords {
   static String of(DrawnFault fault, JournalEntry step) {
     String met = step.fields().get(Method.MET);
     if (met == null) {
-      return fault.words(step.timeNanos()) + place(step);
+      return fault.words(step.timeNanos())
+          + (fault.kind().isOfPrograms() ? ", which met nothing" : place(step));
     }
     String at = DurationText.instant(Duration.ofNanos(metNanos(step)));
     int count = Integer.parseInt(step.fields().getOrDefault(Method.MET_COUNT, "1"));

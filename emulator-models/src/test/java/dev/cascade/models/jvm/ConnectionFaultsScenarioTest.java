@@ -51,6 +51,17 @@ class ConnectionFaultsScenarioTest {
   }
 
   @Test
+  void countsEachPacketThatIsSentIntoADroppedConnection() {
+    RunResult run =
+        run(
+            system("echo", "askAtLength"),
+            "{at: 0s, target: app, action: connection-drop, moment: before-request}");
+
+    assertThat(run.end().failure()).isNull();
+    assertThat(run.findings().missedFaults()).isEmpty();
+  }
+
+  @Test
   void waitsUntilAConnectionIsIdle() {
     RunResult run =
         run(system("echo", "askWithoutABreak"), "{at: 5s, target: app, action: connection-drop}");

@@ -501,6 +501,20 @@ final class EverydayPrograms {
     }
   }
 
+  /** Writes many segments in one turn. */
+  static void askAtLength() {
+    Client client = new Client(1000);
+    repeat(1, () -> client.ask("a".repeat(500_000)));
+  }
+
+  static void failWithACause() {
+    try {
+      System.out.println(Integer.parseInt("a"));
+    } catch (NumberFormatException cause) {
+      throw new AssertionError("no number", cause);
+    }
+  }
+
   /** Two threads use one stream, which writes under a monitor of the JDK. */
   static void shareAStream() throws IOException {
     Socket socket = new Socket("server-1", PORT);

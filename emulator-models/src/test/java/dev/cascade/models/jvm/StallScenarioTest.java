@@ -173,6 +173,18 @@ class StallScenarioTest {
   }
 
   @Test
+  void showsTheCauseOfAnAssertionAndAStallThatMetNothing() {
+    assertThat(
+            Programs.failureOf(
+                () ->
+                    search("failWithACause")
+                        .holdsWith(
+                            1,
+                            "{at: 0s, action: thread-stall, target: app, place: a.b, hold: 1s}")))
+        .contains("caused by java.lang.NumberFormatException", "which met nothing");
+  }
+
+  @Test
   void stallsOfALoopDoNotAddUp() {
     assertThat(EverydayPrograms.results(stalledOften("countInALoop", ".countInALoop")))
         .containsExactly("70 ms");
