@@ -28,7 +28,7 @@ class AllowedBinariesTest {
           - {name: users, executor: constant-arrival-rate, target: shop, path: /buy, rate: 5/s}
       """;
 
-  /** What the installation prints when it starts; its set-up then fails with this line. */
+  /** The line that the stand-in installation prints; its set-up then fails with it. */
   private static final String STARTED = "the installation has started";
 
   @TempDir private Path folder;

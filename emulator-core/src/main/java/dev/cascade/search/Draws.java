@@ -35,7 +35,7 @@ final class Draws {
     return shuffled.subList(0, count);
   }
 
-  /** From one element to all. */
+  /** Draws a subset of at least one element. */
   static <T> List<T> some(RandomStream random, List<T> all) {
     return some(random, all, 1 + random.nextInt(all.size()));
   }

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongUnaryOperator;
 
-/** The times in which faults have paused or stalled hosts and processes; at most one for each. */
+/** The spans in which faults have held hosts and processes: one for each pause or stall. */
 public final class Holdups {
   private record Span(long fromNanos, long untilNanos) {}
 
-  /** By the name of a host, or the address of a process. */
+  /** The pauses that have ended, and the stalls, by host name or process address. */
   private final Map<String, List<Span>> past = new TreeMap<>();
 
   private final Map<String, Long> pausedSince = new TreeMap<>();

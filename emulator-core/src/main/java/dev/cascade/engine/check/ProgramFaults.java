@@ -80,7 +80,7 @@ public final class ProgramFaults {
       return lengthNanos;
     }
 
-    /** What happened, for people. */
+    /** The description for a failure's list of faults. */
     public String words() {
       return words;
     }

@@ -82,7 +82,7 @@ public final class ClassPath {
     final Source source;
     final byte[] bytes;
 
-    /** By whether they have points for stalls. */
+    /** The rewritten class file with points for stalls (true), and without them (false). */
     private final Map<Boolean, Rewritten> rewritten = new TreeMap<>();
 
     private final Map<Adapter, byte[]> adapted = new ConcurrentHashMap<>(0);

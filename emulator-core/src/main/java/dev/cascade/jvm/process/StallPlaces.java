@@ -89,7 +89,7 @@ public final class StallPlaces {
       this.owner = owner;
     }
 
-    /** From 3 for the same place down to -1 for another library. */
+    /** Returns 3 for the same place, 2 for method, 1 for class, 0 for library; else -1. */
     private int closenessTo(Place other) {
       if (owner == other.owner) {
         return this == other ? 3 : method.equals(other.method) ? 2 : 1;
