@@ -40,6 +40,7 @@ import dev.cascade.jvm.jdk.ProcessHandleHooks;
 import dev.cascade.jvm.jdk.ProcessHooks;
 import dev.cascade.jvm.jdk.PropertyHooks;
 import dev.cascade.jvm.jdk.RefusalHooks;
+import dev.cascade.jvm.jdk.ScalaHooks;
 import dev.cascade.jvm.jdk.StaticStateHooks;
 import dev.cascade.jvm.jdk.ThreadBeanHooks;
 import dev.cascade.jvm.jdk.ThreadHooks;
@@ -130,6 +131,7 @@ public final class Installation implements ClassFileTransformer {
           PropertyHooks.class,
           FutureHooks.class,
           VertxHooks.class,
+          ScalaHooks.class,
           LiveFrames.class,
           RefusalHooks.class);
 

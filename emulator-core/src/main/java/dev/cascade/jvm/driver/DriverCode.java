@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +46,7 @@ import org.objectweb.asm.tree.VarInsnNode;
  */
 final class DriverCode {
   private static final Type INVOCATION = Type.getType(Invocation.class);
+  private static final String DRIVER = "dev/cascade/models/jvm/Driver";
 
   /**
    * Levels of calls that are followed; a guess at a helper inside a wrapper. More read more
@@ -81,14 +83,33 @@ final class DriverCode {
    *
    * @param wrappers the classes between its variable and an invocation; null if it holds none
    * @param mayGiveUp whether unknown and failed count as a use. A watchdog calls only these
+   * @param mayFetch whether an invocation that it will take from a collection counts
    */
-  record Holding(@Nullable List<Class<?>> wrappers, boolean mayGiveUp) {}
+  record Holding(@Nullable List<Class<?>> wrappers, boolean mayGiveUp, boolean mayFetch) {
+    Holding(@Nullable List<Class<?>> wrappers, boolean mayGiveUp) {
+      this(wrappers, mayGiveUp, false);
+    }
+
+    static Holding inCollection(boolean mayGiveUp) {
+      return new Holding(null, mayGiveUp, true);
+    }
+  }
 
   /** Whether some frame goes on to report an outcome, or to pass its invocation on. */
   boolean hasOutcomeAhead(List<StackTraceElement> stack, Holding holding) {
     return callsIn(stack)
         .anyMatch(
             call -> !yieldsInvocation(call) && follow(call.getNext(), 0, holding) == Reach.USE);
+  }
+
+  /**
+   * Whether some frame never returns, nor comes back to the place where an operation began. An
+   * asynchronous driver collects its replies in such a loop.
+   */
+  boolean loopsForever(List<StackTraceElement> stack, StackTraceElement begin) {
+    List<AbstractInsnNode> line = codeOfLine(begin);
+    return callsIn(stack)
+        .anyMatch(call -> !reaches(call, one -> isReturn(one) || line.contains(one), one -> false));
   }
 
   /** Whether a frame will read a variable's present value, wherever in its line it stands. */
@@ -104,13 +125,23 @@ final class DriverCode {
   }
 
   private static boolean readsAfter(AbstractInsnNode from, int slot) {
+    return reaches(
+        from,
+        one -> isAccess(one, Opcodes.ALOAD, slot),
+        one -> isAccess(one, Opcodes.ASTORE, slot));
+  }
+
+  private static boolean reaches(
+      AbstractInsnNode from,
+      Predicate<AbstractInsnNode> goal,
+      Predicate<AbstractInsnNode> barrier) {
     Set<AbstractInsnNode> seen = new LinkedHashSet<>();
     Deque<AbstractInsnNode> open = new ArrayDeque<>(successorsOf(from).toList());
     while (!open.isEmpty()) {
       AbstractInsnNode next = open.remove();
-      if (isAccess(next, Opcodes.ALOAD, slot)) {
+      if (goal.test(next)) {
         return true;
-      } else if (seen.add(next) && !isAccess(next, Opcodes.ASTORE, slot)) {
+      } else if (seen.add(next) && !barrier.test(next)) {
         successorsOf(next).forEach(open::add);
       }
     }
@@ -200,9 +231,10 @@ final class DriverCode {
   private Reach reachOf(AbstractInsnNode one, int depth, Holding holding) {
     if (one instanceof MethodInsnNode call && call.owner.equals(INVOCATION.getInternalName())) {
       return holding.mayGiveUp || call.name.equals("ok") ? Reach.USE : Reach.RETURN;
-    } else if (one.getOpcode() == Opcodes.ATHROW
-        || (yieldsInvocation(one) && (holding.wrappers == null || !unwraps(one)))) {
+    } else if (one.getOpcode() == Opcodes.ATHROW || getsAnother(one, holding)) {
       return Reach.NOTHING;
+    } else if (holding.mayFetch && reportsForEach(one, depth, holding)) {
+      return Reach.USE;
     }
     List<Class<?>> wrappers = Objects.requireNonNullElse(holding.wrappers, List.of());
     if (one instanceof MethodInsnNode call && depth < DEPTH_MAX + wrappers.size()) {
@@ -215,6 +247,34 @@ final class DriverCode {
       }
     }
     return usesInvocation(one) ? Reach.USE : Reach.RETURN;
+  }
+
+  /** A method of the program that returns an invocation is read, to tell a fetch from a begin. */
+  private boolean getsAnother(AbstractInsnNode one, Holding holding) {
+    if (!yieldsInvocation(one)) {
+      return false;
+    }
+    return holding.mayFetch
+        ? one instanceof MethodInsnNode call
+            && (call.owner.equals(DRIVER) || bodyOf(call).isEmpty())
+        : holding.wrappers == null || !unwraps(one);
+  }
+
+  /** Whether it makes a lambda that ends the invocations which it is given, as for forEach. */
+  private boolean reportsForEach(AbstractInsnNode one, int depth, Holding holding) {
+    return depth < DEPTH_MAX
+        && one instanceof InvokeDynamicInsnNode site
+        && site.bsmArgs.length > 2
+        && site.bsmArgs[1] instanceof Handle body
+        && site.bsmArgs[2] instanceof Type signature
+        && Stream.of(signature.getArgumentTypes())
+            .anyMatch(type -> holdsInvocation(type.getInternalName()))
+        && reachInside(callOf(body), depth, holding).equals(Optional.of(Reach.USE));
+  }
+
+  private static MethodInsnNode callOf(Handle body) {
+    return new MethodInsnNode(
+        Opcodes.INVOKEVIRTUAL, body.getOwner(), body.getName(), body.getDesc());
   }
 
   private Optional<Reach> reachInside(MethodInsnNode call, int depth, Holding holding) {
@@ -252,9 +312,7 @@ final class DriverCode {
                         && List.of(Type.getArgumentTypes(site.desc)).equals(captured)
                         && site.bsmArgs.length > 1
                         && site.bsmArgs[1] instanceof Handle body
-                    ? Stream.of(
-                        new MethodInsnNode(
-                            call.getOpcode(), body.getOwner(), body.getName(), body.getDesc()))
+                    ? Stream.of(callOf(body))
                     : Stream.empty());
   }
 

@@ -131,7 +131,7 @@ public final class ProgramInspector implements RunningProgram {
     }
     Begun own = thread.operations().latestOpen().orElse(null);
     if (own != null) {
-      return ownCallOf(thread, own, awaited, stack);
+      return ownCallOf(thread, own, awaited, stack, boundNanos);
     } else if (held.isEmpty()) {
       return handedCallOf(thread, awaited, stack);
     }
@@ -149,7 +149,8 @@ public final class ProgramInspector implements RunningProgram {
 
   /**
    * A worker may have only an id, or leave the outcome to a callback. It counts if it has ended
-   * other threads' operations before, and its wait began together with an open one.
+   * other threads' operations before, or will end one next, and its wait began together with an
+   * open one.
    */
   private @Nullable OpenCall handedCallOf(
       GuestThread thread, Awaited awaited, List<StackTraceElement> stack) {
@@ -163,7 +164,9 @@ public final class ProgramInspector implements RunningProgram {
     if (latest == null || !awaitsReply || stack.stream().noneMatch(frame -> isOwn(jvm, frame))) {
       return null;
     }
-    boolean isWorker = thread.operations().hasEndedForOthers();
+    boolean isWorker =
+        thread.operations().hasEndedForOthers()
+            || code.hasOutcomeAhead(stack, Holding.inCollection(false));
     boolean isPrompt = thread.waitsSinceNanos() - latest.timeNanos() <= FIRST_REQUEST_NANOS;
     return isWorker || (isPrompt && awaited instanceof Awaited.Peer)
         ? callOf(latest, isWorker && isPrompt)
@@ -182,10 +185,15 @@ public final class ProgramInspector implements RunningProgram {
   }
 
   private @Nullable OpenCall ownCallOf(
-      GuestThread thread, Begun open, Awaited awaited, List<StackTraceElement> stack) {
+      GuestThread thread,
+      Begun open,
+      Awaited awaited,
+      List<StackTraceElement> stack,
+      long boundNanos) {
     BegunOperations begun = thread.operations();
     if (isWhereOthersEnded(begun, stack)
-        || code.hasOutcomeAhead(stack, new Holding(null, isAtWork(awaited)))) {
+        || code.hasOutcomeAhead(stack, new Holding(null, isAtWork(awaited)))
+        || (!isTimer(thread, awaited, boundNanos) && willFetchAndEnd(begun, awaited, stack))) {
       return callOf(open, true);
     }
     boolean awaitsThread = awaited == Awaited.Other.FUTURE || awaited == Awaited.Other.SIGNAL;
@@ -221,6 +229,22 @@ public final class ProgramInspector implements RunningProgram {
                     .dropWhile(one -> !one.equals(frame))
                     .anyMatch(one -> isOwn(jvm, one)))
         .isPresent();
+  }
+
+  /** The same for a place where none has ended yet: the bytecode must show the outcome. */
+  private boolean willFetchAndEnd(
+      BegunOperations begun, Awaited awaited, List<StackTraceElement> stack) {
+    ReportedOutcomes.Move move =
+        Optional.ofNullable(begun.placeOfLastOpen())
+            .flatMap(begin -> ReportedOutcomes.forwardMove(begin, stack))
+            .orElse(null);
+    if (move == null) {
+      return false;
+    }
+    List<StackTraceElement> inner = stack.subList(0, stack.lastIndexOf(move.to()) + 1);
+    return code.hasOutcomeAhead(inner, Holding.inCollection(isAtWork(awaited)))
+        && !code.loopsForever(
+            inner.stream().filter(frame -> isOwn(jvm, frame)).toList(), move.from());
   }
 
   private ReportedOutcomes outcomes() {

@@ -37,7 +37,7 @@ final class ReportedOutcomes {
   private long count;
 
   /** One call of a method, which was in one line when an operation began and is now in another. */
-  private record Move(StackTraceElement from, StackTraceElement to) {
+  record Move(StackTraceElement from, StackTraceElement to) {
     String start() {
       return methodOf(from) + ":" + from.getLineNumber();
     }
@@ -85,7 +85,8 @@ final class ReportedOutcomes {
         .map(Move::to);
   }
 
-  private static Optional<Move> forwardMove(Throwable begin, List<StackTraceElement> stack) {
+  /** Returns the move of the outermost frame that has left its line, if to a later one. */
+  static Optional<Move> forwardMove(Throwable begin, List<StackTraceElement> stack) {
     List<StackTraceElement> before = outermostFirst(framesOf(begin));
     List<StackTraceElement> after = outermostFirst(stack);
     for (int i = 0; i < Math.min(before.size(), after.size()); i++) {

@@ -15,7 +15,8 @@ import org.objectweb.asm.tree.VarInsnNode;
 /**
  * Reports the errors that enter and leave a library's own implementation of {@code Future}. The
  * names are those of Guava 33's {@code AbstractFuture} and Netty 4's {@code DefaultPromise}; no
- * package is named, as many clients have a shaded copy.
+ * package is named, as many clients have a shaded copy. Reactor 3 tells by itself when nobody takes
+ * an error.
  */
 final class LibraryFutures {
   private static final List<String> SETTERS = List.of("setException", "setFailure", "tryFailure");
@@ -24,7 +25,7 @@ final class LibraryFutures {
   private LibraryFutures() {}
 
   static void addCalls(ClassNode type) {
-    if (VertxFutures.contains(type.name)) {
+    if (VertxFutures.contains(type.name) || ScalaFutures.contains(type.name)) {
       return;
     }
     for (MethodNode method : type.methods) {
@@ -42,6 +43,10 @@ final class LibraryFutures {
                 new VarInsnNode(ALOAD, 0),
                 new VarInsnNode(ALOAD, 1),
                 Entry.LIBRARY_FUTURE_FAILED.call()));
+      } else if (type.name.endsWith("reactor/core/Exceptions")
+          && method.name.equals("errorCallbackNotImplemented")) {
+        method.instructions.insert(
+            Code.of(new VarInsnNode(ALOAD, 0), Entry.ERROR_WITHOUT_HANDLER.call()));
       }
     }
   }

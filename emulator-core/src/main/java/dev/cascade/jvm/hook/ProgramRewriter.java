@@ -95,6 +95,7 @@ public final class ProgramRewriter {
       ClassNode type = Body.read(reader);
       LibraryFutures.addCalls(type);
       VertxFutures.addCalls(type);
+      ScalaFutures.addCalls(type);
       if (isInspected) {
         PublishedObjects.addCalls(type, tooLarge);
       }

@@ -59,7 +59,7 @@ public final class VertxFutures {
   }
 
   /** The slot of a parameter of type Throwable, or -1. */
-  private static int slotOfError(MethodNode method) {
+  static int slotOfError(MethodNode method) {
     int slot = Code.isStatic(method.access) ? 0 : 1;
     for (Type parameter : Type.getArgumentTypes(method.desc)) {
       if (parameter.equals(Type.getType(Throwable.class))) {

@@ -178,6 +178,11 @@ public final class FutureHooks {
     collect(thrown);
   }
 
+  @Hook(at = ENTRY)
+  public static void errorWithoutHandler(@Nullable Object thrown) {
+    failed((Throwable) thrown);
+  }
+
   private static @Nullable Object failureIn(@Nullable Object result) {
     return result != null && result.getClass() == FAILED_RESULT
         ? UNSAFE.getReference(result, FAILURE)

@@ -86,6 +86,7 @@ public final class ProcessHooks {
     thread.jvm().part(MissingLibraries.class).caught(thread, thrown, namesLinkageError);
     AssertionError assertion = Causes.innermost(thrown, AssertionError.class);
     if (assertion != null) {
+      HandedErrors.forget(assertion);
       thread.reportCaught(assertion, takesAnyError);
     }
   }

@@ -85,8 +85,12 @@ final class UncollectedErrors {
       judged.remove(place);
     } else {
       String words =
-          "It failed at %s:%d, and %s caught it."
-              .formatted(own.getFileName(), own.getLineNumber(), handler.getClassName());
+          "It failed at %s:%d, and %s caught it: %s"
+              .formatted(
+                  own.getFileName(),
+                  own.getLineNumber(),
+                  handler.getClassName(),
+                  copy.toString().strip().replaceAll("\\s+", " "));
       judged.putIfAbsent(
           place, Mishap.of(Mishap.Kind.CAUGHT_ASSERTION, jvm.env().self(), jvm.nowNanos(), words));
     }

@@ -79,6 +79,11 @@ class BlockedThreadsScenarioTest {
         "wraps",
         "closesItsSpan",
         "keepsItInAReference",
+        "keepsItInAMap",
+        "keepsItInAStaticMap",
+        "keepsABatchInAList",
+        "keepsWrappersInAList",
+        "readsTheRepliesOfItsBatch",
         "keepsItInAThreadLocal",
         "endsThroughAnInterface",
         "hangsInCompiledCode",
@@ -115,6 +120,10 @@ class BlockedThreadsScenarioTest {
     "sendsAtTicksThatEnd, true",
     "givesUpAtTheShutdown, true",
     "sendsWithAWatchdog, true",
+    "givesUpItsListAtTheShutdown, true",
+    "sendsAndCollectsInOneEventLoop, true",
+    "sendsAndEndsOnlyItsNext, true",
+    "sendsWithAReader, false",
     "idlesAndPrintsItsLast, true",
     "sendsWithASleepingTimer, true"
   })
@@ -138,6 +147,7 @@ class BlockedThreadsScenarioTest {
     "handsItToAWorkerThatSleepsBetweenPolls, worker, its wake-up",
     "startsHelpersAtTicksThatEnd, helper, server-1:9",
     "endsInTheCallbackOfItsWorker, worker, server-1:9",
+    "handsItsIdToAWorker, worker, server-1:9",
     "fansOutOnce, helper, server-1:9"
   })
   void workerThatHangsWithAnotherThreadsInvocationViolatesProgress(

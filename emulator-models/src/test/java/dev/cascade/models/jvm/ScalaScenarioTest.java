@@ -2,6 +2,9 @@ package dev.cascade.models.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.run.Verdict;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,5 +28,43 @@ class ScalaScenarioTest {
           .hasSize(2)
           .containsOnly("111 true true 2 true true 4");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"2.12.20", "2.13.15", "3.8.1"})
+  void assertionInAFutureIsAViolationUnlessItIsCollected(String version) throws Exception {
+    String library = ScalaCompiler.jars(version);
+    JvmProgram program =
+        JvmProgram.of("app", 1)
+            .jars(ScalaCompiler.compile(version, "scala/Futures.scala", library), library);
+    List<String> swallowing =
+        List.of(
+            "apply",
+            "map",
+            "foreach",
+            "ready",
+            "sequence",
+            "promise",
+            "recoverOther",
+            "recoverOtherWith",
+            "rethrow");
+    List<String> collecting =
+        List.of(
+            "result",
+            "resultInTry",
+            "onComplete",
+            "recover",
+            "recoverWith",
+            "recoverLater",
+            "transform",
+            "andThen",
+            "projection",
+            "value",
+            "sequenceResult");
+
+    assertThat(Stream.concat(swallowing.stream(), collecting.stream()))
+        .filteredOn(
+            way -> Programs.emulation(program.main("Futures", way)).run().verdict() == Verdict.FAIL)
+        .isEqualTo(swallowing);
   }
 }

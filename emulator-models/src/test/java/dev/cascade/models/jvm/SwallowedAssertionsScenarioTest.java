@@ -29,10 +29,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import scala.concurrent.Await;
+import scala.concurrent.ExecutionContext;
 
 @OnLinux
 class SwallowedAssertionsScenarioTest {
@@ -70,6 +74,11 @@ class SwallowedAssertionsScenarioTest {
       Promise<Object> reply = Promise.promise();
       callbacks.accept(reply.future().map(Tasks::failOn));
       reply.complete("reply");
+    }
+
+    static scala.concurrent.Future<Object> ofScala() {
+      return scala.concurrent.Future.apply(
+          Tasks::fail, ExecutionContext.fromExecutor(Runnable::run));
     }
 
     static Object failOn(Object reply) {
@@ -135,8 +144,21 @@ class SwallowedAssertionsScenarioTest {
                   .onSuccess(System.out::println));
     }
 
+    static void vertxWithAHandlerThatThrowsIt() {
+      Tasks.ofVertx(
+          checked ->
+              checked.otherwise(
+                  error -> {
+                    throw new AssertionError(error);
+                  }));
+    }
+
     static void vertxAsStage() {
       Tasks.ofVertx(checked -> checked.toCompletionStage());
+    }
+
+    static void scala() {
+      Tasks.ofScala().map(String::valueOf, ExecutionContext.fromExecutor(Runnable::run));
     }
 
     static void nettyPeriodic() {
@@ -319,6 +341,14 @@ class SwallowedAssertionsScenarioTest {
       System.out.println(io.vertx.core.Future.succeededFuture().map(Tasks::failOn).cause());
     }
 
+    static void scalaResult() {
+      Tasks.tolerate(() -> Await.result(Tasks.ofScala(), scala.concurrent.duration.Duration.Inf()));
+    }
+
+    static void scalaOnComplete() {
+      Tasks.ofScala().onComplete(result -> 1, ExecutionContext.fromExecutor(Runnable::run));
+    }
+
     static void awaitility() {
       AtomicInteger polls = new AtomicInteger();
       Awaitility.await()
@@ -415,7 +445,11 @@ class SwallowedAssertionsScenarioTest {
     assertThat(run.findings().checks().unused())
         .singleElement()
         .asString()
-        .contains("a library has caught: 1", "SwallowedAssertionsScenarioTest.java:", "io.netty");
+        .contains(
+            "a library has caught: 1",
+            "SwallowedAssertionsScenarioTest.java:",
+            "io.netty",
+            "negative balance");
   }
 
   @Test
@@ -432,6 +466,16 @@ class SwallowedAssertionsScenarioTest {
 
     assertThat(run.findings().checks().named(Checks.ASSERTIONS).orElseThrow().reason())
         .contains("WithJunit.compare(");
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({"handled, false", "unhandled, true"})
+  void reactorsSubscriberNeedsAHandler(String way, boolean fails) throws Exception {
+    JvmProgram program =
+        JvmProgram.of("app", 1).main("Subscriber", way).jars(RealSystems.classPath("webclient"));
+
+    assertThat(Programs.emulation(program).run().verdict() == Verdict.FAIL).isEqualTo(fails);
   }
 
   @Test

@@ -9,8 +9,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -459,6 +462,95 @@ final class WaitingDrivers {
     current.set(Driver.invoke("ask"));
     new LinkedBlockingQueue<>().take();
     current.get().ok();
+  }
+
+  private static final Map<Integer, Invocation<Object>> OPEN = new TreeMap<>();
+
+  private static int begin() {
+    OPEN.put(OPEN.size(), Driver.invoke("ask"));
+    return OPEN.size() - 1;
+  }
+
+  private static Invocation<Object> take(int id) {
+    return OPEN.remove(id);
+  }
+
+  static void keepsItInAStaticMap() throws Exception {
+    while (true) {
+      int id = begin();
+      new LinkedBlockingQueue<>().take();
+      take(id).ok();
+    }
+  }
+
+  static void keepsItInAMap() throws Exception {
+    Map<String, Invocation<Object>> pending = new TreeMap<>();
+    pending.put("a", Driver.invoke("ask"));
+    int reply = askInVain();
+    pending.remove("a").ok(reply);
+  }
+
+  static void keepsABatchInAList() {
+    List<Invocation<Object>> batch = List.of(Driver.invoke("ask"), Driver.invoke("ask"));
+    new CompletableFuture<>().join();
+    batch.forEach(Invocation::ok);
+  }
+
+  static void keepsWrappersInAList() throws Exception {
+    List<Wrapper> batch = List.of(new Wrapper(), new Wrapper());
+    new CountDownLatch(1).await();
+    for (Wrapper one : batch) {
+      one.succeed();
+    }
+  }
+
+  static void readsTheRepliesOfItsBatch() throws Exception {
+    Deque<Invocation<Object>> batch = new ArrayDeque<>(List.of(Driver.invoke("ask")));
+    while (!batch.isEmpty()) {
+      int reply = askInVain();
+      batch.remove().ok(reply);
+    }
+  }
+
+  static void handsItsIdToAWorker() {
+    int id = begin();
+    start(
+        "worker",
+        () -> {
+          int reply = askInVain();
+          take(id).ok(reply);
+        });
+  }
+
+  static void givesUpItsListAtTheShutdown() throws Exception {
+    List<Invocation<Object>> pending = List.of(Driver.invoke("ask"));
+    new CountDownLatch(1).await();
+    pending.forEach(Invocation::unknown);
+  }
+
+  static void sendsAndCollectsInOneEventLoop() throws Exception {
+    BlockingQueue<Integer> events = new LinkedBlockingQueue<>(List.of(-1));
+    while (!Driver.isEnding()) {
+      int event = events.take();
+      if (event < 0) {
+        begin();
+      } else {
+        take(event).ok();
+      }
+    }
+  }
+
+  static void sendsAndEndsOnlyItsNext() throws Exception {
+    begin();
+    new CountDownLatch(1).await();
+    take(begin()).ok();
+  }
+
+  static void sendsWithAReader() throws Exception {
+    Socket server = new Socket("server-1", SILENT);
+    begin();
+    server.getOutputStream().write(1);
+    start("reader", () -> take(server.getInputStream().read()).ok());
   }
 
   static void keepsItInAReference() throws Exception {
