@@ -136,6 +136,9 @@ class JvmProgramIT {
     assertThat(said.out())
         .contains("programs recover", "shared; 1 of", "stale lock", "programs.log")
         .containsPattern("faults: \\d+ \\S+ 1\\b");
+    // The saved run is the one that has checked the shrinking.
+    Cli.Said replay = cli.call("replay", latest().toString());
+    assertThat(replay.code()).as(replay.out() + replay.err()).isZero();
   }
 
   @Test

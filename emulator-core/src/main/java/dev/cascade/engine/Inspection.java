@@ -262,6 +262,11 @@ public final class Inspection {
           new TurnEffect(
               Cues.Kind.SEND,
               label,
+              message instanceof DecodedBytes bytes
+                      && bytes.cue() == null
+                      && message.caption() != null
+                  ? message.caption().text()
+                  : label,
               host.info(),
               from,
               far == null ? null : far.host(),
@@ -280,7 +285,8 @@ public final class Inspection {
     }
     if (cues != null) {
       before(
-          new TurnEffect(kind, file, host.info(), process, null, request.get(), null, isObserved));
+          new TurnEffect(
+              kind, file, file, host.info(), process, null, request.get(), null, isObserved));
     }
   }
 

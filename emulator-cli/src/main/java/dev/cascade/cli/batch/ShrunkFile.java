@@ -9,6 +9,7 @@ import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.SlowProgress;
 import dev.cascade.random.DurationText;
+import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
@@ -53,11 +54,13 @@ public record ShrunkFile(Path file, String text, RunShrinker.Shrunk shrunk) {
   /**
    * Shrinks a saved run; {@link #printAndSave} writes the file.
    *
+   * @param known its result; null if this JVM has not made it
    * @param property the property that must stay violated; null for the first that was
    * @param resume null if the command cannot come back to this run
    */
   public static ShrunkFile of(
       RunFolder folder,
+      @Nullable RunResult known,
       @Nullable String property,
       Path file,
       ShrinkOptions how,
@@ -80,7 +83,7 @@ public record ShrunkFile(Path file, String text, RunShrinker.Shrunk shrunk) {
             runner ->
                 new RunShrinker(runner.timeLimit(how.limit()), Models.catalog(), name, budget)
                     .onProgress(onRun)
-                    .shrink(text, violation));
+                    .shrink(text, violation, known));
     return new ShrunkFile(file, heading(folder, name, shrunk) + shrunk.text(), shrunk);
   }
 

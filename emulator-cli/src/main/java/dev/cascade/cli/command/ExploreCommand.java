@@ -26,6 +26,7 @@ import dev.cascade.run.Design;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.RunResultCopy;
 import dev.cascade.run.Shell;
 import dev.cascade.run.WriteException;
 import dev.cascade.run.diagram.SpaceTime;
@@ -40,6 +41,7 @@ import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
 import dev.cascade.study.explore.CheckedSearch;
+import dev.cascade.study.explore.ClassSharing;
 import dev.cascade.study.explore.Search;
 import dev.cascade.study.explore.SearchFile;
 import dev.cascade.study.explore.SearchRun;
@@ -136,8 +138,15 @@ public final class ExploreCommand implements Callable<Integer> {
             wall,
             command,
             hasUserCode(scenario) ? checked.judge(outcome) : checked.judgeWithoutRepeat(outcome));
-    batch.conclude(() -> printAndSave(answer, file, search, hit));
+    batch.conclude(() -> printAndSave(answer, file, checked, hit));
     return code(answer).code;
+  }
+
+  /** Whether the repeat that checks a find is a whole run. A violated property ends it early. */
+  private boolean savesItsCheck(ScenarioFile file, Search search) {
+    return Design.runsPrograms(search.scenario())
+        && search.scenario().properties().isEmpty()
+        && file.controls(mitigations.names).isEmpty();
   }
 
   /** The built-in models are tested to repeat. */
@@ -151,7 +160,8 @@ public final class ExploreCommand implements Callable<Integer> {
 
   /** The JSON says which files there are, so it follows the attempt, however that ends. */
   private void printAndSave(
-      SearchAnswer answer, ScenarioFile file, Search search, @Nullable SearchRun hit) {
+      SearchAnswer answer, ScenarioFile file, CheckedSearch checked, @Nullable SearchRun hit) {
+    Search search = checked.plain();
     if (output.isText()) {
       answer.print(asked, output);
       if (hit != null && shrink == null && answer.coverage().drawn() > 0) {
@@ -169,15 +179,17 @@ public final class ExploreCommand implements Callable<Integer> {
     SavedRun warned = null;
     try {
       if (hit != null) {
-        first = keep(file, search, hit);
-        RunFolder folder = folderOf(first);
+        first =
+            savesItsCheck(file, search)
+                ? keep(checked.repeat(hit.plan()), command(search, hit))
+                : keep(file, search, hit);
         String property =
             hit.hits().stream()
                 .filter(search.properties()::contains)
                 .findFirst()
                 .orElse(hit.hits().get(0));
         if (shrink != null) {
-          shrunk = shrunk(folder, property, shrink);
+          shrunk = shrunk(first, property, shrink);
           shrunk.printAndSave(output);
           smallest = noReport ? null : keep(shrunk);
         }
@@ -193,7 +205,7 @@ public final class ExploreCommand implements Callable<Integer> {
                       CheckText.lines(check, 2, output.paint())
                           .forEach(output.screen().out()::println));
         }
-        messages = noReport ? null : draw(folderOf(shown), property);
+        messages = noReport ? null : draw(shown, property);
       } else if (answer.end() != Search.End.FAILED && answer.end() != Search.End.INTERRUPTED) {
         warned = answer.coverage().runWithMishap().map(run -> keep(file, search, run)).orElse(null);
       }
@@ -214,9 +226,13 @@ public final class ExploreCommand implements Callable<Integer> {
   }
 
   /** A diagram that cannot be made must not change the exit code of what was found. */
-  private @Nullable Path draw(RunFolder folder, String property) {
+  private @Nullable Path draw(SavedRun run, String property) {
+    RunFolder folder = folderOf(run);
     try {
-      SpaceTime around = ReportCommand.around(folder, property);
+      SpaceTime around =
+          Design.runsPrograms(run.result().scenario())
+              ? ClassSharing.diagramOf(run.result(), property)
+              : ReportCommand.around(folder, property);
       if (output.isText()) {
         WaitLines.of(around).forEach(output.screen().out()::println);
       }
@@ -272,9 +288,10 @@ public final class ExploreCommand implements Callable<Integer> {
             Figures.of(tally.runs() / ((System.nanoTime() - beganNanos) / 1e9)));
   }
 
-  private ShrunkFile shrunk(RunFolder folder, String property, Path file) {
+  private ShrunkFile shrunk(SavedRun run, String property, Path file) {
     try (CommandRunner batch = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output)) {
-      return ShrunkFile.of(folder, property, file, shrinking, batch, null, output);
+      return ShrunkFile.of(
+          folderOf(run), run.result(), property, file, shrinking, batch, null, output);
     }
   }
 
@@ -290,20 +307,26 @@ public final class ExploreCommand implements Callable<Integer> {
     ScenarioFile file =
         new ScenarioReader(Models.catalog())
             .read(ScenarioSource.file(shrunk.file()), Overrides.NONE);
-    return keep(Emulation.of(file.scenario()), shrunk.command());
+    RunResult known = shrunk.shrunk().run();
+    return known == null
+        ? keep(Emulation.of(file.scenario()), shrunk.command())
+        : keep(RunResultCopy.of(known).scenario(file.scenario()).build(), shrunk.command());
   }
 
   private SavedRun keep(Emulation emulation, String command) {
     try (emulation) {
       RunFolderWriter begun = RunFolderWriter.begin(runs.folder(), emulation.scenario());
-      RunResult result = SavedRun.orDiscard(begun, emulation::run);
-      return SavedRun.of(
-          begun,
-          result,
-          AnswerSearch.of(result),
-          command,
-          noReport ? PageKind.NONE : PageKind.PLAIN);
+      return save(begun, SavedRun.orDiscard(begun, emulation::run), command);
     }
+  }
+
+  private SavedRun keep(RunResult result, String command) {
+    return save(RunFolderWriter.begin(runs.folder(), result.scenario()), result, command);
+  }
+
+  private SavedRun save(RunFolderWriter begun, RunResult result, String command) {
+    return SavedRun.of(
+        begun, result, AnswerSearch.of(result), command, noReport ? PageKind.NONE : PageKind.PLAIN);
   }
 
   /** Returns null if the seed alone repeats a run. */

@@ -61,7 +61,7 @@ public final class ShrinkCommand implements Callable<Integer> {
     ShrunkFile shrunk;
     CommandRunner runs = new CommandRunner(jvms.pool(RunOptions.DEFAULT, output), output);
     try (runs) {
-      shrunk = ShrunkFile.of(folder, property, file, how, runs, resume, output);
+      shrunk = ShrunkFile.of(folder, null, property, file, how, runs, resume, output);
     }
     runs.conclude(
         () -> {

@@ -203,7 +203,7 @@ public final class Patterns {
   }
 
   /** Hashes the first words of a text, without those that have a digit, as times and ids do. */
-  static long kindOf(String text) {
+  public static long kindOf(String text) {
     long kind = 0;
     long word = 0;
     int words = 0;

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * published state is none: it observes the effect before it, and no crash separates the two.
  *
  * @param label the type of a message, or the name of a file
+ * @param shown the same for people; it differs for bytes that no decoder has named
  * @param receiver the host to which a message goes; null for the other kinds, and if there is none
  * @param request the request that a program handles as it uses its disk; empty if that is unknown
  * @param stream one direction of the TCP connection to which a program writes; else null
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record TurnEffect(
     Cues.Kind kind,
     String label,
+    String shown,
     HostInfo host,
     Address process,
     @Nullable HostInfo receiver,
@@ -40,7 +42,7 @@ public record TurnEffect(
   public String words() {
     return host.name()
         + switch (kind) {
-          case SEND -> " sends " + label + (receiver == null ? "" : " to " + receiver.name());
+          case SEND -> " sends " + shown + (receiver == null ? "" : " to " + receiver.name());
           case WRITE -> " writes " + label;
           default -> " syncs";
         }

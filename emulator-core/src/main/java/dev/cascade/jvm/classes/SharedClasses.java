@@ -182,4 +182,19 @@ final class SharedClasses implements ProgramRewriter.Sharing {
         ? type
         : accessible(outline.above().get(outline.above().size() - 1), from);
   }
+
+  @Override
+  public @Nullable String superclassOf(String type) {
+    Outline outline = outline(type);
+    if (outline != null) {
+      return outline.above().get(outline.above().size() - 1);
+    }
+    try {
+      Class<?> known = Class.forName(type.replace('/', '.'), false, getClass().getClassLoader());
+      Class<?> above = known.isInterface() ? Object.class : known.getSuperclass();
+      return above == null ? null : Type.getInternalName(above);
+    } catch (ClassNotFoundException missing) {
+      return Type.getInternalName(Object.class);
+    }
+  }
 }

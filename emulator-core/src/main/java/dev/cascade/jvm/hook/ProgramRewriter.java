@@ -48,6 +48,9 @@ public final class ProgramRewriter {
   private final Set<String> tooLarge;
   private final @Nullable StallPoints points;
 
+  /** Whether it is an older interface that has got a private method. */
+  private boolean needsJava8;
+
   /** Describes the classes that processes share, each with its own static fields. */
   public interface Sharing {
     /** Returns null for a class that needs no initialization. */
@@ -58,6 +61,9 @@ public final class ProgramRewriter {
 
     /** Returns a class or its nearest superclass, to which another one may cast. */
     String accessible(String type, String from);
+
+    /** Returns Object for an interface or an unknown class, and null for Object. */
+    @Nullable String superclassOf(String type);
   }
 
   private ProgramRewriter(
@@ -109,7 +115,10 @@ public final class ProgramRewriter {
         bodies.add(rewriter.rewrite(type.methods.get(i)));
       }
       try {
-        return Body.write(reader, type, bodies);
+        byte[] written = Body.write(reader, type, bodies);
+        return rewriter.needsJava8
+            ? Java8Classes.of(written, Objects.requireNonNull(sharing)::superclassOf)
+            : written;
       } catch (MethodTooLargeException large) {
         if (!tooLarge.add(large.getMethodName())) {
           throw large;
@@ -251,9 +260,7 @@ public final class ProgramRewriter {
     if (method.name.equals(Code.INITIALIZER)) {
       method.name = StaticLayout.INITIALIZER;
       method.access = ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC;
-      if ((type.access & ACC_INTERFACE) != 0 && (type.version & 0xffff) < V1_8) {
-        type.version = V1_8; // the first in which an interface may have such a method
-      }
+      needsJava8 = (type.access & ACC_INTERFACE) != 0 && (type.version & 0xffff) < V1_8;
     } else if (method.name.equals("<init>")
         || (Code.isStatic(method.access)
             && ((method.access & ACC_PRIVATE) == 0

@@ -250,9 +250,16 @@ final class Causes {
   }
 
   /** Adds the state of the programs, if the check waited for something in vain. */
-  void addWaits(long dumpNanos, List<ProgramDump> dumps) {
+  void addWaits(long dumpNanos, List<ProgramDump> dumps, long firstFaultNanos) {
     if (missesDeadline) {
-      waits = new Waits(dumpNanos, dumps, unsuccessful, isOverdue);
+      List<String> failing = unsuccessful.stream().map(one -> Labels.host(one.client())).toList();
+      waits =
+          new Waits(
+              dumpNanos,
+              dumps,
+              unsuccessful,
+              isOverdue,
+              new NewLogLines(tape.log(), timeNanos).since(firstFaultNanos, failing));
     }
     if (isStandstill) {
       Stream.concat(waits.awaitedConnections(), waits.stalled().stream())

@@ -9,6 +9,7 @@ import dev.cascade.property.CompiledProperty;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Checks;
+import dev.cascade.run.JournalEntry;
 import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.Run;
 import dev.cascade.run.RunListener;
@@ -58,7 +59,7 @@ final class Recorder implements Run.Witness {
             name,
             Objects.requireNonNull(engine).inspection(),
             Objects.requireNonNull(repeat.end().failure()));
-        causes.addWaits(dumpNanos, dumps);
+        causes.addWaits(dumpNanos, dumps, firstStepNanos(repeat));
       } else {
         throw new UnsupportedScenarioException(
             "A repeat of the run does not violate (%s) at %s. Maybe an actor keeps state between runs?"
@@ -67,6 +68,14 @@ final class Recorder implements Run.Witness {
       return new Selection(tape, causes, new Bands(repeat.withDrawnSteps(), causes.timeNanos()))
           .diagram(name);
     }
+  }
+
+  private static long firstStepNanos(RunResult run) {
+    return run.recording().journal().stream()
+        .filter(entry -> entry.kind() == JournalEntry.Kind.STEP)
+        .mapToLong(JournalEntry::timeNanos)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   @Override

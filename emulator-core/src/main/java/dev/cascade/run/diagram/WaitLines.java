@@ -30,7 +30,10 @@ public final class WaitLines {
     this.waits = waits;
   }
 
-  /** Returns a heading and the waits that may explain a violation; nothing if there are none. */
+  /**
+   * Returns the waits and the lines of logs that may explain a violation; nothing if there are
+   * none.
+   */
   public static List<String> of(SpaceTime seen) {
     return new WaitLines(seen.waits()).lines();
   }
@@ -53,6 +56,7 @@ public final class WaitLines {
     if (!lines.isEmpty()) {
       lines.add(0, "Waiting at %s:".formatted(instant(waits.timeNanos())));
     }
+    lines.addAll(waits.logged());
     return lines;
   }
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * idle worker is not among these: it has no operation, no unanswered request and no lock to take.
  */
 public final class Waits {
-  static final Waits NONE = new Waits(0, List.of(), List.of(), false);
+  static final Waits NONE = new Waits(0, List.of(), List.of(), false, List.of());
 
   /** A shorter wait counts as ordinary work; a guess, above a broker's usual long poll. */
   private static final long LONG_NANOS = 2_000_000_000;
@@ -32,18 +32,22 @@ public final class Waits {
   private final List<ConnectionState> connections;
   private final Set<ThreadState> stuck = new LinkedHashSet<>();
   private final List<ConnectionState> stalled;
+  private final List<String> logged;
 
   /**
    * Picks the waits.
    *
    * @param blamed the operations that show a lack of progress; none for another check
    * @param isDeadline whether that operation is just overdue, so that no wait need be long
+   * @param logged the programs' lines that may explain it too
    */
   Waits(
       long timeNanos,
       List<ProgramDump> programs,
       List<RecordedOperation> blamed,
-      boolean isDeadline) {
+      boolean isDeadline,
+      List<String> logged) {
+    this.logged = logged;
     this.timeNanos = timeNanos;
     this.programs = programs;
     this.threads =
@@ -156,6 +160,10 @@ public final class Waits {
     return one.phase() != Phase.CONNECTING
         && programs.stream().anyMatch(program -> program.host().equals(one.peer()))
         && otherEnd(one).isEmpty();
+  }
+
+  List<String> logged() {
+    return logged;
   }
 
   long timeNanos() {

@@ -5,7 +5,9 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.RunResultCopy;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.search.Plan;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -18,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A search with the repeats that check it. Whole programs share their classes, unless a repeat with
- * fresh ones differs: that of each violation or failed run, or else of the last run, which has the
- * most to inherit from others.
+ * fresh ones differs: that of the first violation of each check, or of a failed run, or else of the
+ * last run, which has the most to inherit from others.
  */
 public final class CheckedSearch {
   private final Search search;
@@ -148,8 +150,10 @@ public final class CheckedSearch {
 
   private static List<SearchRun> samples(Search.Outcome outcome) {
     Tally tally = outcome.tally();
+    Map<List<String>, SearchRun> firstHits = new LinkedHashMap<>();
+    tally.hits().forEach(hit -> firstHits.putIfAbsent(hit.hits(), hit));
     List<SearchRun> found =
-        Stream.concat(tally.hits().stream(), Stream.ofNullable(tally.failed())).toList();
+        Stream.concat(firstHits.values().stream(), Stream.ofNullable(tally.failed())).toList();
     return found.isEmpty() && outcome.end() != Search.End.INTERRUPTED
         ? Stream.ofNullable(tally.last()).toList()
         : found;

@@ -2,6 +2,7 @@ package dev.cascade.study.explore;
 
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.RunResultCopy;
 import dev.cascade.run.UnsupportedScenarioException;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.batch.Batch;
@@ -59,9 +60,15 @@ public final class RunShrinker implements ScenarioShrinker.Trial {
    * @param violation when its property is violated
    * @param runs number of runs used
    * @param isCutShort whether its runs or its time ran out, so that a smaller one may fail too
+   * @param run its whole run; null if shrinking has not made that
    */
   public record Shrunk(
-      String text, List<String> gone, Duration violation, int runs, boolean isCutShort) {}
+      String text,
+      List<String> gone,
+      Duration violation,
+      int runs,
+      boolean isCutShort,
+      @Nullable RunResult run) {}
 
   /**
    * Prepares the search.
@@ -88,37 +95,44 @@ public final class RunShrinker implements ScenarioShrinker.Trial {
    * @param violation when its property was violated
    */
   public Shrunk shrink(String text, Duration violation) {
+    return shrink(text, violation, null);
+  }
+
+  /** The same, but it does not repeat a run whose result is known. */
+  public Shrunk shrink(String text, Duration violation, @Nullable RunResult known) {
     ReducibleScenario before = ReducibleScenario.of(text);
     Scenario scenario = read(before);
     if (scenario.faults() != null) {
-      return withFewerFaults(scenario, violation);
+      return withFewerFaults(
+          known == null
+              ? Emulation.of(scenario).run()
+              : RunResultCopy.of(known).scenario(scenario).build(),
+          violation);
     }
     schedule = Objects.requireNonNullElse(scenario.timing().schedule(), Schedule.RANDOM);
     ScenarioShrinker.Failing smallest =
         new ScenarioShrinker(property, new ScenarioShrinker.Failing(before, violation), this)
             .shrink();
     ReducibleScenario after = smallest.scenario();
-    return new Shrunk(after.text(), after.lessThan(before), smallest.violation(), runs, isOver());
+    return new Shrunk(
+        after.text(), after.lessThan(before), smallest.violation(), runs, isOver(), null);
   }
 
-  private Shrunk withFewerFaults(Scenario scenario, Duration violation) {
-    FaultShrinker shrinking =
-        new FaultShrinker(runner, Emulation.of(scenario).run(), property, budget.runs(), progress);
-    RunResult smallest = shrinking.shrink();
+  private Shrunk withFewerFaults(RunResult failing, Duration violation) {
+    FaultShrinker shrinking = new FaultShrinker(runner, failing, property, budget.runs(), progress);
+    RunResult smallest = shrinking.shrinkAndRepeat();
     runs = shrinking.runs();
     List<DrawnFault> left = DrawnSteps.of(smallest.scenario());
     List<String> words = new ArrayList<>();
-    words.add("faults: %d → %d".formatted(DrawnSteps.of(scenario).size(), left.size()));
-    // Only a whole run tells when a fault inside a turn began.
-    boolean needsJournal = left.stream().anyMatch(fault -> fault.afterEffects() != null);
-    FaultWords.ofDrawn(needsJournal ? FaultShrinker.runOnce(smallest.scenario()) : smallest)
-        .forEach(fault -> words.add("  " + fault));
+    words.add("faults: %d → %d".formatted(DrawnSteps.of(failing.scenario()).size(), left.size()));
+    FaultWords.ofDrawn(smallest).forEach(fault -> words.add("  " + fault));
     return new Shrunk(
         smallest.scenario().merged(),
         words,
         Objects.requireNonNullElse(smallest.firstViolation(property), violation),
         runs,
-        isOver());
+        isOver(),
+        smallest);
   }
 
   private Scenario read(ReducibleScenario candidate) {

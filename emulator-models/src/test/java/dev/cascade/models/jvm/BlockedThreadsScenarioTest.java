@@ -236,6 +236,28 @@ class BlockedThreadsScenarioTest {
   }
 
   @Test
+  void repeatedErrorAndDeadThreadAreShownButNoRoutineLine() {
+    assertThat(
+            failure("losesItsConnector", "{at: 5s, action: crash, target: server-1, duration: 1s}"))
+        .containsSubsequence(
+            "New errors in the log",
+            "IllegalStateException: no address at ",
+            "WaitingDrivers.java:",
+            "times, last at",
+            "failed: the pool is empty")
+        .doesNotContain("routine");
+  }
+
+  @Test
+  void unnamedBytesAreDescribedByTheirPortAndThread() {
+    assertThat(
+            failure(
+                "keepsItsConnection reads",
+                "{at: 2s, afterEffects: 0, action: pause, target: server-1, duration: 1s}"))
+        .contains("just before server-1 sends 1 B from :7 by handler");
+  }
+
+  @Test
   void connectionOfASelectorIsShownBesideItsCaller() {
     assertThat(failure("usesSelector"))
         .contains("\"usesSelector\" waits for a future", "app-1: connection to server-1:9");

@@ -14,6 +14,8 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import net.bytebuddy.jar.asm.ClassWriter;
+import net.bytebuddy.jar.asm.Label;
+import net.bytebuddy.jar.asm.MethodVisitor;
 import net.bytebuddy.jar.asm.Opcodes;
 import org.junit.jupiter.api.Test;
 
@@ -95,6 +97,43 @@ class SharingScenarioTest {
       System.out.println("defined");
     }
 
+    /** Its initializer has a branch, whose two types meet at their superclass. */
+    static void oldInterface() throws Exception {
+      ClassWriter type = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+      String name = "dev/cascade/models/jvm/Limits";
+      type.visit(
+          Opcodes.V1_5,
+          Opcodes.ACC_PUBLIC | Opcodes.ACC_INTERFACE | Opcodes.ACC_ABSTRACT,
+          name,
+          null,
+          "java/lang/Object",
+          null);
+      type.visitField(
+          Opcodes.ACC_PUBLIC | Opcodes.ACC_STATIC | Opcodes.ACC_FINAL,
+          "MAX",
+          "Ljava/lang/Number;",
+          null,
+          null);
+      MethodVisitor code = type.visitMethod(Opcodes.ACC_STATIC, "<clinit>", "()V", null, null);
+      Label other = new Label();
+      Label end = new Label();
+      code.visitLdcInsn(1);
+      code.visitJumpInsn(Opcodes.IFEQ, other);
+      code.visitLdcInsn(8);
+      code.visitMethodInsn(
+          Opcodes.INVOKESTATIC, "java/lang/Integer", "valueOf", "(I)Ljava/lang/Integer;", false);
+      code.visitJumpInsn(Opcodes.GOTO, end);
+      code.visitLabel(other);
+      code.visitFieldInsn(
+          Opcodes.GETSTATIC, "java/math/BigInteger", "TEN", "Ljava/math/BigInteger;");
+      code.visitLabel(end);
+      code.visitFieldInsn(Opcodes.PUTSTATIC, name, "MAX", "Ljava/lang/Number;");
+      code.visitInsn(Opcodes.RETURN);
+      code.visitMaxs(0, 0);
+      System.out.println(
+          MethodHandles.lookup().defineClass(type.toByteArray()).getField("MAX").get(null));
+    }
+
     static void getter() throws Throwable {
       MethodHandle getter =
           MethodHandles.lookup().findStaticGetter(Apps.class, "counter", int.class);
@@ -137,6 +176,12 @@ class SharingScenarioTest {
   @Test
   void variableWithConstantFirstValueBelongsToTheProcess() {
     assertThat(Programs.log(app("constantFirstValue").classes(JvmConfig.Classes.SHARED)))
+        .contains("app-1 8", "app-2 8");
+  }
+
+  @Test
+  void interfaceFromBeforeJava7CanBeShared() {
+    assertThat(Programs.log(app("oldInterface").classes(JvmConfig.Classes.SHARED)))
         .contains("app-1 8", "app-2 8");
   }
 

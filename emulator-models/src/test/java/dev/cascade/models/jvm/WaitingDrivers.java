@@ -725,6 +725,37 @@ final class WaitingDrivers {
     }
   }
 
+  /** It dies of the first lost connection, outside the driver's class. */
+  private record Connector(Socket server) implements Runnable {
+    @Override
+    public void run() {
+      try {
+        while (ask(server) > 0) {
+          Thread.sleep(100);
+        }
+      } catch (Exception lost) {
+        System.out.println("closed");
+      }
+      throw new IllegalStateException("no address");
+    }
+  }
+
+  static void losesItsConnector() throws Exception {
+    Socket server = new Socket("server-1", ECHO);
+    Thread connector = new Thread(new Connector(server), "connector");
+    connector.start();
+    for (int round = 0; !Driver.isEnding(); round++) {
+      System.out.println("routine " + round);
+      if (connector.isAlive()) {
+        Driver.invoke("ask").ok();
+      } else {
+        System.out.println("request " + round + " failed: the pool is empty");
+        Driver.invoke("ask").failed();
+      }
+      Thread.sleep(300);
+    }
+  }
+
   private static void sendAsynchronously() {
     var unused = new CompletableFuture<>().thenAccept(Driver.invoke("ask")::ok);
   }
