@@ -51,8 +51,9 @@ class RacesTest {
 
   @Test
   void curedServiceChargesEachOrderOnce() {
-    OrdersTest.search(
-            OrdersTest.CURED, broker -> broker, stalls("orders"), resets(), dnsFailures("orders"))
+    // The JDK keeps an address for 30 s, which is longer than most of these faults.
+    var service = OrdersTest.CURED.property("sun.net.inetaddr.ttl", "1");
+    OrdersTest.search(service, broker -> broker, stalls("orders"), resets(), dnsFailures("orders"))
         .perRun(24)
         .holdsIn(RUNS);
   }
