@@ -59,7 +59,7 @@ record TimeLimit(Duration limit, long endNanos) {
                     .formatted(DurationText.brief(Duration.ofNanos(heldNanos))),
             instant(one.invoked().timeNanos()),
             ended == null
-                ? "never ended. If the client gives it up, call unknown()."
+                ? "never ended. If no thread waits for it any more, call unknown()."
                 : "ended at " + instant(ended.timeNanos()) + ".");
   }
 

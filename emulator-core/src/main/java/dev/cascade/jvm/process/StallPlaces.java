@@ -11,12 +11,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Hashtable;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Vector;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.agrona.collections.Object2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +34,9 @@ public final class StallPlaces {
    * Changes of the visitor that make a place shared; one may be from the start to a lone worker.
    */
   private static final int SHARED_SWITCHES = 2;
+
+  /** Callers of a stalled thread that its description names: about three lines. */
+  private static final int CALLERS_MAX = 6;
 
   /** The parts of a package's name that tell libraries apart, as in org.apache.commons. */
   private static final Pattern GROUP = Pattern.compile("([^.]+\\.){0,3}");
@@ -265,8 +271,12 @@ public final class StallPlaces {
                 new Held(
                     place,
                     hit,
-                    "stall of the thread \"%s\" of %s at %s"
-                        .formatted(thread.name(), host(), wordsOf(place, thread))));
+                    "stall of the thread \"%s\" of %s at %s%s"
+                        .formatted(
+                            thread.name(),
+                            host(),
+                            wordsOf(place, thread),
+                            place.owner.isOwn ? "" : callersOf(thread))));
     hit.describe(one.words);
     held.add(one);
     long untilNanos = hit.timeNanos() + hit.lengthNanos();
@@ -306,6 +316,29 @@ public final class StallPlaces {
         .findFirst()
         .map(frame -> call + " in " + Stacks.words(frame))
         .orElse(place.name);
+  }
+
+  /** A library's race is often in a caller of the place. Names one frame of each class. */
+  private String callersOf(GuestThread thread) {
+    Map<String, String> byClass = new LinkedHashMap<>();
+    for (StackTraceElement frame : thread.stack()) {
+      String type = frame.getClassName();
+      if (frame.getModuleName() == null && byClass.size() <= CALLERS_MAX) {
+        byClass.putIfAbsent(
+            type,
+            "%s.%s:%d"
+                .formatted(
+                    type.substring(type.lastIndexOf('.') + 1),
+                    frame.getMethodName(),
+                    frame.getLineNumber()));
+      }
+      if (frame.getMethodName().equals("<clinit>") || isOwn.test(type)) {
+        break;
+      }
+    }
+    return byClass.size() < 2
+        ? ""
+        : byClass.values().stream().skip(1).collect(Collectors.joining(", ", ", called by ", ""));
   }
 
   private String host() {

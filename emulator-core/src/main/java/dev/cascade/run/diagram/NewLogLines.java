@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Picks the error lines of programs that may explain a standstill. Each is of a kind that its host
- * had not printed before the first fault, and either still repeats or is an exception.
+ * had not printed before the first fault, and it still repeats, has ended a thread, or is of a host
+ * whose operations fail.
  */
 final class NewLogLines {
   /** More would hide the waits. */
@@ -116,7 +117,7 @@ final class NewLogLines {
                 one ->
                     one.repeats()
                         || one.last.what().startsWith(UNCAUGHT)
-                        || (one.frame != null && clients.contains(one.host())))
+                        || clients.contains(one.host()))
             .sorted(
                 Comparator.comparing(
                         (Kind one) -> !one.last.what().startsWith(UNCAUGHT) && !one.repeats())

@@ -3,6 +3,7 @@ package dev.cascade.models.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.base.Suppliers;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.models.jvm.JvmConfig.Classes;
@@ -182,6 +183,33 @@ class StallScenarioTest {
                             1,
                             "{at: 0s, action: thread-stall, target: app, place: a.b, hold: 1s}")))
         .contains("caused by java.lang.NumberFormatException", "which met nothing");
+  }
+
+  static final class WithLibrary {
+    static void supplies() throws InterruptedException {
+      Thread.sleep(2000);
+      var unused = Suppliers.memoize(() -> 1).get();
+      Thread.sleep(100);
+      throw new AssertionError();
+    }
+  }
+
+  @Test
+  void namesTheCallersOfAPlaceInALibrary() {
+    var search =
+        EmulationAssertions.assertThat(
+                Programs.emulation(Programs.of(1, WithLibrary.class, "supplies")))
+            .under();
+    String place = Suppliers.class.getName() + "$NonSerializableMemoizingSupplier.get";
+
+    assertThat(
+            Programs.failureOf(
+                () ->
+                    search.holdsWith(
+                        1,
+                        "{at: 1s, action: thread-stall, target: app, place: %s, hold: 10ms}"
+                            .formatted(place))))
+        .containsIgnoringWhitespaces("called by StallScenarioTest$WithLibrary.supplies:");
   }
 
   @Test
