@@ -160,6 +160,8 @@ final class Rules {
           Map.entry(
               "dev.cascade.linux.ptrace.Tracer",
               "the thread that owns a program's real processes, and watches them in real time"),
+          Map.entry(
+              "dev.cascade.jvm.story.Attempts", "part of a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".SelfTestProgram", "a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".sql.Locks", "part of a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".sql.SqlMain", "part of a program, whose calls are emulated"),

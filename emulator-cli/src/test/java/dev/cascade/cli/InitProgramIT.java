@@ -1,7 +1,6 @@
 package dev.cascade.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -12,7 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** The bug that {@code init --program} promises. .ci/run builds the unchanged project. */
 @EnabledOnOs(OS.LINUX)
@@ -20,7 +23,7 @@ class InitProgramIT {
   @TempDir private Path folder;
 
   @Test
-  void searchFindsARepeatedTicketWithoutTheSync() throws Exception {
+  void storyFindsARepeatedTicketWithoutTheSync() throws Exception {
     Cli.Said said = new Cli(folder).call("init", "shop", "--program", "--dir", folder.toString());
     String sync = said.out().lines().filter(line -> line.endsWith(";")).findFirst().orElseThrow();
     Path server = folder.resolve("shop/src/main/java/com/example/TicketServer.java");
@@ -37,19 +40,29 @@ class InitProgramIT {
     };
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
 
-    assertThatThrownBy(() -> runTest(classes))
-        .isInstanceOf(AssertionError.class)
-        .hasMessageContainingAll(
-            "\"no ticket is given twice\" is violated", "Ticket[number=", "crash of server-1");
+    assertThat(Listings.failures(runTests(classes)))
+        .isNotEmpty()
+        .allSatisfy(
+            failure ->
+                assertThat(failure.toString())
+                    .containsIgnoringWhitespaces(
+                        "power cut after 200 to POST /tickets", "[tickets] Found duplicate"));
   }
 
-  private static void runTest(Path classes) throws Exception {
+  private static TestExecutionSummary runTests(Path classes) throws Exception {
     ClassLoader own = Thread.currentThread().getContextClassLoader();
     try (URLClassLoader loader = new URLClassLoader(new URL[] {classes.toUri().toURL()}, own)) {
       Thread.currentThread().setContextClassLoader(loader);
-      Class<?> test = loader.loadClass("com.example.ShopProgramTest");
-      ReflectionSupport.invokeMethod(
-          test.getDeclaredMethod("noTicketIsGivenTwice"), ReflectionSupport.newInstance(test));
+      var summary = new SummaryGeneratingListener();
+      LauncherFactory.create()
+          .execute(
+              LauncherDiscoveryRequestBuilder.request()
+                  .selectors(
+                      DiscoverySelectors.selectClass(
+                          loader.loadClass("com.example.ShopProgramTest")))
+                  .build(),
+              summary);
+      return summary.getSummary();
     } finally {
       Thread.currentThread().setContextClassLoader(own);
     }

@@ -92,7 +92,7 @@ class ReadmeTest {
 
   @Test
   void failureIsTheOneOfTheGuide() throws IOException {
-    assertThat(Listings.output("README.md")).isEqualTo(Listings.output("docs/guide/services.md"));
+    assertThat(Listings.output("README.md")).isEqualTo(Listings.output("docs/guide/drivers.md"));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.check.TurnEffect;
 import org.jspecify.annotations.Nullable;
 
 /** A message with a program's bytes, which a decoder may have named. No API. */
@@ -17,6 +18,9 @@ public interface DecodedBytes {
   boolean hidesPaths();
 
   Slice slice();
+
+  /** Returns its place in its connection, as the fault search sees that. */
+  TurnEffect.Stream stream();
 
   /** Whether the end that has accepted its connection sends it. */
   boolean isFromServer();

@@ -11,6 +11,7 @@ import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.engine.check.Scrutiny;
+import dev.cascade.engine.check.StoryLog;
 import dev.cascade.engine.check.Swallowed;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.check.Usage;
@@ -51,6 +52,7 @@ public final class Inspection {
   private final Activity activity = new Activity();
   private final Holdups holdups = new Holdups();
   private final ProgramFaults programFaults;
+  private final StoryLog story;
   private final VoidStates voidStates = new VoidStates();
   private final UnisolatedNodes unisolatedNodes = new UnisolatedNodes();
   private final SortedMap<Address, ProgramLife> programs = new TreeMap<>();
@@ -75,6 +77,7 @@ public final class Inspection {
             scrutiny, watch -> shard.guard().violated(watch.violation(), watch.thrown()));
     this.operations = new OperationLog(shard::nowNanos, this::frozen);
     this.programFaults = new ProgramFaults(shard::nowNanos, activity, holdups);
+    this.story = new StoryLog(shard::nowNanos, programs, programFaults);
   }
 
   /** Returns a copy that later changes do not reach; fails the run if there can be none. */
@@ -160,6 +163,10 @@ public final class Inspection {
     return programFaults;
   }
 
+  public StoryLog story() {
+    return story;
+  }
+
   public Holdups holdups() {
     return holdups;
   }
@@ -229,7 +236,7 @@ public final class Inspection {
     return patterns;
   }
 
-  @Nullable Cues cues() {
+  public @Nullable Cues cues() {
     return cues;
   }
 
@@ -262,18 +269,14 @@ public final class Inspection {
           new TurnEffect(
               Cues.Kind.SEND,
               label,
-              message instanceof DecodedBytes bytes
-                      && bytes.cue() == null
-                      && message.caption() != null
+              message instanceof DecodedBytes && message.caption() != null
                   ? message.caption().text()
                   : label,
               host.info(),
               from,
               far == null ? null : far.host(),
               "",
-              message instanceof DecodedBytes bytes
-                  ? new TurnEffect.Stream(bytes.slice().stream(), bytes.isFromServer())
-                  : null,
+              message instanceof DecodedBytes bytes ? bytes.stream() : null,
               isObserved));
     }
   }

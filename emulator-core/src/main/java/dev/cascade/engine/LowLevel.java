@@ -3,6 +3,7 @@ package dev.cascade.engine;
 import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.check.StoryLog;
 import dev.cascade.engine.host.HostFiles;
 import dev.cascade.node.Address;
 import dev.cascade.node.WireMessage;
@@ -51,6 +52,9 @@ public interface LowLevel {
 
   /** The faults that wait for a connection, a look-up or a thread. */
   ProgramFaults programFaults();
+
+  /** The progress of the run's story. */
+  StoryLog story();
 
   /** Whether a stall may hold the threads of this host. */
   boolean mayBeStalled();

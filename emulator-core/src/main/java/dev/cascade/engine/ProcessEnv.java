@@ -6,6 +6,7 @@ import dev.cascade.engine.check.LastCheck;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.check.StoryLog;
 import dev.cascade.engine.copy.Copied;
 import dev.cascade.history.Invocation;
 import dev.cascade.history.SequentialOperation;
@@ -824,6 +825,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
         shard.inspection().programs().computeIfAbsent(self, any -> new ProgramLife());
     life.runBy(this::isHalted);
     return life;
+  }
+
+  @Override
+  public StoryLog story() {
+    return shard.inspection().story();
   }
 
   @Override

@@ -46,7 +46,9 @@ public sealed interface ProgramFault extends Fault.OnHosts {
     RIGHT
   }
 
-  /** Breaks one TCP connection between two hosts, of which at least one runs a program. */
+  /**
+   * Breaks or delays one TCP connection between two hosts, of which at least one runs a program.
+   */
   sealed interface OnConnection extends ProgramFault {
     /** The other end; any if absent. */
     @Nullable Target against();
@@ -64,7 +66,7 @@ public sealed interface ProgramFault extends Fault.OnHosts {
       Target other = against();
       return "%s a connection of %s%s"
           .formatted(
-              this instanceof Reset ? "reset" : "dropped",
+              this instanceof Reset ? "reset" : this instanceof Drop ? "dropped" : "delayed",
               hosts(target()),
               other == null ? "" : " with " + hosts(other));
     }
@@ -94,6 +96,35 @@ public sealed interface ProgramFault extends Fault.OnHosts {
       implements OnConnection {
     public Drop {
       requireDuration(duration);
+    }
+  }
+
+  @JsonClassDescription(
+      "Delays one write on a TCP connection of a real program, and all that follows it, until a second after its client has closed the connection.")
+  record Hold(
+      @JsonPropertyDescription(FaultDocs.CONNECTION_END) Target target,
+      @JsonPropertyDescription(FaultDocs.OTHER_END) @Nullable Target against,
+      @JsonPropertyDescription("The write that is delayed: before-request or before-reply.")
+          @JsonProperty(defaultValue = "before-request")
+          Moment moment,
+      @JsonPropertyDescription("Longest time of the delay.") Duration hold,
+      @JsonPropertyDescription(FaultDocs.WAIT) @JsonProperty(defaultValue = "5s") Duration duration)
+      implements OnConnection {
+    public Hold {
+      requireDuration(duration);
+      if (moment != Moment.BEFORE_REQUEST && moment != Moment.BEFORE_REPLY) {
+        throw new IllegalArgumentException(
+            "A delay needs a whole write. Maybe the moment before-request, or before-reply?");
+      }
+      requireHold(hold, "delay");
+    }
+  }
+
+  private static void requireHold(Duration hold, String of) {
+    if (hold.isNegative() || hold.isZero() || hold.toDays() > 0) {
+      throw new IllegalArgumentException(
+          "The hold (%s) of a %s must be positive, and below a day. Maybe 100ms?"
+              .formatted(DurationText.format(hold), of));
     }
   }
 
@@ -146,11 +177,7 @@ public sealed interface ProgramFault extends Fault.OnHosts {
             "The place (%s) of a stall needs a class and a method. Maybe com.acme.Shop.sell:42?"
                 .formatted(place));
       }
-      if (hold.isNegative() || hold.isZero() || hold.toDays() > 0) {
-        throw new IllegalArgumentException(
-            "The hold (%s) of a stall must be positive, and below a day. Maybe 100ms?"
-                .formatted(DurationText.format(hold)));
-      }
+      requireHold(hold, "stall");
       if (count < 1 || count > 1000) {
         throw new IllegalArgumentException(
             "The count (%d) of a stall must range from 1 to 1000.".formatted(count));

@@ -468,7 +468,7 @@ public final class Run implements AutoCloseable {
     check.onTick(engine, now);
     if (!witness.onTick(engine, now)) {
       ending = Ending.STOPPED;
-    } else if (now >= endNanos) {
+    } else if (now >= endNanos || engine.inspection().story().isOver(now)) {
       ending = Ending.COMPLETED;
     } else if (options.failFast() && judges.hasFailed()) {
       ending = Ending.FAIL_FAST;

@@ -129,12 +129,17 @@ record FailedRun(RunResult result, @Nullable String test) {
     return save(List.of(), null, false, AnswerSearch.of(result));
   }
 
+  /** The folder for the files of tests. */
+  static Path folder() {
+    return Path.of(System.getProperty(FOLDER_PROPERTY, "target/cascade")).toAbsolutePath();
+  }
+
   private List<String> save(
       List<String> message, @Nullable Explanation explanation, boolean addsCommand, Answer answer) {
     List<String> lines = new ArrayList<>(message);
-    Path runs = Path.of(System.getProperty(FOLDER_PROPERTY, "target/cascade")).toAbsolutePath();
+
     try {
-      RunFolderWriter begun = RunFolderWriter.begin(runs, result.scenario());
+      RunFolderWriter begun = RunFolderWriter.begin(folder(), result.scenario());
       String command = Repeating.command(result, begun.path().resolve("scenario.yaml"), test);
       Path folder = begun.finish(result, answer, command).path();
       lines.add("  run: " + folder);

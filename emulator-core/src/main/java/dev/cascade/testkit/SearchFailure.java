@@ -54,7 +54,7 @@ final class SearchFailure {
     return new FailedRun(run).saved(lines, explanation, false);
   }
 
-  private static String evidence(RunResult run, String name) {
+  static String evidence(RunResult run, String name) {
     RunFailure failure = run.end().failure();
     boolean isThrown = name.equals(Checks.ASSERTIONS) || name.equals(Checks.EXCEPTIONS);
     String actor = isThrown && failure != null ? failure.actor() + ": " : "";

@@ -20,9 +20,18 @@ final class Warnings implements Runner.Listener {
   static final String TCP =
       "A TCP port does not read queries: only connections are attempts, a query's timeout shows only as latency, pipelined commands cost as much as one, and a full database resets. Maybe assert on queries in the client?";
 
-  private final @Nullable String test = RunningTest.name();
+  private final @Nullable String test;
   private final Set<String> printed = new TreeSet<>();
   private boolean namesMishaps;
+
+  /** For the test that this thread runs. */
+  Warnings() {
+    this(RunningTest.name());
+  }
+
+  Warnings(@Nullable String test) {
+    this.test = test;
+  }
 
   /** For many runs that no summary follows, unlike those of a search. */
   static Warnings ofStudy() {

@@ -63,7 +63,7 @@ public final class InitCommand implements Callable<Integer> {
   @Option(
       names = "--program",
       description =
-          "Writes that project with a small Java server in place of the scenario. Its test searches for faults that break the server. Implies --junit.")
+          "Writes that project with a small Java server in place of the scenario. Its test tries a fault at each step of a request. Implies --junit.")
   boolean program;
 
   @Option(names = "--force", description = "Overwrites existing files.")
@@ -234,7 +234,7 @@ public final class InitCommand implements Callable<Integer> {
   private String programAdvice() {
     return """
 
-      The test passes. To see the search find a bug, delete this line of
+      The test passes. To see it find a bug, delete this line of
       %s and run the test again:
           %s
 

@@ -47,6 +47,10 @@ public final class ProgramFaults {
       return Optional.ofNullable(last);
     }
 
+    public ProgramFault fault() {
+      return fault;
+    }
+
     public int hits() {
       return hits;
     }
@@ -64,7 +68,7 @@ public final class ProgramFaults {
   /** A connection, look-up or thread that a fault has met. */
   public static final class Hit {
     private final long timeNanos;
-    private final long lengthNanos;
+    private long lengthNanos;
     private String words = "";
 
     private Hit(long timeNanos, long lengthNanos) {
@@ -78,6 +82,15 @@ public final class ProgramFaults {
 
     public long lengthNanos() {
       return lengthNanos;
+    }
+
+    /** Shortens a delay. */
+    public void endBy(long untilNanos) {
+      lengthNanos = Math.min(lengthNanos, untilNanos - timeNanos);
+    }
+
+    public long endNanos() {
+      return timeNanos + lengthNanos;
     }
 
     /** The description for a failure's list of faults. */
@@ -141,11 +154,30 @@ public final class ProgramFaults {
         .isPresent();
   }
 
-  private Hit hit(Begun begun, FaultKind.Type kind, long lengthNanos) {
+  /** The latest time at which something that a fault has met is over; 0 if none has. */
+  public long lastEndNanos() {
+    return all.stream()
+        .flatMap(one -> one.last().stream())
+        .mapToLong(Hit::endNanos)
+        .max()
+        .orElse(0);
+  }
+
+  /** Lets the delayed writes go on. */
+  public void endDelays() {
+    all.stream()
+        .filter(one -> one.fault instanceof ProgramFault.Hold)
+        .forEach(one -> one.last().ifPresent(hit -> hit.endBy(clock.getAsLong())));
+  }
+
+  /** Takes null for a kind that no search draws. */
+  private Hit hit(Begun begun, FaultKind.@Nullable Type kind, long lengthNanos) {
     Hit hit = new Hit(clock.getAsLong(), lengthNanos);
     begun.last = hit;
     begun.hits++;
-    activity.met(kind);
+    if (kind != null) {
+      activity.met(kind);
+    }
     return hit;
   }
 
@@ -160,8 +192,8 @@ public final class ProgramFaults {
     };
   }
 
-  /** Returns the fault that breaks a connection at this write, and spends it; null if none does. */
-  public ProgramFault.@Nullable OnConnection atWrite(
+  /** Returns the fault that meets this write, and spends it; null if none does. */
+  public @Nullable Begun atWrite(
       String writer, String reader, boolean isFromServer, int length, String text) {
     for (Begun one : inForce) {
       if (one.hits == 0
@@ -178,7 +210,7 @@ public final class ProgramFaults {
                     fault.moment() == ProgramFault.Moment.MID_REPLY ? "while" : "just before",
                     writer,
                     text));
-        return fault;
+        return one;
       }
     }
     return null;
@@ -203,6 +235,10 @@ public final class ProgramFaults {
   }
 
   private void broke(Begun begun, String connection) {
+    if (begun.fault instanceof ProgramFault.Hold delay) {
+      hit(begun, null, delay.hold().toNanos()).describe("delay of " + connection);
+      return;
+    }
     boolean isReset = begun.fault instanceof ProgramFault.Reset;
     hit(begun, isReset ? FaultKind.Type.CONNECTION_RESET : FaultKind.Type.CONNECTION_DROP, 0)
         .describe((isReset ? "reset of " : "silent drop of ") + connection);

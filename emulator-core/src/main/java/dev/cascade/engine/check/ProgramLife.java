@@ -165,6 +165,17 @@ public final class ProgramLife {
     return missingSign != null || (hasSign && isHalted.getAsBoolean());
   }
 
+  /** Says why it does not serve now; empty if it does, or has ended without an error. */
+  public Optional<String> absence() {
+    if (isHalted.getAsBoolean()) {
+      return Optional.of("It is killed.");
+    }
+    Failure failure = last;
+    return isDown && failure != null
+        ? Optional.of(failure.words().get())
+        : Optional.ofNullable(missingSign).map(Supplier::get);
+  }
+
   /** Whether it has yet to give its first sign of readiness. */
   public boolean isStartingUp() {
     return missingSign != null && !wasReady;

@@ -1,7 +1,12 @@
 package dev.cascade.engine.check;
 
+import dev.cascade.fault.Fault;
+import dev.cascade.fault.ProgramFault;
+import dev.cascade.fault.Target;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * published state is none: it observes the effect before it, and no crash separates the two.
  *
  * @param label the type of a message, or the name of a file
- * @param shown the same for people; it differs for bytes that no decoder has named
+ * @param shown the same for people; it says more of a program's bytes
  * @param receiver the host to which a message goes; null for the other kinds, and if there is none
  * @param request the request that a program handles as it uses its disk; empty if that is unknown
  * @param stream one direction of the TCP connection to which a program writes; else null
@@ -30,12 +35,49 @@ public record TurnEffect(
    * One direction of a connection.
    *
    * @param id equal for all its writes
+   * @param connection equal for both directions
+   * @param size the bytes of this write
+   * @param naming what a decoder has made of them
    */
-  public record Stream(Object id, boolean isFromServer) {}
+  public record Stream(
+      Object id, Object connection, boolean isFromServer, int size, Naming naming) {}
+
+  /** The ways in which a program's bytes are named. */
+  public enum Naming {
+    NONE,
+    /** As a heartbeat, a login or the like. */
+    ROUTINE,
+    MESSAGE
+  }
 
   /** Whether it is a message that a fault of links can meet. */
   public boolean crossesLink() {
     return receiver != null && !receiver.name().equals(host.name());
+  }
+
+  /** Whether it is among those that the afterEffects of a fault's step count. */
+  public boolean countsFor(Fault fault) {
+    Target target = fault.targets().get(0);
+    boolean isOwn = target.matches(host, Map.of());
+    if (fault instanceof ProgramFault.OnConnection connection) {
+      return stream != null
+          && receiver != null
+          && crossesLink()
+          && ProgramFaults.fits(connection.moment(), stream.isFromServer())
+          && (leads(connection, host, receiver) || leads(connection, receiver, host));
+    }
+    if (fault instanceof Fault.OnLinks) {
+      return crossesLink() && (isOwn || target.matches(Objects.requireNonNull(receiver), Map.of()));
+    }
+    return isOwn
+        && (target.process() == null
+            || (process.process() + "/").startsWith(target.process() + "/"));
+  }
+
+  private static boolean leads(ProgramFault.OnConnection fault, HostInfo from, HostInfo to) {
+    Target against = fault.against();
+    return fault.target().matches(from, Map.of())
+        && (against == null || against.matches(to, Map.of()));
   }
 
   /** For people: {@code a-1 sends Commit to b-2}. */

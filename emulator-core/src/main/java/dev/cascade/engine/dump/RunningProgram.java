@@ -18,6 +18,9 @@ public interface RunningProgram {
    */
   long callSite();
 
+  /** Returns the user's innermost frame in that call, as {@code Shop.sell:42}; else empty. */
+  String caller();
+
   /**
    * Returns the threads with an {@link OpenCall} that have neither begun nor ended an operation
    * since a time.

@@ -19,8 +19,8 @@ import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A program's system class loader. It sees the JDK, and of Cascade only the API of drivers, or what
- * its adapter needs.
+ * A program's system class loader. It sees the JDK, and of Cascade only the API of drivers and
+ * stories, or what its adapter needs.
  */
 final class ProgramLoader extends SecureClassLoader implements Origins.Isolated {
   static {
@@ -83,6 +83,7 @@ final class ProgramLoader extends SecureClassLoader implements Origins.Isolated 
   boolean isApi(String name) {
     return name.startsWith("dev/cascade/")
         && (name.startsWith("dev/cascade/history/")
+            || name.equals("dev/cascade/jvm/driver/StoryCalls")
             || name.equals(api.getName().replace('.', '/'))
             || (adapter != null && adapter.exposes(name)));
   }

@@ -85,6 +85,11 @@ public final class ProcessSockets implements OpenSockets.Caller {
     return open.connections();
   }
 
+  /** See {@link OpenSockets#probeConnections}. */
+  public void probeConnections() {
+    open.probeConnections();
+  }
+
   public static Optional<ConnectionState> connectionOf(@Nullable Descriptor descriptor) {
     return descriptor instanceof TcpDescriptor tcp ? tcp.socket.state() : Optional.empty();
   }

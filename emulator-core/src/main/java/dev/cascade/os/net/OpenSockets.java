@@ -71,6 +71,13 @@ public final class OpenSockets {
     decoders.add(decoder);
   }
 
+  /** Sends a keepalive probe on each connection, so that those which a peer has lost are reset. */
+  public void probeConnections() {
+    List.copyOf(open).stream()
+        .filter(TcpSocket.class::isInstance)
+        .forEach(socket -> ((TcpSocket) socket).probe());
+  }
+
   /** Returns its TCP connections, the oldest first. */
   public List<ConnectionState> connections() {
     return open.stream()

@@ -209,6 +209,12 @@ public final class TcpSocket extends IpSocket {
     return connection != null && connection.isConnected() && connection.error() == null;
   }
 
+  void probe() {
+    if (isConnected()) {
+      connection().probe();
+    }
+  }
+
   private Socket connection() {
     if (connection == null) {
       throw Errno.ENOTCONN.failure();

@@ -3,6 +3,7 @@ package dev.cascade.os.tcp;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.cascade.engine.DecodedBytes;
+import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
 import dev.cascade.node.ReplyTo;
@@ -97,6 +98,20 @@ public sealed interface Packet extends WireMessage {
     @Override
     public Slice slice() {
       return new Slice(to, number, bytes, part == Part.PIECE || frame.isUnfinished());
+    }
+
+    @Override
+    public TurnEffect.Stream stream() {
+      TurnEffect.Naming decoded =
+          frame.role() == Caption.Role.DRAWN
+              ? TurnEffect.Naming.MESSAGE
+              : TurnEffect.Naming.ROUTINE;
+      return new TurnEffect.Stream(
+          to,
+          to.connection(),
+          isFromServer(),
+          bytes.length(),
+          frame.isDecoded() ? decoded : TurnEffect.Naming.NONE);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.cascade.os.tcp;
 
 import dev.cascade.engine.TcpTimers;
+import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.dump.ConnectionState;
 import dev.cascade.fault.ProgramFault;
 import dev.cascade.node.Address;
@@ -38,6 +39,12 @@ public final class Socket {
 
   /** The wait after a piece; a guess, longer than a reader needs to wake up. */
   private static final long PIECE_NANOS = 100_000;
+
+  /** A delayed request outlasts its caller's patience by this, so that a retry overtakes it. */
+  private static final long AFTER_GIVING_UP_NANOS = 1_000_000_000;
+
+  /** The time between two looks at whether a delay has ended. */
+  private static final long DELAY_POLL_NANOS = 50_000_000;
 
   /** The time for which a closed socket waits for its peer's FIN (tcp_fin_timeout). */
   public static final long FIN_WAIT_NANOS = 60_000_000_000L;
@@ -127,6 +134,9 @@ public final class Socket {
 
   /** When it has begun to repeat a segment or to probe a window, for the user timeout; else -1. */
   private long stalledNanos = -1;
+
+  /** The faults that hold its writes back. */
+  private int delays;
 
   private int resent;
   private boolean isConnected;
@@ -223,18 +233,26 @@ public final class Socket {
     write(Part.DATA, passFaults(bytes, (length, isLast) -> Label.NONE), Label.NONE);
   }
 
-  /** Lets a fault break it at a write. Returns the bytes that have not left before that. */
+  /**
+   * Lets a fault break or delay it at a write. Returns the bytes that have not left before that.
+   */
   private String passFaults(String bytes, Labels labels) {
     hasWrittenLast = true;
     int length = bytes.length();
-    ProgramFault.OnConnection fault =
+    ProgramFaults.Begun met =
         kernel.faults().isEmpty() || error != null || isBroken || hasSentFin
             ? null
             : kernel
                 .faults()
                 .atWrite(
                     ownHost(), otherHost(), end.isServer(), length, labels.of(length, true).text());
-    if (fault == null) {
+    if (met == null) {
+      return bytes;
+    }
+    ProgramFault.OnConnection fault = (ProgramFault.OnConnection) met.fault();
+    if (fault instanceof ProgramFault.Hold) {
+      delays++;
+      awaitEndOf(met.last().orElseThrow());
       return bytes;
     }
     int cut = 0;
@@ -244,6 +262,18 @@ public final class Socket {
     }
     breakOff(fault instanceof ProgramFault.Drop);
     return bytes.substring(cut);
+  }
+
+  private void awaitEndOf(ProgramFaults.Hit delay) {
+    long now = kernel.nowNanos();
+    if (error != null || (end.isServer() ? hasGotFin : isClosed)) {
+      delay.endBy(now + AFTER_GIVING_UP_NANOS);
+    }
+    if (now < delay.endNanos()) {
+      kernel.after(Math.min(DELAY_POLL_NANOS, delay.endNanos() - now), () -> awaitEndOf(delay));
+    } else if (--delays == 0 && error == null) {
+      transmit();
+    }
   }
 
   private void passFaultsIfIdle() {
@@ -352,6 +382,7 @@ public final class Socket {
   /** One segment beyond a closed window probes it. */
   private boolean maySend() {
     return !unsent.isEmpty()
+        && delays == 0
         && inFlight.size() < WINDOW
         && resent < 2
         && (sentBytes < Math.max(peerLimit, FIRST_WINDOW_BYTES) || inFlight.isEmpty());

@@ -19,9 +19,8 @@ public final class FailurePage {
 
   private FailurePage() {}
 
-  /** Returns the page. */
-  public static String of(String scenario, String message, SpaceTime diagram) {
-    String title = "%s: \"%s\" is violated".formatted(scenario, diagram.property());
+  /** Begins a page in this style, up to its heading. */
+  public static Markup begin(String title, String style) {
     Markup page = new Markup().trusted("<!DOCTYPE html>\n");
     page.open("html", "lang", "en").open("head").open("meta", "charset", "utf-8");
     page.open(
@@ -32,8 +31,14 @@ public final class FailurePage {
         "default-src 'none'; style-src 'unsafe-inline'");
     page.open("meta", "name", "viewport", "content", "width=device-width, initial-scale=1");
     page.open("meta", "name", "color-scheme", "content", "light dark");
-    page.element("title", title).open("style").trusted(STYLE + MessagesSvg.STYLE).close("style");
-    page.close("head").open("body").element("h1", title).element("pre", message);
+    page.element("title", title).open("style").trusted(STYLE + style).close("style");
+    return page.close("head").open("body").element("h1", title);
+  }
+
+  /** Returns the page. */
+  public static String of(String scenario, String message, SpaceTime diagram) {
+    String title = "%s: \"%s\" is violated".formatted(scenario, diagram.property());
+    Markup page = begin(title, MessagesSvg.STYLE).element("pre", message);
     page.trusted(WaitLines.allThreadsHtml(diagram));
     page.open("div").trusted(MessagesSvg.inline(diagram)).close("div");
     page.element("p", MessagesSvg.legend(diagram)).element("h2", "Messages, timers and log lines");

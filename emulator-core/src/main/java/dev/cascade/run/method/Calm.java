@@ -62,6 +62,8 @@ final class Calm {
         lastChangeNanos = Math.max(lastChangeNanos, endNanos + dns.latency().toNanos());
       } else if (fault instanceof ProgramFault.Stall stall) {
         lastChangeNanos = Math.max(lastChangeNanos, endNanos + stall.hold().toNanos());
+      } else if (fault instanceof ProgramFault.Hold delay) {
+        lastChangeNanos = Math.max(lastChangeNanos, endNanos + delay.hold().toNanos());
       } else if (fault instanceof Fault.Delay requests) {
         drainedNanos = drainedAfter(endNanos) + requests.latency().toNanos();
       }

@@ -2,11 +2,9 @@ package dev.cascade.run.method;
 
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.check.Cues;
-import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.ProgramFault;
-import dev.cascade.fault.Target;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.scenario.DrawnFault;
@@ -17,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -100,7 +97,7 @@ final class Interruptions implements Cues {
     for (Iterator<Waiting> each = waiting.iterator(); each.hasNext(); ) {
       Waiting one = each.next();
       boolean isOpen = one.fromNanos <= nowNanos && nowNanos < one.untilNanos;
-      if (isOpen && counts(faultOf(one.step), effect) && one.left-- == 0) {
+      if (isOpen && effect.countsFor(faultOf(one.step)) && one.left-- == 0) {
         each.remove();
         begin(nowNanos, one.step, one.place, effect);
       }
@@ -137,34 +134,7 @@ final class Interruptions implements Cues {
 
   private int countSoFar(DrawnFault drawn) {
     Fault fault = faultOf(drawn.step("", scenario));
-    return (int) ofInstant.stream().filter(effect -> counts(fault, effect)).count();
-  }
-
-  private static boolean counts(Fault fault, TurnEffect effect) {
-    Target target = fault.targets().get(0);
-    boolean isOwn = target.matches(effect.host(), Map.of());
-    if (fault instanceof ProgramFault.OnConnection connection) {
-      HostInfo receiver = effect.receiver();
-      return effect.stream() != null
-          && receiver != null
-          && effect.crossesLink()
-          && ProgramFaults.fits(connection.moment(), effect.stream().isFromServer())
-          && (leads(connection, effect.host(), receiver)
-              || leads(connection, receiver, effect.host()));
-    }
-    if (fault instanceof Fault.OnLinks) {
-      return effect.crossesLink()
-          && (isOwn || target.matches(Objects.requireNonNull(effect.receiver()), Map.of()));
-    }
-    return isOwn
-        && (target.process() == null
-            || (effect.process().process() + "/").startsWith(target.process() + "/"));
-  }
-
-  private static boolean leads(ProgramFault.OnConnection fault, HostInfo from, HostInfo to) {
-    Target against = fault.against();
-    return fault.target().matches(from, Map.of())
-        && (against == null || against.matches(to, Map.of()));
+    return (int) ofInstant.stream().filter(effect -> effect.countsFor(fault)).count();
   }
 
   private void begin(long nowNanos, MethodStep step, int place, TurnEffect effect) {

@@ -45,7 +45,7 @@ public final class ClassSharing {
   }
 
   /** Returns the cheaper scenario; empty if it has no program for which the choice is open. */
-  static Optional<Scenario> in(Scenario scenario) {
+  public static Optional<Scenario> in(Scenario scenario) {
     List<TopologyEntry<?>> entries =
         scenario.topology().stream().<TopologyEntry<?>>map(ClassSharing::in).toList();
     return entries.equals(scenario.topology())
@@ -85,6 +85,11 @@ public final class ClassSharing {
         .map(
             part ->
                 "The run with %s has %s with shared ones.".formatted(shared.plan().words(), part));
+  }
+
+  /** The same for two whole runs. */
+  public static Optional<String> difference(RunResult shared, RunResult fresh) {
+    return difference(SearchRun.of(shared), SearchRun.of(fresh));
   }
 
   private static @Nullable String differingPart(SearchRun one, SearchRun other) {

@@ -123,7 +123,7 @@ public final class FaultShrinker {
   }
 
   private static boolean isSame(RunResult shared, RunResult fresh) {
-    return ClassSharing.difference(SearchRun.of(shared), SearchRun.of(fresh)).isEmpty();
+    return ClassSharing.difference(shared, fresh).isEmpty();
   }
 
   /** Returns the smallest failing run with its recording. */

@@ -1,7 +1,7 @@
 package dev.cascade.models.jvm;
 
 import dev.cascade.engine.check.LastCheck;
-import dev.cascade.engine.check.ProgramModel;
+import dev.cascade.engine.check.RunsStories;
 import dev.cascade.jvm.Installation;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.JarContents;
@@ -19,6 +19,7 @@ import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.World;
 import dev.cascade.os.decode.Decoders;
+import dev.cascade.scenario.TopologyEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An unchanged JVM program on each host of an entry. */
-public final class JvmModel implements ProgramModel<JvmConfig> {
+public final class JvmModel implements RunsStories<JvmConfig> {
   static final String TEMPLATE = "node";
 
   private final String name;
@@ -160,6 +161,13 @@ public final class JvmModel implements ProgramModel<JvmConfig> {
     return config.lastCheck()
         ? List.of(Invariant.atEnd("the last check", LastCheck.Assertions.HOLD))
         : List.of();
+  }
+
+  @Override
+  public Program<JvmConfig> program(String entry, Class<?> main, List<String> arguments) {
+    TopologyEntry<JvmConfig> made =
+        JvmProgram.of(entry, 1).main(main, arguments.toArray(String[]::new)).entry();
+    return new Program<>(made.model(), made.config());
   }
 
   @Override

@@ -1,0 +1,213 @@
+package dev.cascade.jvm.story;
+
+import dev.cascade.jvm.driver.StoryCalls;
+import java.lang.reflect.Method;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the attempts of a story, and lets the system settle. Its times and threads are emulated.
+ */
+public final class Attempts {
+  /** The default time of settling: Kafka's session timeout of 45 s, a rebalance, and a retry. */
+  public static final Duration REST = Duration.ofSeconds(60);
+
+  /** The time for the method, apart from its settling; also for programs to come back. */
+  public static final Duration PATIENCE = Duration.ofMinutes(5);
+
+  /** The longest settling. */
+  private static final Duration REST_MAX = Duration.ofHours(1);
+
+  /** The time after the first of two attempts in which its background work may still be held. */
+  private static final Duration LEAD = Duration.ofSeconds(1);
+
+  /** A kill lasts longer, so none is missed. */
+  private static final Duration REST_POLL = Duration.ofMillis(250);
+
+  private static final Duration HOLD_POLL = Duration.ofMillis(5);
+
+  /** The getters of a response's status in the JDK, OkHttp, Spring, JAX-RS and Apache's client. */
+  private static final List<String> STATUS_GETTERS =
+      List.of("statusCode", "code", "getStatusCode", "getStatus", "getCode");
+
+  private final boolean isSwapped;
+  private final Thread main = Thread.currentThread();
+  private final AtomicLong deadlineNanos = new AtomicLong(System.nanoTime() + PATIENCE.toNanos());
+  private volatile boolean isWatched = true;
+  private Duration missingRest = Duration.ZERO;
+
+  Attempts(boolean isSwapped) {
+    this.isSwapped = isSwapped;
+  }
+
+  /** Returns whether it has succeeded. */
+  public boolean attempt(Callable<?> work, boolean expectsRefusal) {
+    missingRest = Duration.ZERO;
+    StoryCalls.beginAttempt();
+    String failure = failureOf(work);
+    StoryCalls.attempted(expectsRefusal, failure);
+    return failure == null;
+  }
+
+  /** Begins the one that follows when a fault holds the other, or else after that has ended. */
+  public List<Boolean> atOnce(Callable<?> first, Callable<?> second) {
+    missingRest = Duration.ZERO;
+    StoryCalls.beginFirstOfTwo();
+    FutureTask<@Nullable String> leader =
+        new FutureTask<>(() -> failureOf(isSwapped ? second : first));
+    Thread thread = new Thread(leader, "attempt");
+    thread.start();
+    long idleNanos = 0;
+    while (StoryCalls.undisturbedNanos() >= 0 && idleNanos < LEAD.toNanos()) {
+      sleep(HOLD_POLL);
+      idleNanos += leader.isDone() ? HOLD_POLL.toNanos() : 0;
+    }
+    StoryCalls.beginSecondOfTwo();
+    boolean hasFollowed = failureOf(isSwapped ? first : second) == null;
+    StoryCalls.endDelays();
+    String failure = outcomeOf(leader);
+    if (!isSwapped) { // the second may need the first, as a cancellation needs its order
+      StoryCalls.attempted(false, failure);
+    }
+    return isSwapped
+        ? List.of(hasFollowed, failure == null)
+        : List.of(failure == null, hasFollowed);
+  }
+
+  private static @Nullable String outcomeOf(FutureTask<@Nullable String> attempt) {
+    try {
+      return attempt.get();
+    } catch (ExecutionException failed) {
+      throw (Error) Objects.requireNonNull(failed.getCause());
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException("The story's thread was interrupted.", interrupted);
+    }
+  }
+
+  /** Returns null for a success. It throws only errors. */
+  private static @Nullable String failureOf(Callable<?> work) {
+    try {
+      Object result = work.call();
+      int status = result == null ? 0 : statusOf(result);
+      if (status >= 400) {
+        return "Its response has the status " + status + ".";
+      }
+      return Boolean.FALSE.equals(result) ? "It returned false." : null;
+    } catch (Exception failed) {
+      Throwable cause = failed;
+      for (int depth = 0; depth < 20 && cause != null; depth++) { // causes may form a circle
+        if (cause instanceof AssertionError assertion) {
+          throw assertion;
+        }
+        cause = cause.getCause();
+      }
+      System.out.println("The attempt failed: " + failed);
+      return "It threw " + failed;
+    }
+  }
+
+  /** Some clients return a refusal and do not throw. Returns 0 for anything but a response. */
+  private static int statusOf(Object result) {
+    if (result instanceof HttpResponse<?> response) {
+      return response.statusCode();
+    } else if (!result.getClass().getSimpleName().contains("Response")) {
+      return 0;
+    }
+    Object status =
+        STATUS_GETTERS.stream().flatMap(name -> read(result, name).stream()).findFirst().orElse(0);
+    return read(status, "value").orElse(status) instanceof Integer code && code < 600 ? code : 0;
+  }
+
+  private static Optional<Object> read(Object owner, String getter) {
+    try {
+      Method method = owner.getClass().getMethod(getter);
+      return method.trySetAccessible()
+          ? Optional.ofNullable(method.invoke(owner))
+          : Optional.empty();
+    } catch (ReflectiveOperationException absent) {
+      return Optional.empty();
+    }
+  }
+
+  /** Waits until all programs have been ready, and no fault has acted, for a time. */
+  public void settle(Duration rest) {
+    if (rest.isNegative() || rest.isZero() || rest.compareTo(REST_MAX) > 0) {
+      throw new IllegalArgumentException(
+          "The time to settle (%s) must be above zero, and at most an hour.".formatted(rest));
+    }
+    isWatched = false;
+    long begunNanos = System.nanoTime();
+    long quietFromNanos = begunNanos;
+    long disturbedNanos = 0;
+    boolean wasAbsent = true; // a fault may be over before the attempt has ended
+    while (System.nanoTime() - quietFromNanos < rest.toNanos()) {
+      sleep(REST_POLL);
+      long now = System.nanoTime();
+      String absence = StoryCalls.absence();
+      if (absence == null && wasAbsent) {
+        StoryCalls.probeConnections();
+      }
+      wasAbsent = absence != null;
+      if (absence != null) {
+        quietFromNanos = now;
+        disturbedNanos += REST_POLL.toNanos();
+        if (disturbedNanos > PATIENCE.toNanos()) {
+          throw new AssertionError(
+              "The system has not settled in %d minutes: %s"
+                  .formatted(PATIENCE.toMinutes(), absence));
+        }
+      }
+      quietFromNanos = Math.max(quietFromNanos, now - Math.max(0, StoryCalls.undisturbedNanos()));
+    }
+    boolean isShort = rest.compareTo(REST) < 0;
+    missingRest = isShort ? REST.minus(rest) : Duration.ZERO;
+    StoryCalls.settled(isShort ? rest : null);
+    deadlineNanos.addAndGet(System.nanoTime() - begunNanos);
+    isWatched = true;
+  }
+
+  /** The time by which the last settling was shorter than the default. */
+  Duration missingRest() {
+    return missingRest;
+  }
+
+  /** Fails the run with the method's stack if that does not end. */
+  void startWatchdog() {
+    Thread watchdog =
+        new Thread(
+            () -> {
+              while (!isWatched || System.nanoTime() < deadlineNanos.get()) {
+                sleep(Duration.ofSeconds(5));
+              }
+              AssertionError endless =
+                  new AssertionError(
+                      "The story has not ended in %d minutes, apart from its settling."
+                          .formatted(PATIENCE.toMinutes()));
+              endless.setStackTrace(main.getStackTrace());
+              throw endless;
+            },
+            "watchdog");
+    watchdog.setDaemon(true);
+    watchdog.start();
+  }
+
+  void stopWatchdog() {
+    isWatched = false;
+  }
+
+  static void sleep(Duration time) {
+    try {
+      Thread.sleep(time.toMillis());
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException("The story's thread was interrupted.", interrupted);
+    }
+  }
+}

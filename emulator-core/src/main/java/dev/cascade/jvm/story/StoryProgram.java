@@ -1,0 +1,159 @@
+package dev.cascade.jvm.story;
+
+import dev.cascade.jvm.driver.StoryCalls;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Runs a test's method, with its fields and the methods before and after it. */
+public final class StoryProgram {
+  /** The time between the programs' readiness and the method, for what is left of their start. */
+  private static final Duration WARM_UP = Duration.ofSeconds(10);
+
+  /** The time for which an idle system is watched: two rounds of a job that runs each minute. */
+  private static final Duration IDLE = Duration.ofSeconds(130);
+
+  /** The time in which a program may still collect an error from a future. */
+  private static final Duration GRACE = Duration.ofMillis(1100);
+
+  private final Map<Class<?>, Object> instances = new LinkedHashMap<>();
+  private final Attempts attempts;
+
+  /** The kinds of run. */
+  public enum Mode {
+    /** The method is left out. */
+    IDLE,
+    AS_WRITTEN,
+    /** Of two attempts at once, the second leads. */
+    SWAPPED
+  }
+
+  private StoryProgram(Mode mode) {
+    attempts = new Attempts(mode == Mode.SWAPPED);
+  }
+
+  /**
+   * Returns the arguments of {@link #main}.
+   *
+   * @param classes the test's class, after those in which it is nested
+   * @param methods each with the index of its class: those before the test, and last the test
+   */
+  public static List<String> arguments(
+      Mode mode, List<Class<?>> classes, List<Call> methods, List<Call> after) {
+    return List.of(
+        mode.name(),
+        classes.stream().map(Class::getName).collect(Collectors.joining(" ")),
+        methods.stream().map(Call::text).collect(Collectors.joining(" ")),
+        after.stream().map(Call::text).collect(Collectors.joining(" ")));
+  }
+
+  /** A method, and the index of the class on whose instance it is called. */
+  public record Call(int instance, Method method) {
+    private String text() {
+      return Stream.concat(
+              Stream.of("" + instance, method.getDeclaringClass().getName(), method.getName()),
+              Stream.of(method.getParameterTypes()).map(Class::getName))
+          .collect(Collectors.joining("/"));
+    }
+
+    private static Call of(String text) throws ReflectiveOperationException {
+      String[] parts = text.split("/", -1);
+      Class<?>[] parameters =
+          parts.length == 3 ? new Class<?>[0] : new Class<?>[] {Class.forName(parts[3])};
+      return new Call(
+          Integer.parseInt(parts[0]),
+          Class.forName(parts[1]).getDeclaredMethod(parts[2], parameters));
+    }
+  }
+
+  public static void main(String[] arguments) throws Throwable {
+    Mode mode = Mode.valueOf(arguments[0]);
+    Attempts.sleep(WARM_UP);
+    StoryCalls.begin();
+    if (mode == Mode.IDLE) {
+      Attempts.sleep(IDLE);
+    } else {
+      new StoryProgram(mode)
+          .run(wordsOf(arguments[1]), wordsOf(arguments[2]), wordsOf(arguments[3]));
+    }
+    StoryCalls.endRun();
+  }
+
+  private static List<String> wordsOf(String argument) {
+    return argument.isEmpty() ? List.of() : List.of(argument.split(" ", -1));
+  }
+
+  /** The first failure is thrown last, as late work may show that it came too early. */
+  private void run(List<String> classes, List<String> methods, List<String> after)
+      throws Throwable {
+    attempts.startWatchdog();
+    List<Throwable> failures = new ArrayList<>();
+    for (String name : classes) {
+      create(Class.forName(name));
+    }
+    for (String method : methods) {
+      if (failures.isEmpty()) {
+        call(Call.of(method)).ifPresent(failures::add);
+      }
+    }
+    for (String method : after) {
+      call(Call.of(method)).ifPresent(failures::add);
+    }
+    StoryCalls.endMethod();
+    attempts.stopWatchdog();
+    Attempts.sleep(attempts.missingRest());
+    if (failures.isEmpty()) {
+      Attempts.sleep(GRACE);
+    } else if (isAssumption(failures.get(0))) {
+      StoryCalls.skip(String.valueOf(failures.get(0).getMessage()));
+    } else {
+      throw failures.get(0);
+    }
+  }
+
+  private static boolean isAssumption(Throwable thrown) {
+    return Stream.<Class<?>>iterate(thrown.getClass(), Objects::nonNull, Class::getSuperclass)
+        .anyMatch(type -> type.getName().equals("org.opentest4j.TestAbortedException"));
+  }
+
+  private void create(Class<?> type) throws Throwable {
+    Class<?> outer = type.getEnclosingClass();
+    try {
+      instances.put(
+          type,
+          instances.containsKey(outer)
+              ? opened(type.getDeclaredConstructor(outer)).newInstance(instances.get(outer))
+              : opened(type.getDeclaredConstructor()).newInstance());
+    } catch (InvocationTargetException failed) {
+      throw failed.getTargetException();
+    }
+  }
+
+  private Optional<Throwable> call(Call call) throws ReflectiveOperationException {
+    List<Object> arguments = new ArrayList<>();
+    for (Class<?> story : call.method.getParameterTypes()) {
+      arguments.add(opened(story.getDeclaredConstructor(Attempts.class)).newInstance(attempts));
+    }
+    try {
+      opened(call.method)
+          .invoke(List.copyOf(instances.values()).get(call.instance), arguments.toArray());
+      return Optional.empty();
+    } catch (InvocationTargetException failed) {
+      return Optional.of(failed.getTargetException());
+    }
+  }
+
+  private static <T extends AccessibleObject> T opened(T member) {
+    member.setAccessible(true);
+    return member;
+  }
+}

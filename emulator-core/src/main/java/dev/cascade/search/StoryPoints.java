@@ -1,0 +1,237 @@
+package dev.cascade.search;
+
+import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.check.TurnEffect;
+import dev.cascade.fault.Fault;
+import dev.cascade.fault.ProgramFault;
+import dev.cascade.fault.ProgramFault.Moment;
+import dev.cascade.fault.Target;
+import dev.cascade.node.HostInfo;
+import dev.cascade.scenario.config.RecordWriter;
+import dev.cascade.scenario.config.YamlWriter;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The strategy of a story: each fault that fits, at each step of its run without a fault. */
+public final class StoryPoints {
+  /** The time until a killed program is started again, as by a supervisor. */
+  private static final Duration DOWNTIME = Duration.ofSeconds(1);
+
+  /** A fault of a connection waits this long for its write, which comes in the same instant. */
+  private static final Duration WAIT = Duration.ofMillis(1);
+
+  /** A step ends a piece of work if its host has no other this soon. */
+  private static final long PAUSE_NANOS = 1_000_000_000;
+
+  /** A power cut after a step lets that arrive, also if it is sent in pieces; a guess. */
+  private static final long DELIVERY_NANOS = 10_000_000;
+
+  /** The name of a commit in SQL. */
+  private static final String COMMIT = "COMMIT";
+
+  private final List<Step> steps;
+  private final Duration delay;
+  private final Duration hold;
+  private final Map<String, Ranked> byFault = new LinkedHashMap<>();
+
+  /** The faults. */
+  public enum Kind {
+    KILL("kill before", "kill before"),
+    /** An idle system may do what follows, such as the periodic commit of an offset. */
+    KILL_AFTER("kill after", "kill after"),
+    POWER_CUT("power cut before", "power cut before"),
+    POWER_CUT_AFTER("power cut after", "power cut after"),
+    LOST_REQUEST("lost request", "loss of"),
+    LOST_REPLY("lost reply", "loss of the reply to"),
+    DELAY("delay", "delay of"),
+    HOLD("hold", "hold at");
+
+    /** The head of its column on a page. */
+    public final String title;
+
+    /** The words before the name of a step. */
+    private final String words;
+
+    Kind(String title, String words) {
+      this.title = title;
+      this.words = words;
+    }
+
+    /** Whether its program stops right before the step. */
+    public boolean preventsStep() {
+      return this == KILL || this == POWER_CUT;
+    }
+  }
+
+  /**
+   * An effect of a named program that an idle system does not have.
+   *
+   * @param reply the next write of the server, if it is a request that has got one
+   * @param isToModel whether a model receives it, whose reply is no effect
+   * @param isOfLeader whether it belongs to the first of two attempts at once
+   */
+  public record Step(
+      SeenEffect seen, @Nullable SeenEffect reply, boolean isToModel, boolean isOfLeader) {}
+
+  /**
+   * One fault at one step.
+   *
+   * @param fault as a step in YAML
+   * @param timeNanos the time at which it begins
+   */
+  public record Point(Step step, Kind kind, String name, String fault, long timeNanos) {
+    /** Whether its fault comes after an effect of its run. */
+    public boolean follows(SeenEffect other) {
+      SeenEffect own = step.seen();
+      return other.timeNanos() < timeNanos
+          || (other.timeNanos() == own.timeNanos()
+              && other.earlier().size() < own.earlier().size());
+    }
+  }
+
+  private record Ranked(Point point, int rank) {}
+
+  private StoryPoints(List<Step> steps, Duration delay, Duration hold) {
+    this.steps = steps;
+    this.delay = delay;
+    this.hold = hold;
+  }
+
+  /**
+   * Returns the points in the order in which they are tried: those after commits first.
+   *
+   * @param delay the longest delay of a message
+   * @param hold the longest time for which one of two attempts is held
+   */
+  public static List<Point> of(List<Step> steps, Duration delay, Duration hold) {
+    StoryPoints points = new StoryPoints(steps, delay, hold);
+    for (int i = 0; i < steps.size(); i++) {
+      points.addAt(i);
+    }
+    return points.byFault.values().stream()
+        .sorted(Comparator.comparingInt(Ranked::rank))
+        .map(Ranked::point)
+        .toList();
+  }
+
+  private void addAt(int index) {
+    Step step = steps.get(index);
+    SeenEffect seen = step.seen();
+    if (step.isOfLeader()) {
+      if (seen.isOnConnection()) {
+        add(step, Kind.HOLD, seen, delayOf(seen, hold), false);
+      }
+      return;
+    }
+    TurnEffect effect = seen.effect();
+    Fault kill =
+        new Fault.Crash(
+            Target.of(effect.host().name() + "/" + effect.process().process().split("/", 2)[0]),
+            DOWNTIME);
+    boolean followsCommit = neighbor(index, -1).filter(StoryPoints::isCommit).isPresent();
+    Fault cut = new Fault.Crash(writerOf(seen), DOWNTIME);
+    add(step, Kind.KILL, seen, kill, followsCommit);
+    add(step, Kind.POWER_CUT, seen, cut, followsCommit);
+    if (neighbor(index, 1)
+        .filter(next -> next.timeNanos() - seen.timeNanos() < PAUSE_NANOS)
+        .isEmpty()) {
+      add(step, Kind.KILL_AFTER, seen.timeNanos() + 1, null, kill, isCommit(seen));
+      add(step, Kind.POWER_CUT_AFTER, seen.timeNanos() + DELIVERY_NANOS, null, cut, isCommit(seen));
+    }
+    if (!seen.isOnConnection()) {
+      return;
+    }
+    add(
+        step,
+        seen.isReply() ? Kind.LOST_REPLY : Kind.LOST_REQUEST,
+        seen,
+        resetOf(seen),
+        followsCommit);
+    if (step.reply() != null) {
+      add(step, Kind.LOST_REPLY, step.reply(), resetOf(step.reply()), isCommit(seen));
+    } else if (step.isToModel() && !seen.isReply()) {
+      Fault reset =
+          new ProgramFault.Reset(writerOf(seen), readerOf(seen), Moment.BEFORE_REPLY, delay);
+      add(step, Kind.LOST_REPLY, seen.timeNanos(), null, reset, false);
+    }
+    add(step, Kind.DELAY, seen, delayOf(seen, delay), followsCommit);
+  }
+
+  /** A client's own threads send without a caller, and often with a name that says little. */
+  private static String nameOf(SeenEffect seen) {
+    HostInfo receiver = seen.effect().receiver();
+    return seen.caller().isEmpty() && receiver != null && !seen.isReply()
+        ? "%s (to %s)".formatted(seen.name(), receiver.name())
+        : seen.name();
+  }
+
+  /** The nearest step of the same host, in a direction. */
+  private Optional<SeenEffect> neighbor(int index, int direction) {
+    return IntStream.iterate(index + direction, i -> i >= 0 && i < steps.size(), i -> i + direction)
+        .mapToObj(i -> steps.get(i).seen())
+        .filter(one -> one.effect().host().equals(steps.get(index).seen().effect().host()))
+        .findFirst();
+  }
+
+  private static boolean isCommit(SeenEffect seen) {
+    return seen.effect().kind() == Cues.Kind.SYNC || seen.effect().label().equals(COMMIT);
+  }
+
+  private static Fault resetOf(SeenEffect write) {
+    return new ProgramFault.Reset(writerOf(write), readerOf(write), momentOf(write), WAIT);
+  }
+
+  private static Fault delayOf(SeenEffect write, Duration longest) {
+    return new ProgramFault.Hold(writerOf(write), readerOf(write), momentOf(write), longest, WAIT);
+  }
+
+  private static Moment momentOf(SeenEffect write) {
+    return write.isReply() ? Moment.BEFORE_REPLY : Moment.BEFORE_REQUEST;
+  }
+
+  private static Target writerOf(SeenEffect write) {
+    return Target.of(write.effect().host().name());
+  }
+
+  private static Target readerOf(SeenEffect write) {
+    return Target.of(Objects.requireNonNull(write.effect().receiver()).name());
+  }
+
+  private void add(Step step, Kind kind, SeenEffect before, Fault fault, boolean isAfterCommit) {
+    long passed = before.earlier().stream().filter(one -> one.countsFor(fault)).count();
+    add(step, kind, before.timeNanos(), (int) passed, fault, isAfterCommit);
+  }
+
+  /** The loss of a reply between two named programs is one point. */
+  private void add(
+      Step step,
+      Kind kind,
+      long timeNanos,
+      @Nullable Integer afterEffects,
+      Fault fault,
+      boolean isAfterCommit) {
+    Map<String, @Nullable Object> keys = new LinkedHashMap<>();
+    keys.put("at", Duration.ofNanos(timeNanos));
+    if (afterEffects != null) {
+      keys.put("afterEffects", afterEffects);
+    }
+    RecordWriter.record((Record) fault)
+        .entries()
+        .forEach((key, field) -> keys.put(key, field.value()));
+    String yaml = YamlWriter.line(RecordWriter.mapping(keys));
+    String words =
+        (kind == Kind.LOST_REPLY && step.seen().isReply() ? Kind.LOST_REQUEST : kind).words;
+    int rank = isAfterCommit ? (kind == Kind.KILL ? 0 : 1) : step.seen().isRoutine() ? 3 : 2;
+    byFault.putIfAbsent(
+        yaml,
+        new Ranked(
+            new Point(step, kind, words + " " + nameOf(step.seen()), yaml, timeNanos), rank));
+  }
+}

@@ -1,0 +1,90 @@
+package dev.cascade.study.story;
+
+import dev.cascade.engine.check.StoryLog;
+import dev.cascade.jvm.story.Attempts;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.Run;
+import dev.cascade.run.RunListener;
+import dev.cascade.run.RunOptions;
+import dev.cascade.run.RunResult;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.search.SeenEffect;
+import dev.cascade.study.explore.SearchRun;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One run of a story, and its verdict.
+ *
+ * @param reason why it is inconclusive or skipped; else empty
+ */
+public record StoryRun(RunResult result, StoryWatch watch, Outcome outcome, String reason) {
+  /** The verdicts. */
+  public enum Outcome {
+    HOLDS,
+    VIOLATED,
+    INCONCLUSIVE,
+    /** An assumption of the test does not hold. */
+    SKIPPED,
+    /** Something cannot be emulated, or a program never starts. */
+    REFUSED
+  }
+
+  /**
+   * Makes a run in this thread.
+   *
+   * @param ofCheck the kinds of effect that the story's check causes; null in its first run
+   */
+  static StoryRun of(Scenario scenario, StoryWatch watch, @Nullable Set<Long> ofCheck) {
+    RunResult result;
+    try (Run run =
+        new Run(scenario, RunOptions.DEFAULT, RunListener.NONE, () -> false, watch, false)) {
+      result = run.execute();
+    }
+    StoryRun holds = new StoryRun(result, watch, Outcome.HOLDS, "");
+    StoryLog log = watch.log();
+    boolean isViolated = !SearchRun.hits(result, List.of()).isEmpty();
+    if (result.end().failure() != null && !isViolated) {
+      return holds.as(Outcome.REFUSED, "");
+    } else if (log.skipped().isPresent()) {
+      return holds.as(Outcome.SKIPPED, log.skipped().get());
+    }
+    Optional<SeenEffect> late = watch.lateWork(Objects.requireNonNullElse(ofCheck, watch.plain()));
+    if (late.isPresent() && log.shortSettling().isPresent()) {
+      return holds.inconclusive(
+          "The story settles for %s, but %s at %s, which an idle system does not. Maybe settle() for the default of %s?"
+              .formatted(
+                  DurationText.format(log.shortSettling().get()),
+                  late.get().effect().words(),
+                  DurationText.instant(Duration.ofNanos(late.get().timeNanos())),
+                  DurationText.format(Attempts.REST)));
+    } else if (isViolated) {
+      return holds.as(Outcome.VIOLATED, "");
+    } else if (log.phase() == StoryLog.Phase.STARTING) {
+      return holds.inconclusive("The story has not begun. " + log.absence().orElse(""));
+    } else if (log.phase() != StoryLog.Phase.OVER) {
+      return holds.inconclusive(
+          "The run ended before the story did. Maybe that calls System.exit, or settles for hours?");
+    }
+    return result.findings().missedFaults().stream()
+        .findFirst()
+        .map(
+            miss ->
+                holds.inconclusive(
+                    "The %s had no effect: %s. Maybe the runs differ, as the system reads something from outside?"
+                        .formatted(miss.action(), miss.reason())))
+        .orElse(holds);
+  }
+
+  StoryRun inconclusive(String why) {
+    return as(Outcome.INCONCLUSIVE, why);
+  }
+
+  private StoryRun as(Outcome other, String why) {
+    return new StoryRun(result, watch, other, why);
+  }
+}

@@ -1,0 +1,232 @@
+package dev.cascade.study.story;
+
+import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.check.StoryLog;
+import dev.cascade.jvm.story.StoryProgram.Mode;
+import dev.cascade.node.HostInfo;
+import dev.cascade.run.Emulation;
+import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.schedule.Schedule;
+import dev.cascade.search.StoryPoints;
+import dev.cascade.search.StoryPoints.Kind;
+import dev.cascade.search.StoryPoints.Point;
+import dev.cascade.study.explore.ClassSharing;
+import dev.cascade.study.story.StoryRun.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The runs of one story. They share their classes; one repeat with fresh ones checks that, of the
+ * first violation or else of the first run.
+ */
+public final class StorySearch {
+  private final Function<Mode, Emulation> systems;
+  private final Terms terms;
+  private final Consumer<String> warnings;
+  private final Map<Mode, StoryRun> listings = new EnumMap<>(Mode.class);
+  private final Map<Mode, Emulation> emulations = new EnumMap<>(Mode.class);
+  private final List<Trial> trials = new ArrayList<>();
+  private Set<Long> idle = new TreeSet<>();
+  private Mode lastMode = Mode.IDLE;
+  private boolean sharesClasses = true;
+  private boolean isConfirmed;
+
+  /**
+   * The choices of a test.
+   *
+   * @param programs the names of entries or hosts
+   */
+  public record Terms(List<String> programs, List<Kind> kinds, Duration delay, Duration hold) {
+    boolean names(HostInfo host) {
+      return programs.contains(host.entry()) || programs.contains(host.name());
+    }
+  }
+
+  /**
+   * A point with its place in the story.
+   *
+   * @param number from 1
+   * @param name unique in the story
+   */
+  public record Trial(int number, String name, Mode mode, Point point) {}
+
+  /** Takes a function that returns the system with the story's program. */
+  public StorySearch(Function<Mode, Emulation> systems, Terms terms, Consumer<String> warnings) {
+    this.systems = systems;
+    this.terms = terms;
+    this.warnings = warnings;
+  }
+
+  /** Makes the runs without a fault. Returns the one that does not hold, or else the first. */
+  public StoryRun list() {
+    StoryRun first = listOnce();
+    boolean hasFailed = first.outcome() == Outcome.VIOLATED || first.outcome() == Outcome.REFUSED;
+    Optional<String> difference =
+        hasFailed ? differenceWithFresh(first, lastMode, null) : Optional.empty();
+    if (difference.isEmpty()) {
+      return first;
+    }
+    warnings.accept(
+        "The story begins again with fresh classes, which are slower. " + difference.get());
+    sharesClasses = false;
+    return listOnce();
+  }
+
+  private StoryRun listOnce() {
+    listings.clear();
+    trials.clear();
+    idle = new TreeSet<>();
+    for (Mode mode : Mode.values()) {
+      if (mode == Mode.SWAPPED && !first().watch().log().hasPair()) {
+        break;
+      }
+      lastMode = mode;
+      StoryRun run = run(mode, null, sharesClasses);
+      if (run.outcome() == Outcome.HOLDS && mode != Mode.IDLE) {
+        run = mistakeIn(run.watch(), mode).map(run::inconclusive).orElse(run);
+      }
+      if (run.outcome() != Outcome.HOLDS) {
+        trials.clear();
+        return run;
+      } else if (mode == Mode.IDLE) {
+        idle = run.watch().plain();
+      } else {
+        listings.put(mode, run);
+        addTrials(mode, run.watch());
+      }
+    }
+    return trials.isEmpty()
+        ? first()
+            .inconclusive(
+                "None of the story's faults fits any of its steps. Maybe name more faults?")
+        : first();
+  }
+
+  private StoryRun first() {
+    return Objects.requireNonNull(listings.get(Mode.AS_WRITTEN));
+  }
+
+  private Optional<String> mistakeIn(StoryWatch watch, Mode mode) {
+    StoryLog log = watch.log();
+    if (mode == Mode.SWAPPED) {
+      return Optional.empty();
+    } else if (log.attempts().isEmpty()) {
+      return Optional.of(
+          "The story makes no attempt. Maybe put its request into story.attempt(...)?");
+    }
+    for (StoryLog.Attempt attempt : log.attempts()) {
+      if (attempt.failure() != null && !attempt.expectsRefusal()) {
+        return Optional.of(
+            "An attempt fails even without a fault, so faults would test nothing. %s\nIf that is right, use attemptExpectingRefusal."
+                .formatted(attempt.failure()));
+      } else if (attempt.failure() == null && attempt.expectsRefusal()) {
+        return Optional.of(
+            "An attempt that expects a refusal succeeds. It counts as refused if it throws, or returns false.");
+      }
+    }
+    if (!log.isSettled()) {
+      return Optional.of(
+          "The story does not settle after its last attempt, so its check could come before the system has done its work. Maybe call story.settle() before the check?");
+    } else if (watch.isFull()) {
+      return Optional.of(
+          "The story has over %d steps. Maybe make a smaller attempt, or name fewer programs?"
+              .formatted(StoryWatch.KEPT_MAX));
+    }
+    return watch.steps().isEmpty()
+        ? Optional.of(
+            "The story has no step: during it, %s sends and writes only what it does when idle. Maybe the attempt goes to another program?"
+                .formatted(String.join(" or ", terms.programs())))
+        : Optional.empty();
+  }
+
+  private void addTrials(Mode mode, StoryWatch watch) {
+    List<Point> points = StoryPoints.of(watch.steps(), terms.delay(), terms.hold());
+    for (Point point : points) {
+      if (point.kind() == Kind.HOLD
+          || (mode == Mode.AS_WRITTEN && terms.kinds().contains(point.kind()))) {
+        List<Point> namesakes =
+            points.stream()
+                .filter(one -> one.name().equals(point.name()))
+                .sorted(Comparator.comparingLong(Point::timeNanos))
+                .toList();
+        int place = namesakes.indexOf(point);
+        String attempt = mode == Mode.SWAPPED ? "second attempt: " : "first attempt: ";
+        String name =
+            (point.kind() == Kind.HOLD ? attempt : "")
+                + point.name()
+                + (place == 0 ? "" : " #" + (place + 1));
+        trials.add(new Trial(trials.size() + 1, name, mode, point));
+      }
+    }
+  }
+
+  /** The points, in the order in which they should be tried; none unless {@link #list} holds. */
+  public List<Trial> trials() {
+    return List.copyOf(trials);
+  }
+
+  /** The runs that have listed the steps. */
+  public Map<Mode, StoryRun> listings() {
+    return Collections.unmodifiableMap(listings);
+  }
+
+  /** Makes the run of a point. */
+  public StoryRun run(Trial trial) {
+    StoryRun run = run(trial.mode(), trial.point(), sharesClasses);
+    boolean mustRepeat =
+        run.outcome() == Outcome.REFUSED || (run.outcome() == Outcome.VIOLATED && !isConfirmed);
+    Optional<String> difference =
+        mustRepeat ? differenceWithFresh(run, trial.mode(), trial.point()) : Optional.empty();
+    return difference.map(words -> run.inconclusive(sharingProblem(words))).orElse(run);
+  }
+
+  /** Checks the sharing of classes unless a violation has, and says what is wrong with it. */
+  public Optional<String> confirm() {
+    return isConfirmed
+        ? Optional.empty()
+        : differenceWithFresh(first(), Mode.AS_WRITTEN, null).map(StorySearch::sharingProblem);
+  }
+
+  private static String sharingProblem(String difference) {
+    return difference
+        + "\nMaybe give the programs classes(FRESH)? If that does not help, they read something from outside the emulation.";
+  }
+
+  private Optional<String> differenceWithFresh(StoryRun shared, Mode mode, @Nullable Point point) {
+    RunFailure failure = shared.result().end().failure();
+    if (failure != null
+        && (failure.kind() == RunFailure.Kind.MEMORY || failure.kind() == RunFailure.Kind.STUCK)) {
+      return Optional.empty(); // no repeat would end at the same event
+    }
+    Optional<String> difference =
+        ClassSharing.difference(shared.result(), run(mode, point, false).result());
+    isConfirmed |= difference.isEmpty();
+    return difference;
+  }
+
+  private StoryRun run(Mode mode, @Nullable Point point, boolean shares) {
+    Emulation plain = emulations.computeIfAbsent(mode, systems);
+    Scenario scenario =
+        (point == null ? plain : plain.with(DrawnSteps.adding(List.of(point.fault()))))
+            .scenario()
+            .schedule(Schedule.RANDOM);
+    StoryRun listing = point == null ? null : listings.get(mode);
+    return StoryRun.of(
+        shares ? ClassSharing.in(scenario).orElse(scenario) : scenario,
+        new StoryWatch(terms::names, idle),
+        listing == null ? null : listing.watch().plain());
+  }
+}

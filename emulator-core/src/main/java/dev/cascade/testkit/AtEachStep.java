@@ -1,0 +1,61 @@
+package dev.cascade.testkit;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Runs a test's method inside the emulation: once without a fault, and then once for each fault at
+ * each step of some programs. The method takes a {@link Story}.
+ *
+ * <pre>
+ * &#64;AtEachStep(of = "orders")
+ * void anOrderIsChargedOnce(Story story) {
+ *   boolean confirmed = story.attempt(() -&gt; http.postForLocation("/orders?id=o-1", null));
+ *   story.settle();
+ *   assertThat(rows("charges")).isEqualTo(confirmed ? 1 : rows("orders"));
+ * }
+ * </pre>
+ */
+@Documented
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@TestTemplate
+@ExtendWith(StoryExtension.class)
+public @interface AtEachStep {
+  /** The entries or hosts whose sends, writes and syncs are the steps. */
+  String[] of();
+
+  /** The name of a static method that returns the system as a {@code ScenarioBuilder}. */
+  String system() default "system";
+
+  /** The faults for the steps of a single attempt. */
+  Fault[] faults() default {Fault.KILL, Fault.LOST_REQUEST, Fault.LOST_REPLY, Fault.DELAY};
+
+  /** The longest delay of a message, in emulated time; most timeouts are shorter. */
+  String delayUpTo() default "65s";
+
+  /** The longest time for which one of two attempts is held while the other runs. */
+  String holdUpTo() default "2s";
+
+  /** The time on the wall clock after which no further point begins; empty for no limit. */
+  String timeLimit() default "";
+
+  /** The faults that a step can get. */
+  enum Fault {
+    /** The program gets SIGKILL, and starts again. */
+    KILL,
+    /** Its host loses power, and with it data that was not synced. It is no default. */
+    POWER_CUT,
+    /** A connection is reset before a request arrives. */
+    LOST_REQUEST,
+    /** It is reset after the request has taken effect. */
+    LOST_REPLY,
+    /** A message arrives only after its caller has given up. */
+    DELAY
+  }
+}

@@ -1,0 +1,94 @@
+package dev.cascade.testkit;
+
+import dev.cascade.jvm.story.Attempts;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/**
+ * The attempts of an {@link AtEachStep} test. Faults fall from an attempt until the end of the next
+ * {@link #settle}. Other code prepares or checks, and meets none.
+ */
+public final class Story {
+  private final Attempts attempts;
+
+  /** Work without a result. */
+  @FunctionalInterface
+  public interface Work {
+    void run() throws Exception;
+  }
+
+  /** Two outcomes, in the order of their attempts. */
+  public record Outcomes(boolean first, boolean second) {
+    /** The number of attempts that have succeeded. */
+    public int successes() {
+      return (first ? 1 : 0) + (second ? 1 : 0);
+    }
+  }
+
+  Story(Attempts attempts) {
+    this.attempts = attempts;
+  }
+
+  /**
+   * Does what a fault may disturb. In the run without a fault it must succeed.
+   *
+   * @return false if it throws an exception, or returns false or an HTTP response with a status of
+   *     400 or more. It may have taken effect all the same
+   * @throws AssertionError if the work does, also as the cause of an exception
+   */
+  public boolean attempt(Callable<?> work) {
+    return attempts.attempt(work, false);
+  }
+
+  /** The same for work without a result. */
+  public boolean attempt(Work work) {
+    return attempt(callable(work));
+  }
+
+  /** As {@link #attempt(Callable)}, but in the run without a fault it must fail. */
+  public boolean attemptExpectingRefusal(Callable<?> work) {
+    return attempts.attempt(work, true);
+  }
+
+  /** The same for work without a result. */
+  public boolean attemptExpectingRefusal(Work work) {
+    return attemptExpectingRefusal(callable(work));
+  }
+
+  /**
+   * Makes two attempts. Each is held at each of its steps while the other runs. In the run without
+   * a fault, the first must succeed, and the second follows it.
+   */
+  public Outcomes attemptAtOnce(Callable<?> first, Callable<?> second) {
+    List<Boolean> both = attempts.atOnce(first, second);
+    return new Outcomes(both.get(0), both.get(1));
+  }
+
+  /** The same for work without a result. */
+  public Outcomes attemptAtOnce(Work first, Work second) {
+    return attemptAtOnce(callable(first), callable(second));
+  }
+
+  /**
+   * Waits until the fault is over and all programs are ready, and then for 60 s of emulated time.
+   */
+  public void settle() {
+    attempts.settle(Attempts.REST);
+  }
+
+  /**
+   * The same with another time. If that is shorter, and the system still works after it, the point
+   * is inconclusive.
+   */
+  public void settle(Duration rest) {
+    attempts.settle(rest);
+  }
+
+  private static Callable<?> callable(Work work) {
+    return () -> {
+      work.run();
+      return true;
+    };
+  }
+}

@@ -1,0 +1,275 @@
+package dev.cascade.testkit;
+
+import dev.cascade.engine.check.RunsStories;
+import dev.cascade.jvm.story.Attempts;
+import dev.cascade.jvm.story.StoryProgram;
+import dev.cascade.jvm.story.StoryProgram.Call;
+import dev.cascade.node.Model;
+import dev.cascade.node.Suggestion;
+import dev.cascade.random.DurationText;
+import dev.cascade.run.Design;
+import dev.cascade.run.Emulation;
+import dev.cascade.scenario.ScenarioBuilder;
+import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.search.StoryPoints.Kind;
+import dev.cascade.study.story.StorySearch;
+import dev.cascade.study.story.StoryWatch;
+import dev.cascade.text.Wrapping;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.extension.TestInstanceFactory;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
+import org.junit.platform.commons.support.ModifierSupport;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** A method with {@link AtEachStep}, and the system that runs it as a program. */
+final class StoryMethod {
+  /** The longest run: an hour of settling, and the waits around it. */
+  private static final Duration RUN_MAX = Duration.ofHours(2);
+
+  private final Method method;
+  private final AtEachStep choices;
+
+  /** The test's class, after those in which it is nested. */
+  private final List<Class<?>> classes = new ArrayList<>();
+
+  private final List<Call> before = new ArrayList<>();
+  private final List<Call> after = new ArrayList<>();
+
+  /**
+   * Reads a test.
+   *
+   * @throws ExtensionConfigurationException if it uses something that cannot work in the emulation
+   */
+  StoryMethod(ExtensionContext test) {
+    method = test.getRequiredTestMethod();
+    choices = AnnotationSupport.findAnnotation(method, AtEachStep.class).orElseThrow();
+    for (var at = Optional.of(test); at.isPresent(); at = at.get().getParent()) {
+      if (at.get().getElement().orElse(null) instanceof Class<?> type) {
+        classes.add(0, type);
+        refuseIf(
+            at.get().getTestInstanceLifecycle().orElse(null) == TestInstance.Lifecycle.PER_CLASS,
+            "Each run has its own instance of %s. Maybe leave out Lifecycle.PER_CLASS?"
+                .formatted(type.getSimpleName()));
+      }
+    }
+    for (int i = 0; i < classes.size(); i++) {
+      read(i);
+    }
+    refuseExtensions(method, method.getName());
+    refuseIf(method.getParameterCount() != 1, "Its only parameter must be a Story.");
+    before.add(callOf(classes.size() - 1, method));
+  }
+
+  private void read(int index) {
+    Class<?> type = classes.get(index);
+    String name = type.getSimpleName();
+    refuseExtensions(type, name);
+    for (Field field :
+        ReflectionSupport.findFields(type, any -> true, HierarchyTraversalMode.TOP_DOWN)) {
+      refuseExtensions(field, field.getName());
+      refuseIf(
+          index < classes.size() - 1 && !ModifierSupport.isStatic(field) && !field.isSynthetic(),
+          "JUnit would initialize the field %s of the outer class %s outside the emulation. Maybe move it into the nested class?"
+              .formatted(field.getName(), name));
+    }
+    refuseIf(
+        Stream.of(type.getDeclaredConstructors())
+            .noneMatch(one -> one.getParameterCount() == (index == 0 ? 0 : 1)),
+        "JUnit cannot pass arguments into the emulation. Maybe give %s a constructor without parameters?"
+            .formatted(name));
+    refuseIf(
+        !methodsWith(BeforeAll.class, type, HierarchyTraversalMode.TOP_DOWN).isEmpty(),
+        "The @BeforeAll of %s would run outside the emulation, whose runs would see nothing of it. Maybe use @BeforeEach, or move it into %s()?"
+            .formatted(name, choices.system()));
+    methodsWith(BeforeEach.class, type, HierarchyTraversalMode.TOP_DOWN)
+        .forEach(one -> before.add(callOf(index, one)));
+    after.addAll(
+        0,
+        methodsWith(AfterEach.class, type, HierarchyTraversalMode.BOTTOM_UP).stream()
+            .map(one -> callOf(index, one))
+            .toList());
+  }
+
+  private static List<Method> methodsWith(
+      Class<? extends Annotation> annotation, Class<?> type, HierarchyTraversalMode order) {
+    return AnnotationSupport.findAnnotatedMethods(type, annotation, order);
+  }
+
+  private Call callOf(int instance, Method called) {
+    refuseIf(
+        called.getParameterCount() > 1
+            || Stream.of(called.getParameterTypes()).anyMatch(type -> type != Story.class),
+        "JUnit cannot pass arguments into the emulation, so %s may take only a Story."
+            .formatted(called.getName()));
+    return new Call(instance, called);
+  }
+
+  /** Conditions, such as that of EnabledOnOs, only decide whether the test runs. */
+  private void refuseExtensions(AnnotatedElement element, String name) {
+    Stream<String> extensions =
+        AnnotationSupport.findRepeatableAnnotations(element, ExtendWith.class).stream()
+            .flatMap(one -> Stream.of(one.value()))
+            .filter(type -> type != StoryExtension.class && !isOutside(type))
+            .map(Class::getSimpleName);
+    Stream<String> fields =
+        Stream.of(TempDir.class, RegisterExtension.class)
+            .filter(element::isAnnotationPresent)
+            .map(type -> "@" + type.getSimpleName());
+    Stream.concat(extensions, fields)
+        .findFirst()
+        .ifPresent(
+            extension ->
+                refuseIf(
+                    true,
+                    "There is %2$s on %1$s, which would act outside the emulation. Maybe create what the test needs in a field or in @BeforeEach?"
+                        .formatted(name, extension)));
+  }
+
+  private static boolean isOutside(Class<?> extension) {
+    return Stream.of(
+            BeforeAllCallback.class,
+            BeforeEachCallback.class,
+            BeforeTestExecutionCallback.class,
+            TestInstancePostProcessor.class,
+            TestInstanceFactory.class,
+            InvocationInterceptor.class,
+            ParameterResolver.class)
+        .noneMatch(type -> type.isAssignableFrom(extension));
+  }
+
+  private void refuseIf(boolean isWrong, String reason) {
+    if (isWrong) {
+      throw refusal(reason);
+    }
+  }
+
+  private RuntimeException refusal(String reason) {
+    return new ExtensionConfigurationException(
+        String.join(
+            "\n",
+            Wrapping.ofLines("The story %s cannot run. %s".formatted(method.getName(), reason))));
+  }
+
+  StorySearch.Terms terms() {
+    List<Kind> kinds = new ArrayList<>();
+    for (AtEachStep.Fault fault : choices.faults()) {
+      kinds.addAll(
+          switch (fault) {
+            case KILL -> List.of(Kind.KILL, Kind.KILL_AFTER);
+            case POWER_CUT -> List.of(Kind.POWER_CUT, Kind.POWER_CUT_AFTER);
+            case LOST_REQUEST -> List.of(Kind.LOST_REQUEST);
+            case LOST_REPLY -> List.of(Kind.LOST_REPLY);
+            case DELAY -> List.of(Kind.DELAY);
+          });
+    }
+    return new StorySearch.Terms(
+        List.of(choices.of()),
+        kinds,
+        timeOf("delayUpTo", choices.delayUpTo(), Attempts.PATIENCE.minusMinutes(1)),
+        timeOf("holdUpTo", choices.holdUpTo(), Attempts.PATIENCE.minusMinutes(1)));
+  }
+
+  /** Returns null if there is none. */
+  @Nullable Duration timeLimit() {
+    return choices.timeLimit().isEmpty()
+        ? null
+        : timeOf("timeLimit", choices.timeLimit(), Duration.ofDays(1));
+  }
+
+  private Duration timeOf(String key, String text, Duration longest) {
+    Duration time;
+    try {
+      time = DurationText.parse(text);
+    } catch (IllegalArgumentException malformed) {
+      time = Duration.ZERO;
+    }
+    refuseIf(
+        time.isZero() || time.isNegative() || time.compareTo(longest) > 0,
+        "Its %s (%s) must be a time such as 30s, up to %s."
+            .formatted(key, text, DurationText.format(longest)));
+    return time;
+  }
+
+  /** Returns the user's system, with the program that runs the method. */
+  Emulation system(StoryProgram.Mode mode) {
+    List<String> arguments = StoryProgram.arguments(mode, classes, before, after);
+    Emulation system = Emulation.of(builder().duration(RUN_MAX));
+    List<TopologyEntry<?>> entries = system.scenario().topology();
+    refuseIf(
+        entries.stream().anyMatch(entry -> entry.name().equals(StoryWatch.ENTRY)),
+        "The name of an entry (%s) belongs to the test's own host. Maybe choose another?"
+            .formatted(StoryWatch.ENTRY));
+    List<String> names = new ArrayList<>();
+    for (TopologyEntry<?> entry : entries.stream().filter(Design::runsProgram).toList()) {
+      names.add(entry.name());
+      IntStream.rangeClosed(1, entry.replicas()).forEach(i -> names.add(entry.name() + "-" + i));
+    }
+    refuseIf(choices.of().length == 0, "It names no program whose steps get faults.");
+    for (String name : choices.of()) {
+      refuseIf(
+          !names.contains(name),
+          "Its system has no program (%s).%s".formatted(name, Suggestion.maybe(name, names)));
+    }
+    return system.with(entryOf(model(), arguments));
+  }
+
+  private ScenarioBuilder builder() {
+    for (int i = classes.size() - 1; i >= 0; i--) {
+      Method factory = ReflectionSupport.findMethod(classes.get(i), choices.system()).orElse(null);
+      if (factory != null
+          && ModifierSupport.isStatic(factory)
+          && ReflectionSupport.invokeMethod(factory, null) instanceof ScenarioBuilder built) {
+        return built;
+      }
+    }
+    throw refusal(
+        "Its class needs a method that names the programs, as in: static ScenarioBuilder %s() { return Scenario.named(\"shop\").entry(shop.entry()); }"
+            .formatted(choices.system()));
+  }
+
+  @SuppressWarnings("rawtypes") // of the class literal
+  private static RunsStories<?> model() {
+    return ServiceLoader.load(Model.class).stream()
+        .filter(one -> RunsStories.class.isAssignableFrom(one.type()))
+        .map(one -> (RunsStories<?>) one.get())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new ExtensionConfigurationException(
+                    "A story needs the dependency dev.cascade:emulator-models."));
+  }
+
+  private static <C> TopologyEntry<C> entryOf(RunsStories<C> model, List<String> arguments) {
+    RunsStories.Program<C> program = model.program(StoryWatch.ENTRY, StoryProgram.class, arguments);
+    return new TopologyEntry<>(
+        StoryWatch.ENTRY, program.model(), program.config(), 1, List.of(), new TreeMap<>());
+  }
+}

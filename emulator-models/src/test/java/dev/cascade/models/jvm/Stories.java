@@ -1,0 +1,263 @@
+package dev.cascade.models.jvm;
+
+import static dev.cascade.models.jvm.StoryPrograms.call;
+import static dev.cascade.models.jvm.StoryPrograms.count;
+import static dev.cascade.testkit.AtEachStep.Fault.DELAY;
+import static dev.cascade.testkit.AtEachStep.Fault.KILL;
+import static dev.cascade.testkit.AtEachStep.Fault.LOST_REPLY;
+import static dev.cascade.testkit.AtEachStep.Fault.LOST_REQUEST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.scenario.ScenarioBuilder;
+import dev.cascade.testkit.AtEachStep;
+import dev.cascade.testkit.Story;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The stories that {@link StoryScenarioTest} runs. Many fail on purpose. */
+final class Stories {
+  private Stories() {}
+
+  abstract static class OfShop {
+    static ScenarioBuilder system() {
+      return StoryPrograms.system();
+    }
+
+    static void chargesOnce(Story story, String path) throws Exception {
+      boolean confirmed = story.attempt(() -> call("shop-1" + path));
+      story.settle();
+      assertThat(count("charges")).isBetween(confirmed ? 1 : 0, 1);
+    }
+  }
+
+  static class Bugs extends OfShop {
+    @AtEachStep(of = "shop", faults = KILL)
+    void twoWrites(Story story) throws Exception {
+      story.attempt(() -> call("shop-1/twoWrites"));
+      story.settle();
+      assertThat(count("charges")).isEqualTo(count("orders"));
+    }
+
+    @AtEachStep(of = "shop")
+    void retry(Story story) throws Exception {
+      chargesOnce(story, "/retry");
+    }
+
+    @AtEachStep(of = "shop")
+    void retryWithKey(Story story) throws Exception {
+      chargesOnce(story, "/retryWithKey");
+    }
+
+    @AtEachStep(
+        of = "shop",
+        faults = {LOST_REQUEST, LOST_REPLY})
+    void withoutDecoder(Story story) throws Exception {
+      chargesOnce(story, "/raw");
+    }
+
+    @AtEachStep(
+        of = "shop",
+        faults = {LOST_REPLY, DELAY})
+    void cancelAtTimeout(Story story) throws Exception {
+      story.attempt(() -> call("shop-1/cancelAtTimeout"));
+      story.settle();
+      assertThat(count("charges") + count("cancellations")).isOne();
+    }
+
+    @AtEachStep(of = "shop", faults = KILL)
+    void laterWork(Story story) throws Exception {
+      chargesOnce(story, "/later");
+    }
+
+    @AtEachStep(of = "shop")
+    void lastSeat(Story story) throws Exception {
+      var outcomes =
+          story.attemptAtOnce(
+              () -> call("shop-1/checkThenSell"), () -> call("shop-2/checkThenSell"));
+      story.settle();
+      assertThat(count("sold")).isOne().isEqualTo(outcomes.successes());
+    }
+
+    @AtEachStep(of = "shop")
+    void lastSeatInOneStep(Story story) throws Exception {
+      var outcomes = story.attemptAtOnce(() -> call("shop-1/sell"), () -> call("shop-1/sell"));
+      story.settle(Duration.ofSeconds(1));
+      assertThat(count("sold")).isOne().isEqualTo(outcomes.successes());
+    }
+
+    @AtEachStep(of = "shop", timeLimit = "1ms")
+    void withoutTime(Story story) throws Exception {
+      chargesOnce(story, "/retry");
+    }
+
+    @AtEachStep(of = "shop", faults = KILL)
+    void refusal(Story story) throws Exception {
+      call("shop-1/sell");
+      assertThat(story.attemptExpectingRefusal(() -> call("shop-1/sell"))).isFalse();
+      story.settle();
+    }
+
+    @AtEachStep(of = "shop")
+    void assumes(Story story) {
+      Assumptions.assumeTrue(false, "not here");
+    }
+  }
+
+  static class Mistakes extends OfShop {
+    @AtEachStep(of = "shop")
+    void failingAttempt(Story story) throws Exception {
+      chargesOnce(story, "/unknown");
+    }
+
+    @AtEachStep(of = "shop")
+    void attemptReturnsFalse(Story story) {
+      story.attempt(() -> false);
+      story.settle();
+    }
+
+    /** As the clients have that return a refusal. */
+    public record Response(int code) {}
+
+    @AtEachStep(of = "shop")
+    void refusedResponse(Story story) {
+      story.attempt(() -> new Response(404));
+      story.settle();
+    }
+
+    @AtEachStep(of = "shop")
+    void unexpectedSuccess(Story story) {
+      story.attemptExpectingRefusal(() -> call("shop-1/sell"));
+      story.settle();
+    }
+
+    @AtEachStep(of = "shop")
+    void noAttempt(Story story) {
+      story.settle();
+    }
+
+    @AtEachStep(of = "shop")
+    void noSettling(Story story) {
+      story.attempt(() -> call("shop-1/sell"));
+    }
+
+    @AtEachStep(of = "shop")
+    void noStep(Story story) {
+      story.attempt(() -> count("sold"));
+      story.settle();
+    }
+
+    @AtEachStep(of = "shop")
+    void shortSettling(Story story) throws Exception {
+      story.attempt(() -> call("shop-1/later"));
+      story.settle(Duration.ofSeconds(5));
+      assertThat(count("charges")).isOne();
+    }
+
+    @AtEachStep(of = "shop")
+    void assertionInAttempt(Story story) {
+      story.attempt(() -> CompletableFuture.runAsync(() -> assertThat("paid").isEmpty()).get());
+      story.settle();
+    }
+
+    @AtEachStep(of = "shop")
+    void endless(Story story) throws InterruptedException {
+      new CountDownLatch(1).await();
+    }
+
+    @AtEachStep(of = "shop")
+    void exits(Story story) {
+      System.exit(0);
+    }
+
+    @AtEachStep(of = "shpo")
+    void unknownProgram(Story story) {}
+
+    @AtEachStep(of = "shop", system = "other")
+    void unknownSystem(Story story) {}
+
+    @AtEachStep(of = "shop", delayUpTo = "long")
+    void badTime(Story story) {}
+
+    @AtEachStep(of = "shop")
+    void furtherParameter(Story story, TestInfo info) {}
+  }
+
+  /** Outside the emulation, each of its members would throw. */
+  static class Fixtures extends OfShop {
+    private static final List<String> calls = new ArrayList<>();
+
+    @BeforeEach
+    void outerBefore() {
+      calls.add(Driver.host() + " outer");
+    }
+
+    @AfterEach
+    void outerAfter() {
+      assertThat(calls).containsExactly("story-1 outer", "story-1", "story", "inner after");
+    }
+
+    @Nested
+    class Inner {
+      private final String host = Driver.host();
+
+      @BeforeEach
+      void before() {
+        calls.add(host);
+      }
+
+      @AtEachStep(of = "shop-1", faults = LOST_REQUEST)
+      void runsInside(Story story) throws Exception {
+        chargesOnce(story, "/retry");
+        calls.add("story");
+      }
+
+      @AfterEach
+      void after() {
+        calls.add("inner after");
+      }
+    }
+  }
+
+  static class WithBeforeAll extends OfShop {
+    @BeforeAll
+    static void prepare() {}
+
+    @AtEachStep(of = "shop")
+    void story(Story story) {}
+  }
+
+  static class WithOuterField extends OfShop {
+    final Object client = new Object();
+
+    @Nested
+    class Inner {
+      @AtEachStep(of = "shop")
+      void story(Story story) {}
+    }
+  }
+
+  static class WithTempDir extends OfShop {
+    @TempDir Path folder;
+
+    @AtEachStep(of = "shop")
+    void story(Story story) {}
+  }
+
+  @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+  static class WithOneInstance extends OfShop {
+    @AtEachStep(of = "shop")
+    void story(Story story) {}
+  }
+}

@@ -1,0 +1,170 @@
+package dev.cascade.models.jvm;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioBuilder;
+import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
+/** A shop with some usual mistakes, and a ledger that keeps its data. */
+final class StoryPrograms {
+  private StoryPrograms() {}
+
+  static ScenarioBuilder system() {
+    return Scenario.named("shop")
+        .entry(JvmProgram.of("ledger", 1).main(Ledger.class).waitingForPort(80).entry())
+        .entry(JvmProgram.of("shop", 2).main(Shop.class).waitingForPort(80).entry());
+  }
+
+  /** Makes one request on a new connection, and never repeats it. */
+  static String call(String url) throws IOException {
+    var http = (HttpURLConnection) URI.create("http://" + url).toURL().openConnection();
+    try {
+      http.setReadTimeout(url.startsWith("shop") ? 10_000 : 3000);
+      http.setRequestMethod("POST");
+      http.setDoOutput(true);
+      http.setFixedLengthStreamingMode(0);
+      return new String(http.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    } finally {
+      http.disconnect();
+    }
+  }
+
+  static int count(String name) throws IOException {
+    return Integer.parseInt(call("ledger/get?" + name));
+  }
+
+  private interface Handler {
+    Object handle(String path, String query) throws Exception;
+  }
+
+  private static void serve(Handler handler) throws IOException {
+    HttpServer server = HttpServer.create(new InetSocketAddress(80), 0);
+    server.createContext("/", exchange -> answer(exchange, handler));
+    server.setExecutor(Executors.newCachedThreadPool());
+    server.start();
+  }
+
+  private static void answer(HttpExchange exchange, Handler handler) throws IOException {
+    try (exchange) {
+      URI uri = exchange.getRequestURI();
+      byte[] body =
+          handler.handle(uri.getPath(), uri.getQuery()).toString().getBytes(StandardCharsets.UTF_8);
+      exchange.sendResponseHeaders(200, body.length == 0 ? -1 : body.length);
+      exchange.getResponseBody().write(body);
+    } catch (Exception failed) {
+      System.out.println("failed: " + failed);
+    }
+  }
+
+  static final class Ledger {
+    private static final Map<String, Integer> COUNTS = new TreeMap<>();
+
+    public static void main(String[] none) throws IOException {
+      serve(Ledger::handle);
+      try (ServerSocket raw = new ServerSocket(7)) {
+        while (true) {
+          try (Socket client = raw.accept()) {
+            if (client.getInputStream().read() > 0) {
+              handle("/add", "charges");
+              client.getOutputStream().write(1);
+            }
+          } catch (IOException broken) {
+            System.out.println("failed: " + broken);
+          }
+        }
+      }
+    }
+
+    private static synchronized Object handle(String path, String name) {
+      return switch (path) {
+        case "/add" -> COUNTS.merge(name, 1, Integer::sum);
+        case "/addOnce" -> COUNTS.putIfAbsent(name, 1) == null;
+        case "/clear" -> COUNTS.remove(name) != null;
+        default -> COUNTS.getOrDefault(name, 0);
+      };
+    }
+  }
+
+  static final class Shop {
+    public static void main(String[] none) throws Exception {
+      serve(Shop::handle);
+      while (true) {
+        Thread.sleep(7000);
+        call("ledger/get?health");
+      }
+    }
+
+    private static Object handle(String path, String query) throws Exception {
+      switch (path) {
+        case "/twoWrites" -> {
+          call("ledger/add?orders");
+          call("ledger/add?charges");
+        }
+        case "/retry" -> retry("ledger/add?charges");
+        case "/retryWithKey" -> retry("ledger/addOnce?charges");
+        case "/cancelAtTimeout" -> chargeOrCancel();
+        case "/raw" -> chargeWithoutHttp();
+        case "/later" -> {
+          var unused =
+              Executors.newScheduledThreadPool(1)
+                  .schedule(() -> call("ledger/add?charges"), 20, TimeUnit.SECONDS);
+        }
+        case "/checkThenSell" -> {
+          if (count("sold") > 0) {
+            throw new IllegalStateException("sold out");
+          }
+          call("ledger/add?sold");
+        }
+        case "/sell" -> {
+          if (!Boolean.parseBoolean(call("ledger/addOnce?sold"))) {
+            throw new IllegalStateException("sold out");
+          }
+        }
+        default -> throw new IllegalArgumentException(path);
+      }
+      return "";
+    }
+
+    private static void retry(String url) throws IOException {
+      try {
+        call(url);
+      } catch (IOException failed) {
+        call(url);
+      }
+    }
+
+    private static void chargeOrCancel() throws IOException {
+      try {
+        call("ledger/add?charges");
+      } catch (IOException failed) {
+        call("ledger/clear?charges");
+        call("ledger/add?cancellations");
+        throw failed;
+      }
+    }
+
+    private static void chargeWithoutHttp() throws IOException {
+      for (int tries = 0; tries < 2; tries++) {
+        try (Socket ledger = new Socket("ledger", 7)) {
+          ledger.getOutputStream().write(1);
+          if (ledger.getInputStream().read() == 1) {
+            return;
+          }
+        } catch (IOException failed) {
+          System.out.println("failed: " + failed);
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,206 @@
+package dev.cascade.models.jvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestExecutionResult.Status;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Runs {@link Stories} through JUnit's launcher. */
+@OnLinux
+@Tag("incident")
+class StoryScenarioTest {
+  /** The results by the names of their tests, without the callers. */
+  private final Map<String, TestExecutionResult> results = new LinkedHashMap<>();
+
+  private void launch(DiscoverySelector selector, String... point) {
+    var request = LauncherDiscoveryRequestBuilder.request().selectors(selector);
+    Stream.of(point).forEach(one -> request.configurationParameter("cascade.point", one));
+    LauncherFactory.create()
+        .execute(
+            request.build(),
+            new TestExecutionListener() {
+              @Override
+              public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                if (test.isTest() || result.getStatus() != Status.SUCCESSFUL) {
+                  results.put(test.getDisplayName().replaceAll(" \\(.*\\)", ""), result);
+                }
+              }
+            });
+  }
+
+  private void launch(Class<?> type, String method, String... point) {
+    launch(
+        Stream.of(type.getDeclaredMethods())
+            .filter(one -> one.getName().equals(method))
+            .map(one -> DiscoverySelectors.selectMethod(type, one))
+            .findFirst()
+            .orElseThrow(),
+        point);
+  }
+
+  private List<String> namesWith(Status status) {
+    return results.keySet().stream()
+        .filter(name -> results.get(name).getStatus() == status)
+        .toList();
+  }
+
+  private String messageOf(String name) {
+    return results.get(name).getThrowable().orElseThrow().getMessage().replaceAll("\\s+", " ");
+  }
+
+  private String onlyFailure() {
+    assertThat(results).hasSize(1);
+    assertThat(namesWith(Status.FAILED)).hasSize(1);
+    return messageOf(namesWith(Status.FAILED).get(0));
+  }
+
+  @Test
+  void eachFaultAtEachStepIsATestAndPollsAreLeftOut() {
+    launch(Stories.Bugs.class, "retryWithKey");
+
+    assertThat(namesWith(Status.SUCCESSFUL))
+        .containsExactly(
+            "without a fault",
+            "kill before POST /addOnce",
+            "loss of POST /addOnce",
+            "loss of the reply to POST /addOnce",
+            "delay of POST /addOnce",
+            "kill before 200 to POST /retryWithKey",
+            "kill after 200 to POST /retryWithKey",
+            "loss of 200 to POST /retryWithKey",
+            "delay of 200 to POST /retryWithKey",
+            "all 8 points");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "retry, loss of the reply to POST /add; delay of POST /add",
+    "withoutDecoder, loss of the reply to 1 B to :7 by pool-1-thread-1",
+    "cancelAtTimeout, delay of POST /add",
+    "laterWork, kill after 200 to POST /later; kill before POST /add",
+    "lastSeat, first attempt: hold at POST /add; second attempt: hold at POST /add"
+  })
+  void bugFailsAtItsPointsAlone(String story, String points) {
+    launch(Stories.Bugs.class, story);
+
+    assertThat(namesWith(Status.FAILED)).containsExactly(points.split("; ", -1));
+    assertThat(namesWith(Status.ABORTED)).singleElement().asString().startsWith("all ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lastSeatInOneStep, 4", "refusal, 2"})
+  void correctServiceHolds(String story, int points) {
+    launch(Stories.Bugs.class, story);
+
+    assertThat(namesWith(Status.SUCCESSFUL))
+        .hasSize(points + 2)
+        .isEqualTo(List.copyOf(results.keySet()));
+  }
+
+  @Test
+  void onePointRunsAloneAndItsFailureShowsTheStepsAndAPage() {
+    launch(Stories.Bugs.class, "twoWrites", "2");
+
+    assertThat(results).containsOnlyKeys("kill before POST /add #2", "all 4 points");
+    String message = messageOf("kill before POST /add #2");
+    assertThat(message)
+        .containsSubsequence(
+            "expected: 1 but was: 0",
+            "Stories.java:",
+            "story-1 -> shop-1 POST /twoWrites",
+            "shop-1 -> ledger-1 POST /add (StoryPrograms.call:",
+            "FAULT: kill before POST /add",
+            "-Dtest='Stories$Bugs#twoWrites' -Dcascade.point=2",
+            "failure.html");
+    assertThat(Path.of(URI.create(message.replaceAll(".* story: (file:\\S+) .*", "$1"))))
+        .content()
+        .contains(
+            "0 of 4 points hold, 1 violated, 3 not tried",
+            "href=\"#point-2\"",
+            "200 to POST /twoWrites");
+  }
+
+  @Test
+  void unknownPointGetsTheListOfPoints() {
+    launch(Stories.Bugs.class, "twoWrites", "COMMIT");
+
+    assertThat(onlyFailure()).contains("no point (COMMIT)", "4 kill after 200");
+  }
+
+  @Test
+  void storyThatItsTimeLimitCutsShortIsNoPass() {
+    launch(Stories.Bugs.class, "withoutTime");
+
+    assertThat(namesWith(Status.SUCCESSFUL)).containsExactly("without a fault");
+    assertThat(messageOf("all 8 points")).contains("0 of 8 points hold, 8 not tried");
+  }
+
+  @Test
+  void assumptionSkipsTheStory() {
+    launch(Stories.Bugs.class, "assumes");
+
+    assertThat(results).containsOnlyKeys(namesWith(Status.ABORTED)).hasSize(1);
+  }
+
+  @Test
+  void fieldsAndFixturesRunOnlyInsideTheEmulation() {
+    launch(DiscoverySelectors.selectClass(Stories.Fixtures.class));
+
+    assertThat(namesWith(Status.SUCCESSFUL)).hasSize(3).isEqualTo(List.copyOf(results.keySet()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "failingAttempt | fails even without a fault, so faults would test nothing. It threw java.net",
+        "attemptReturnsFalse | It returned false.",
+        "refusedResponse | Its response has the status 404.",
+        "unexpectedSuccess | expects a refusal succeeds",
+        "noAttempt | makes no attempt",
+        "noSettling | does not settle after its last attempt",
+        "noStep | has no step",
+        "shortSettling | is inconclusive. The story settles for 5s, but shop-1 sends POST /add",
+        "assertionInAttempt | Expecting empty but was",
+        "endless | apart from its settling. at Stories$Mistakes.endless(",
+        "exits | System.exit",
+        "unknownProgram | no program (shpo). Maybe \"shop\"?",
+        "unknownSystem | static ScenarioBuilder other()",
+        "badTime | Its delayUpTo (long) must be a time",
+        "furtherParameter | only parameter must be a Story"
+      })
+  void mistakeInAStoryIsAnError(String story, String words) {
+    launch(Stories.Mistakes.class, story);
+
+    assertThat(onlyFailure()).contains(words);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "WithBeforeAll, @BeforeAll",
+    "WithTempDir, @TempDir on folder",
+    "WithOneInstance, PER_CLASS",
+    "WithOuterField, the field client"
+  })
+  void refusesWhatJunitDoesOutside(String type, String words) {
+    launch(DiscoverySelectors.selectClass(Stories.class.getName() + "$" + type));
+
+    assertThat(onlyFailure()).contains("cannot run", words);
+  }
+}
