@@ -36,22 +36,6 @@ public record SeenEffect(
         isRoutine() ? 0 : site);
   }
 
-  /**
-   * Equal for effects that are done in the same way. An event loop sends all from one place, so
-   * bytes without a name differ by their number.
-   */
-  public long way() {
-    TurnEffect.Stream stream = effect.stream();
-    if (stream == null || isRoutine()) {
-      return kind();
-    }
-    return Hash64.combine(
-        kind(),
-        stream.naming() == TurnEffect.Naming.NONE
-            ? stream.size()
-            : Patterns.withoutDigits(previous));
-  }
-
   /** Whether it is a write to another host, on a connection that faults can meet. */
   public boolean isOnConnection() {
     return effect.stream() != null && effect.crossesLink();

@@ -76,9 +76,14 @@ public final class StoryPoints {
    * @param reply the next write of the server, if it is a request that has got one
    * @param isToModel whether a model receives it, whose reply is no effect
    * @param isOfLeader whether it belongs to the first of two attempts at once
+   * @param settledNanos the time at which the story goes on to check, and must meet no fault
    */
   public record Step(
-      SeenEffect seen, @Nullable SeenEffect reply, boolean isToModel, boolean isOfLeader) {}
+      SeenEffect seen,
+      @Nullable SeenEffect reply,
+      boolean isToModel,
+      boolean isOfLeader,
+      long settledNanos) {}
 
   /**
    * One fault at one step.
@@ -217,6 +222,9 @@ public final class StoryPoints {
       @Nullable Integer afterEffects,
       Fault fault,
       boolean isAfterCommit) {
+    if (timeNanos >= step.settledNanos()) {
+      return;
+    }
     Map<String, @Nullable Object> keys = new LinkedHashMap<>();
     keys.put("at", Duration.ofNanos(timeNanos));
     if (afterEffects != null) {

@@ -87,7 +87,7 @@ final class AssertedStory {
         : trial.name().contains(selected);
   }
 
-  private synchronized void run(Trial trial) {
+  private void run(Trial trial) {
     if (timeLimit != null && clock.elapsed().compareTo(timeLimit) >= 0) {
       throw new TestAbortedException("The story's time limit has passed.");
     }
@@ -99,7 +99,9 @@ final class AssertedStory {
     FailedRun.Failure failure = null;
     if (run.outcome() != Outcome.HOLDS && run.outcome() != Outcome.SKIPPED) {
       StoryRun listing = trial == null ? null : search.listings().get(trial.mode());
-      failure = new StoryFailure(run, trial, listing, test).save(trial == null ? null : page());
+      failure =
+          new StoryFailure(run, search.lastMode(), trial, listing, test)
+              .save(trial == null ? null : page());
     }
     if (trial != null) {
       verdicts.put(
@@ -160,7 +162,7 @@ final class AssertedStory {
   }
 
   /** It passes only if all points hold. Those that have failed have said so themselves. */
-  private synchronized void sum() {
+  private void sum() {
     boolean isWhole = count(Outcome.HOLDS) == search.trials().size();
     Optional<String> problem =
         count(Outcome.HOLDS) > 0 && count(Outcome.HOLDS) == verdicts.size()

@@ -1,6 +1,7 @@
 package dev.cascade.testkit;
 
 import dev.cascade.engine.RunFailure;
+import dev.cascade.jvm.story.StoryProgram.Mode;
 import dev.cascade.run.RunResult;
 import dev.cascade.search.SeenEffect;
 import dev.cascade.search.StoryPoints;
@@ -20,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The message of a story's run that does not hold.
  *
+ * @param mode matters only for a run without a fault
  * @param trial null for a run without a fault
  * @param listing the run that has listed its point
  */
-record StoryFailure(StoryRun run, @Nullable Trial trial, @Nullable StoryRun listing, String test) {
+record StoryFailure(
+    StoryRun run, Mode mode, @Nullable Trial trial, @Nullable StoryRun listing, String test) {
   /** Lines of steps: about a screen. */
   private static final int ROWS_MAX = 24;
 
@@ -34,7 +37,7 @@ record StoryFailure(StoryRun run, @Nullable Trial trial, @Nullable StoryRun list
     RunResult result = run.result();
     String where =
         trial == null
-            ? "Without a fault, the story"
+            ? withoutFault()
             : "At point %d, \"%s\", the story".formatted(trial.number(), trial.name());
     List<String> lines = new ArrayList<>();
     Explanation explanation = null;
@@ -64,6 +67,14 @@ record StoryFailure(StoryRun run, @Nullable Trial trial, @Nullable StoryRun list
       lines.add("  story: " + page.toUri());
     }
     return new FailedRun(result, test).saved(lines, explanation, false);
+  }
+
+  private String withoutFault() {
+    return switch (mode) {
+      case IDLE -> "Even before its method runs, the story";
+      case AS_WRITTEN -> "Without a fault, the story";
+      case SWAPPED -> "With its second attempt before the first, and no fault, the story";
+    };
   }
 
   /** The steps around the fault, without routine messages and those of a restart. */

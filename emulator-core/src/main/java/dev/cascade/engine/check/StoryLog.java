@@ -4,20 +4,24 @@ import dev.cascade.node.Address;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The progress of a story: a test's method that runs as a program, and ends the run. */
 public final class StoryLog {
-  /** Attempts that are kept; a story has a few. */
+  /** Attempts and settlings that are kept; a story has a few. */
   private static final int ATTEMPTS_MAX = 1000;
 
   private final LongSupplier clock;
   private final SortedMap<Address, ProgramLife> programs;
   private final ProgramFaults faults;
   private final List<Attempt> attempts = new ArrayList<>();
+  private final NavigableSet<Long> settlings = new TreeSet<>();
   private Phase phase = Phase.STARTING;
   private long endNanos = Long.MAX_VALUE;
   private boolean isSettled = true;
@@ -87,6 +91,9 @@ public final class StoryLog {
   /** Takes the time of the settling if that is below the default, and else null. */
   public void settled(@Nullable Duration ifShort) {
     phase = Phase.PLAIN;
+    if (settlings.size() < ATTEMPTS_MAX) {
+      settlings.add(clock.getAsLong());
+    }
     isSettled = true;
     shortSettling = ifShort;
   }
@@ -116,6 +123,11 @@ public final class StoryLog {
 
   public List<Attempt> attempts() {
     return List.copyOf(attempts);
+  }
+
+  /** The end of the first settling after a time; the largest long if there is none. */
+  public long settledAfter(long timeNanos) {
+    return Objects.requireNonNullElse(settlings.ceiling(timeNanos), Long.MAX_VALUE);
   }
 
   /** Whether a settling has followed its last attempt. */

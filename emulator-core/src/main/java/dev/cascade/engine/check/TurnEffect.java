@@ -36,11 +36,17 @@ public record TurnEffect(
    *
    * @param id equal for all its writes
    * @param connection equal for both directions
-   * @param size the bytes of this write
+   * @param bytes those of this write, one character for each
    * @param naming what a decoder has made of them
+   * @param isPart whether later bytes complete their message
    */
   public record Stream(
-      Object id, Object connection, boolean isFromServer, int size, Naming naming) {}
+      Object id,
+      Object connection,
+      boolean isFromServer,
+      String bytes,
+      Naming naming,
+      boolean isPart) {}
 
   /** The ways in which a program's bytes are named. */
   public enum Naming {

@@ -98,7 +98,7 @@ public final class StoryProgram {
     attempts.startWatchdog();
     List<Throwable> failures = new ArrayList<>();
     for (String name : classes) {
-      create(Class.forName(name));
+      create(initialized(name));
     }
     for (String method : methods) {
       if (failures.isEmpty()) {
@@ -123,6 +123,17 @@ public final class StoryProgram {
   private static boolean isAssumption(Throwable thrown) {
     return Stream.<Class<?>>iterate(thrown.getClass(), Objects::nonNull, Class::getSuperclass)
         .anyMatch(type -> type.getName().equals("org.opentest4j.TestAbortedException"));
+  }
+
+  private static Class<?> initialized(String name) throws ClassNotFoundException {
+    try {
+      return Class.forName(name);
+    } catch (ExceptionInInitializerError failed) {
+      throw new IllegalStateException(
+          "The static fields of %s are also initialized inside the emulation, where that fails: %s. Maybe move them into the method that returns the system?"
+              .formatted(name, failed.getCause()),
+          failed.getCause());
+    }
   }
 
   private void create(Class<?> type) throws Throwable {

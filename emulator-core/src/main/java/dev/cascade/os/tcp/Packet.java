@@ -110,8 +110,9 @@ public sealed interface Packet extends WireMessage {
           to,
           to.connection(),
           isFromServer(),
-          bytes.length(),
-          frame.isDecoded() ? decoded : TurnEffect.Naming.NONE);
+          bytes,
+          frame.isDecoded() ? decoded : TurnEffect.Naming.NONE,
+          frame.isUnfinished());
     }
 
     @Override

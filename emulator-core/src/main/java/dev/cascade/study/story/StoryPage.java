@@ -17,15 +17,15 @@ import java.util.stream.Stream;
 
 /** A page without scripts: the diagram of a story's request, with the verdicts at each step. */
 public final class StoryPage {
-  private static final int LANE = 130;
-  private static final int ROW = 36;
+  private static final int LANE = 100;
+  private static final int ROW = 30;
 
   private static final String STYLE =
       """
       table { border-collapse: collapse; }
       th, td { padding: 0 .5rem; text-align: left; white-space: nowrap; }
       td:first-child, th:first-child { padding: 0; }
-      thead th { position: sticky; top: 0; background: Canvas; font-size: 13px; }
+      thead th { position: sticky; top: 0; background: Canvas; font-size: 13px; white-space: normal; }
       tbody tr:hover { background: #8882; }
       td { font-size: 13px; }
       svg { display: block; overflow: visible; font-size: 13px; }

@@ -3,6 +3,7 @@ package dev.cascade.study.story;
 import dev.cascade.engine.check.StoryLog;
 import dev.cascade.jvm.story.Attempts;
 import dev.cascade.random.DurationText;
+import dev.cascade.run.Checks;
 import dev.cascade.run.Run;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +37,9 @@ public record StoryRun(RunResult result, StoryWatch watch, Outcome outcome, Stri
   /**
    * Makes a run in this thread.
    *
-   * @param ofCheck the kinds of effect that the story's check causes; null in its first run
+   * @param ofCheck the effects that the story's check causes; null in its first run
    */
-  static StoryRun of(Scenario scenario, StoryWatch watch, @Nullable Set<Long> ofCheck) {
+  static StoryRun of(Scenario scenario, StoryWatch watch, @Nullable KnownEffects ofCheck) {
     RunResult result;
     try (Run run =
         new Run(scenario, RunOptions.DEFAULT, RunListener.NONE, () -> false, watch, false)) {
@@ -69,6 +69,15 @@ public record StoryRun(RunResult result, StoryWatch watch, Outcome outcome, Stri
     } else if (log.phase() != StoryLog.Phase.OVER) {
       return holds.inconclusive(
           "The run ended before the story did. Maybe that calls System.exit, or settles for hours?");
+    }
+    Optional<Checks.Check> unknown =
+        result.findings().checks().results().stream()
+            .filter(check -> check.outcome() != Checks.Outcome.HOLDS)
+            .findFirst();
+    if (unknown.isPresent()) {
+      return holds.inconclusive(
+          "The system's own check \"%s\" has no verdict. Maybe leave it out, and check in the story?"
+              .formatted(unknown.get().name()));
     }
     return result.findings().missedFaults().stream()
         .findFirst()

@@ -22,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +37,7 @@ public final class StorySearch {
   private final Map<Mode, StoryRun> listings = new EnumMap<>(Mode.class);
   private final Map<Mode, Emulation> emulations = new EnumMap<>(Mode.class);
   private final List<Trial> trials = new ArrayList<>();
-  private Set<Long> idle = new TreeSet<>();
+  private KnownEffects idle = new KnownEffects();
   private Mode lastMode = Mode.IDLE;
   private boolean sharesClasses = true;
   private boolean isConfirmed;
@@ -88,7 +86,7 @@ public final class StorySearch {
   private StoryRun listOnce() {
     listings.clear();
     trials.clear();
-    idle = new TreeSet<>();
+    idle = new KnownEffects();
     for (Mode mode : Mode.values()) {
       if (mode == Mode.SWAPPED && !first().watch().log().hasPair()) {
         break;
@@ -171,6 +169,11 @@ public final class StorySearch {
         trials.add(new Trial(trials.size() + 1, name, mode, point));
       }
     }
+  }
+
+  /** The kind of the last run that {@link #list} has made. */
+  public Mode lastMode() {
+    return lastMode;
   }
 
   /** The points, in the order in which they should be tried; none unless {@link #list} holds. */

@@ -19,8 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -42,17 +40,17 @@ public final class StoryWatch implements Run.Witness, Cues {
   private static final int CONNECTIONS_MAX = 10_000;
 
   private final Predicate<HostInfo> isNamed;
-  private final Set<Long> idle;
+  private final KnownEffects idle;
 
   /** Takes what the programs do outside attempts: in an idle run, all that they do. */
-  private final Set<Long> plain = new TreeSet<>();
+  private final KnownEffects plain = new KnownEffects();
 
   private final List<Row> rows = new ArrayList<>();
   private final List<SeenEffect> late = new ArrayList<>();
   private final List<TurnEffect> ofInstant = new ArrayList<>();
   private final Map<Object, String> lastLabels = new LinkedHashMap<>();
   private final Map<Object, Long> lastSteps = new LinkedHashMap<>();
-  private final Map<Object, Row> unanswered = new LinkedHashMap<>();
+  private final OpenRequests<Row> requests = new OpenRequests<>();
   private @Nullable Inspection inspection;
   private @Nullable Cues faults;
   private long instantNanos = -1;
@@ -96,8 +94,8 @@ public final class StoryWatch implements Run.Witness, Cues {
     }
   }
 
-  /** Takes the kinds and ways of the effects that are no steps. */
-  StoryWatch(Predicate<HostInfo> isNamed, Set<Long> idle) {
+  /** Takes the effects that are no steps. */
+  StoryWatch(Predicate<HostInfo> isNamed, KnownEffects idle) {
     this.isNamed = isNamed;
     this.idle = idle;
   }
@@ -148,27 +146,31 @@ public final class StoryWatch implements Run.Witness, Cues {
     boolean isOwn = effect.host().entry().equals(ENTRY);
     boolean isStep = isNamed.test(effect.host());
     TurnEffect.Stream stream = effect.stream();
-    Row request =
-        stream != null && stream.isFromServer() ? unanswered.remove(stream.connection()) : null;
+    Row request = stream != null && stream.isFromServer() ? requests.answeredBy(stream) : null;
     boolean isWatched = isStep || (program != null && !program.isInfrastructure());
     if (program == null || !(isWatched || request != null)) {
       return;
     }
-    SeenEffect seen = seen(nowNanos, effect, program);
+    SeenEffect seen = seen(nowNanos, effect, isWatched ? program.running() : Optional.empty());
+    Row row = null;
     if (request != null) {
       request.reply = seen;
     }
     if (isActing && (isOwn ? stream != null : isStep && isNew(seen))) {
       boolean isToModel = effect.receiver() != null && all.programOn(effect.receiver()).isEmpty();
-      add(new Row(seen, !isOwn, isToModel, program.isUnready(), phase));
+      row = new Row(seen, !isOwn, isToModel, program.isUnready(), phase);
+      add(row);
     } else if (isActing && isStep && phase != StoryLog.Phase.FOLLOWING) {
       leftOut++;
     } else if (!isActing && isWatched && !isOwn) {
       noteAtRest(seen, phase);
     }
+    if (stream != null && !stream.isFromServer()) {
+      requests.add(stream, isFull ? null : row);
+    }
   }
 
-  private SeenEffect seen(long nowNanos, TurnEffect effect, ProgramLife program) {
+  private SeenEffect seen(long nowNanos, TurnEffect effect, Optional<RunningProgram> program) {
     if (lastLabels.size() == CONNECTIONS_MAX) {
       lastLabels.clear();
     }
@@ -178,14 +180,14 @@ public final class StoryWatch implements Run.Witness, Cues {
         nowNanos,
         effect,
         List.copyOf(ofInstant),
-        program.running().map(RunningProgram::callSite).orElse(0L),
-        program.running().map(RunningProgram::caller).orElse(""),
+        program.map(RunningProgram::callSite).orElse(0L),
+        program.map(RunningProgram::caller).orElse(""),
         Objects.requireNonNullElse(previous, ""));
   }
 
   private boolean isNew(SeenEffect seen) {
     TurnEffect.Stream stream = seen.effect().stream();
-    boolean isNew = !idle.contains(seen.way());
+    boolean isNew = !idle.hasWayOf(seen);
     if (stream == null || seen.isRoutine()) {
       return isNew;
     } else if (isNew && !isFull) {
@@ -200,19 +202,16 @@ public final class StoryWatch implements Run.Witness, Cues {
     isFull = rows.size() == KEPT_MAX;
     if (!isFull) {
       rows.add(row);
-      if (row.seen.isOnConnection() && !row.seen.isReply()) {
-        unanswered.put(Objects.requireNonNull(row.seen.effect().stream()).connection(), row);
-      }
     }
   }
 
   private void noteAtRest(SeenEffect seen, StoryLog.Phase phase) {
-    if (phase == StoryLog.Phase.PLAIN && plain.size() < CONNECTIONS_MAX) {
-      plain.addAll(List.of(seen.kind(), seen.way()));
+    if (phase == StoryLog.Phase.PLAIN) {
+      plain.add(seen);
     }
     if (log().shortSettling().isPresent()
         && !seen.isRoutine()
-        && !idle.contains(seen.kind())
+        && !idle.hasKindOf(seen)
         && late.size() < KEPT_MAX) {
       late.add(seen);
       endOfCheckNanos = phase == StoryLog.Phase.PLAIN ? seen.timeNanos() : endOfCheckNanos;
@@ -243,8 +242,8 @@ public final class StoryWatch implements Run.Witness, Cues {
     return Objects.requireNonNull(inspection).story();
   }
 
-  /** The kinds and ways of the effects outside attempts. */
-  Set<Long> plain() {
+  /** The effects outside attempts. */
+  KnownEffects plain() {
     return plain;
   }
 
@@ -259,18 +258,22 @@ public final class StoryWatch implements Run.Witness, Cues {
         .map(
             row ->
                 new StoryPoints.Step(
-                    row.seen, row.reply, row.isToModel, row.phase == StoryLog.Phase.LEADING))
+                    row.seen,
+                    row.reply,
+                    row.isToModel,
+                    row.phase == StoryLog.Phase.LEADING,
+                    log().settledAfter(row.seen.timeNanos())))
         .toList();
   }
 
   /**
    * Returns the first work after a short settling.
    *
-   * @param ofCheck the kinds of effect that the story's own check causes
+   * @param ofCheck the effects that the story's own check causes
    */
-  Optional<SeenEffect> lateWork(Set<Long> ofCheck) {
+  Optional<SeenEffect> lateWork(KnownEffects ofCheck) {
     return late.stream()
-        .filter(one -> one.timeNanos() > endOfCheckNanos || !ofCheck.contains(one.kind()))
+        .filter(one -> one.timeNanos() > endOfCheckNanos || !ofCheck.hasKindOf(one))
         .findFirst();
   }
 

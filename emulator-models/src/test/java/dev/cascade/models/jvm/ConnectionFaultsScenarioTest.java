@@ -83,7 +83,10 @@ class ConnectionFaultsScenarioTest {
         "connection-drop, moment: before-request | Read timed out",
         "connection-drop, moment: before-reply | Read timed out; server got b",
         "connection-drop, moment: mid-reply | Read timed out after a part; server got b",
-        "connection-drop | Read timed out"
+        "connection-drop | Read timed out",
+        "connection-delay, hold: 100ms | server got b; reply to b",
+        "connection-delay, hold: 1m | Read timed out; server got b",
+        "connection-delay, moment: before-reply, hold: 1m | Read timed out; server got b"
       })
   void breaksOneConnectionAtItsMoment(String action, String expected) {
     for (String target : List.of("app", "server, against: app-1")) {

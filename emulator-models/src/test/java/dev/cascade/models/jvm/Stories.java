@@ -8,6 +8,7 @@ import static dev.cascade.testkit.AtEachStep.Fault.LOST_REPLY;
 import static dev.cascade.testkit.AtEachStep.Fault.LOST_REQUEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.testkit.AtEachStep;
 import dev.cascade.testkit.Story;
@@ -97,6 +98,19 @@ final class Stories {
       assertThat(count("sold")).isOne().isEqualTo(outcomes.successes());
     }
 
+    static ScenarioBuilder withRelay() {
+      return system()
+          .entry(
+              JvmProgram.of("relay", 1).main(StoryPrograms.Relay.class).waitingForPort(80).entry());
+    }
+
+    @AtEachStep(of = "relay", system = "withRelay", faults = LOST_REQUEST)
+    void likeAHeartbeat(Story story) throws Exception {
+      story.attempt(() -> call("relay/orders"));
+      story.settle();
+      assertThat(count("charges")).isOne();
+    }
+
     @AtEachStep(of = "shop", timeLimit = "1ms")
     void withoutTime(Story story) throws Exception {
       chargesOnce(story, "/retry");
@@ -112,6 +126,38 @@ final class Stories {
     @AtEachStep(of = "shop")
     void assumes(Story story) {
       Assumptions.assumeTrue(false, "not here");
+    }
+  }
+
+  static class WithKafka {
+    static ScenarioBuilder system() throws Exception {
+      String[] jars = RealSystems.classPath("kafka");
+      Kafka kafka = Kafka.cluster(1);
+      return Scenario.named("charges")
+          .entry(kafka.program().jars(jars).entry())
+          .entry(
+              JvmProgram.of("ledger", 1)
+                  .main(StoryPrograms.Ledger.class)
+                  .waitingForPort(80)
+                  .entry())
+          .entry(
+              JvmProgram.of("shop", 1)
+                  .main("Charger", kafka.address())
+                  .jars(jars)
+                  .waitingForPort(80)
+                  .entry());
+    }
+
+    @AtEachStep(of = "shop", faults = KILL)
+    void settlesByDefault(Story story) throws Exception {
+      OfShop.chargesOnce(story, "/orders");
+    }
+
+    @AtEachStep(of = "shop", faults = KILL)
+    void settlesBriefly(Story story) throws Exception {
+      story.attempt(() -> call("shop-1/orders"));
+      story.settle(Duration.ofSeconds(10));
+      assertThat(count("charges")).isOne();
     }
   }
 
@@ -179,6 +225,21 @@ final class Stories {
     @AtEachStep(of = "shop")
     void exits(Story story) {
       System.exit(0);
+    }
+
+    static ScenarioBuilder withLastCheck() {
+      return system()
+          .entry(JvmProgram.of("audit", 1).main(StoryPrograms.Ledger.class).asLastCheck().entry());
+    }
+
+    @AtEachStep(of = "shop", system = "withLastCheck")
+    void lastCheck(Story story) {}
+
+    @AtEachStep(of = "shop")
+    void needsItsOrder(Story story) {
+      var outcomes = story.attemptAtOnce(() -> call("shop-1/sell"), () -> call("shop-2/sell"));
+      story.settle();
+      assertThat(outcomes.first()).isTrue();
     }
 
     @AtEachStep(of = "shpo")

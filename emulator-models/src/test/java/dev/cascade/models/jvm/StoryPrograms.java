@@ -13,7 +13,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** A shop with some usual mistakes, and a ledger that keeps its data. */
@@ -93,6 +95,22 @@ final class StoryPrograms {
         case "/clear" -> COUNTS.remove(name) != null;
         default -> COUNTS.getOrDefault(name, 0);
       };
+    }
+  }
+
+  /** Its one thread sends a heartbeat and an order alike, as one byte. */
+  static final class Relay {
+    public static void main(String[] none) throws Exception {
+      BlockingQueue<Integer> orders = new LinkedBlockingQueue<>();
+      serve((path, query) -> orders.add(1));
+      while (true) {
+        Integer order = orders.poll(5, TimeUnit.SECONDS);
+        try (Socket ledger = new Socket("ledger", 7)) {
+          ledger.getOutputStream().write(order == null ? 0 : order);
+        } catch (IOException failed) {
+          System.out.println("failed: " + failed);
+        }
+      }
     }
   }
 

@@ -93,6 +93,7 @@ class StoryScenarioTest {
     "retry, loss of the reply to POST /add; delay of POST /add",
     "withoutDecoder, loss of the reply to 1 B to :7 by pool-1-thread-1",
     "cancelAtTimeout, delay of POST /add",
+    "likeAHeartbeat, loss of 1 B to :7 by main",
     "laterWork, kill after 200 to POST /later; kill before POST /add",
     "lastSeat, first attempt: hold at POST /add; second attempt: hold at POST /add"
   })
@@ -134,6 +135,22 @@ class StoryScenarioTest {
             "0 of 4 points hold, 1 violated, 3 not tried",
             "href=\"#point-2\"",
             "200 to POST /twoWrites");
+  }
+
+  /** The repeated delivery waits for the dead member's session timeout. */
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "settlesByDefault | Expecting actual: 2",
+        "settlesBriefly | is inconclusive. The story settles for 10s, but shop-1 sends"
+      })
+  void secondDeliveryOfKafkaIsNeverMissed(String story, String words) {
+    launch(Stories.WithKafka.class, story, "kill before OffsetCommit");
+
+    assertThat(namesWith(Status.FAILED)).hasSize(1);
+    assertThat(messageOf(namesWith(Status.FAILED).get(0))).contains(words);
   }
 
   @Test
@@ -179,6 +196,8 @@ class StoryScenarioTest {
         "shortSettling | is inconclusive. The story settles for 5s, but shop-1 sends POST /add",
         "assertionInAttempt | Expecting empty but was",
         "endless | apart from its settling. at Stories$Mistakes.endless(",
+        "lastCheck | \"the last check\" has no verdict",
+        "needsItsOrder | With its second attempt before the first",
         "exits | System.exit",
         "unknownProgram | no program (shpo). Maybe \"shop\"?",
         "unknownSystem | static ScenarioBuilder other()",
