@@ -20,6 +20,7 @@ object Futures {
       case "promise" => Promise[Int]().complete(Try(check(-1)))
       case "recoverOther" => failed.recover { case _: TimeoutException => 0 }
       case "recoverOtherWith" => failed.recoverWith { case _: TimeoutException => Future(0) }
+      case "andThenOther" => failed.andThen { case Success(value) => println(value) }
       case "rethrow" => failed.recover { case error => throw new AssertionError(error) }
 
       case "result" => try Await.result(failed, 1.second) catch { case _: Exception => }

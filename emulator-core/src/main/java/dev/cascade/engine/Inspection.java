@@ -167,6 +167,11 @@ public final class Inspection {
     return story;
   }
 
+  /** Lets the engine pause at a time that a turn has just chosen. */
+  public void pauseAt(long timeNanos) {
+    shard.pauseAt(timeNanos);
+  }
+
   public Holdups holdups() {
     return holdups;
   }

@@ -3,8 +3,11 @@ package dev.cascade.run;
 import dev.cascade.engine.PrintedLines;
 import dev.cascade.engine.RecordedEvent;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.fault.ProgramFault;
+import dev.cascade.run.method.Method;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -79,6 +82,15 @@ final class ProgramLog {
     scenario
         .method()
         .forEach(step -> DrawnSteps.drawn(step).ifPresent(fault -> byStep.put(step.name(), fault)));
+    // Such a step ends its wait for a write long before the delay does.
+    List<String> delays =
+        scenario.method().stream()
+            .filter(
+                step ->
+                    step.deed() instanceof MethodStep.Inject inject
+                        && inject.fault() instanceof ProgramFault.Hold)
+            .map(MethodStep::name)
+            .toList();
     for (int i = 0; i < drawn.size(); i++) {
       byStep.putIfAbsent(DrawnSteps.name(i), drawn.get(i));
     }
@@ -90,9 +102,12 @@ final class ProgramLog {
                 entry.timeNanos(),
                 entry.name()
                     + (fault == null
-                        ? ": " + String.join(" ", entry.fields().values())
+                        ? ": "
+                            + entry
+                                .fields()
+                                .getOrDefault(Method.MET, String.join(" ", entry.fields().values()))
                         : " " + fault.words(entry.timeNanos()))));
-      } else if (entry.kind() == JournalEntry.Kind.UNDO) {
+      } else if (entry.kind() == JournalEntry.Kind.UNDO && !delays.contains(entry.name())) {
         all.add(
             note(
                 entry.timeNanos(),

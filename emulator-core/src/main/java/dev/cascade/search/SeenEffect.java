@@ -1,8 +1,10 @@
 package dev.cascade.search;
 
+import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.random.Hash64;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -20,6 +22,10 @@ public record SeenEffect(
     long site,
     String caller,
     String previous) {
+
+  /** The order in which they happen. */
+  public static final Comparator<SeenEffect> ORDER =
+      Comparator.comparingLong(SeenEffect::timeNanos).thenComparingInt(one -> one.earlier().size());
 
   /** Whether it is a heartbeat, a login or the like. */
   public boolean isRoutine() {
@@ -45,6 +51,18 @@ public record SeenEffect(
     return effect.stream() != null && effect.stream().isFromServer();
   }
 
+  /** A name that depends on no line, thread, size or offset, as {@code COMMIT}. */
+  public String lastingName() {
+    TurnEffect.Stream stream = effect.stream();
+    if (effect.kind() != Cues.Kind.SEND) {
+      return (effect.kind() == Cues.Kind.WRITE ? "write of " : "sync of ")
+          + effect.label().replaceAll("\\d+", "N");
+    } else if (stream != null && stream.naming() != TurnEffect.Naming.NONE) {
+      return isRoutine() ? effect.shown() : effect.label();
+    }
+    return effect.receiver() == null ? "data" : "data to " + effect.receiver().entry();
+  }
+
   /** For people: {@code shop-1 -> db-1 COMMIT (Shop.sell:42)}. */
   public String words() {
     return effect.host().name()
@@ -61,6 +79,14 @@ public record SeenEffect(
           case WRITE -> "write of " + effect.shown();
           default -> "sync of " + effect.shown();
         };
-    return caller.isEmpty() ? what : what + " (" + caller + ")";
+    if (!caller.isEmpty()) {
+      return what + " (" + caller + ")";
+    }
+    return isCommit() && !previous.isEmpty() ? what + " (after " + previous + ")" : what;
+  }
+
+  /** Whether it is a commit in SQL. */
+  public boolean isCommit() {
+    return effect.label().equals("COMMIT");
   }
 }

@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The strategy of a story: each fault that fits, at each step of its run without a fault. */
 public final class StoryPoints {
-  /** The time until a killed program is started again, as by a supervisor. */
-  private static final Duration DOWNTIME = Duration.ofSeconds(1);
-
   /** A fault of a connection waits this long for its write, which comes in the same instant. */
   private static final Duration WAIT = Duration.ofMillis(1);
 
@@ -33,10 +30,8 @@ public final class StoryPoints {
   /** A power cut after a step lets that arrive, also if it is sent in pieces; a guess. */
   private static final long DELIVERY_NANOS = 10_000_000;
 
-  /** The name of a commit in SQL. */
-  private static final String COMMIT = "COMMIT";
-
   private final List<Step> steps;
+  private final Duration downtime;
   private final Duration delay;
   private final Duration hold;
   private final Map<String, Ranked> byFault = new LinkedHashMap<>();
@@ -88,10 +83,13 @@ public final class StoryPoints {
   /**
    * One fault at one step.
    *
+   * @param lastingName one that outlasts changes of lines and times, as {@code kill before COMMIT
+   *     #2}
    * @param fault as a step in YAML
    * @param timeNanos the time at which it begins
    */
-  public record Point(Step step, Kind kind, String name, String fault, long timeNanos) {
+  public record Point(
+      Step step, Kind kind, String name, String lastingName, String fault, long timeNanos) {
     /** Whether its fault comes after an effect of its run. */
     public boolean follows(SeenEffect other) {
       SeenEffect own = step.seen();
@@ -103,7 +101,8 @@ public final class StoryPoints {
 
   private record Ranked(Point point, int rank) {}
 
-  private StoryPoints(List<Step> steps, Duration delay, Duration hold) {
+  private StoryPoints(List<Step> steps, Duration downtime, Duration delay, Duration hold) {
+    this.downtime = downtime;
     this.steps = steps;
     this.delay = delay;
     this.hold = hold;
@@ -112,11 +111,12 @@ public final class StoryPoints {
   /**
    * Returns the points in the order in which they are tried: those after commits first.
    *
+   * @param downtime the time until a killed program is started again
    * @param delay the longest delay of a message
    * @param hold the longest time for which one of two attempts is held
    */
-  public static List<Point> of(List<Step> steps, Duration delay, Duration hold) {
-    StoryPoints points = new StoryPoints(steps, delay, hold);
+  public static List<Point> of(List<Step> steps, Duration downtime, Duration delay, Duration hold) {
+    StoryPoints points = new StoryPoints(steps, downtime, delay, hold);
     for (int i = 0; i < steps.size(); i++) {
       points.addAt(i);
     }
@@ -139,9 +139,9 @@ public final class StoryPoints {
     Fault kill =
         new Fault.Crash(
             Target.of(effect.host().name() + "/" + effect.process().process().split("/", 2)[0]),
-            DOWNTIME);
+            downtime);
     boolean followsCommit = neighbor(index, -1).filter(StoryPoints::isCommit).isPresent();
-    Fault cut = new Fault.Crash(writerOf(seen), DOWNTIME);
+    Fault cut = new Fault.Crash(writerOf(seen), downtime);
     add(step, Kind.KILL, seen, kill, followsCommit);
     add(step, Kind.POWER_CUT, seen, cut, followsCommit);
     if (neighbor(index, 1)
@@ -172,7 +172,7 @@ public final class StoryPoints {
   /** A client's own threads send without a caller, and often with a name that says little. */
   private static String nameOf(SeenEffect seen) {
     HostInfo receiver = seen.effect().receiver();
-    return seen.caller().isEmpty() && receiver != null && !seen.isReply()
+    return seen.caller().isEmpty() && !seen.isCommit() && receiver != null && !seen.isReply()
         ? "%s (to %s)".formatted(seen.name(), receiver.name())
         : seen.name();
   }
@@ -186,7 +186,12 @@ public final class StoryPoints {
   }
 
   private static boolean isCommit(SeenEffect seen) {
-    return seen.effect().kind() == Cues.Kind.SYNC || seen.effect().label().equals(COMMIT);
+    return seen.effect().kind() == Cues.Kind.SYNC || seen.isCommit();
+  }
+
+  /** Most writes without a sync are lines of a log. */
+  private static boolean isMinor(SeenEffect seen) {
+    return seen.isRoutine() || seen.effect().kind() == Cues.Kind.WRITE;
   }
 
   private static Fault resetOf(SeenEffect write) {
@@ -236,10 +241,24 @@ public final class StoryPoints {
     String yaml = YamlWriter.line(RecordWriter.mapping(keys));
     String words =
         (kind == Kind.LOST_REPLY && step.seen().isReply() ? Kind.LOST_REQUEST : kind).words;
-    int rank = isAfterCommit ? (kind == Kind.KILL ? 0 : 1) : step.seen().isRoutine() ? 3 : 2;
+    String lasting = step.seen().lastingName();
+    long earlier =
+        steps.stream()
+            .takeWhile(one -> !one.equals(step))
+            .filter(one -> one.seen().lastingName().equals(lasting))
+            .count();
+    String number = earlier == 0 ? "" : " #" + (earlier + 1);
+    int rank = isAfterCommit ? (kind == Kind.KILL ? 0 : 1) : isMinor(step.seen()) ? 3 : 2;
     byFault.putIfAbsent(
         yaml,
         new Ranked(
-            new Point(step, kind, words + " " + nameOf(step.seen()), yaml, timeNanos), rank));
+            new Point(
+                step,
+                kind,
+                words + " " + nameOf(step.seen()) + number,
+                words + " " + lasting + number,
+                yaml,
+                timeNanos),
+            rank));
   }
 }

@@ -109,12 +109,7 @@ final class AssertedSearch implements AutoCloseable {
   }
 
   private static Runner onFreeCores(Scenario scenario) {
-    boolean isIsolated =
-        Design.ownEntries(scenario).isEmpty()
-            && Design.runsPrograms(scenario)
-            && scenario.topology().stream()
-                .allMatch(entry -> Design.runsProgram(entry) || !entry.model().hasCostlyRuns());
-    Optional<String> shared = new SharedState(scenario.topology()).find(isIsolated);
+    Optional<String> shared = sharedStateOf(scenario);
     if (shared.isPresent()) {
       Wrapping.ofLines(
               "The search uses one thread, as its runs share %s. If no run changes that, put .on(Runner.onAllCores()) before under()."
@@ -122,12 +117,32 @@ final class AssertedSearch implements AutoCloseable {
           .forEach(System.out::println);
       return Runner.inCallingThread();
     }
+    return Runner.on(RunPool.here(fittingThreads(scenario)));
+  }
+
+  /** The runs of real programs that can be made at once. */
+  static int threadsFor(Scenario scenario) {
+    return isWorthCores(scenario) && sharedStateOf(scenario).isEmpty()
+        ? fittingThreads(scenario)
+        : 1;
+  }
+
+  private static Optional<String> sharedStateOf(Scenario scenario) {
+    boolean isIsolated =
+        Design.ownEntries(scenario).isEmpty()
+            && Design.runsPrograms(scenario)
+            && scenario.topology().stream()
+                .allMatch(entry -> Design.runsProgram(entry) || !entry.model().hasCostlyRuns());
+    return new SharedState(scenario.topology()).find(isIsolated);
+  }
+
+  private static int fittingThreads(Scenario scenario) {
     Runtime jvm = Runtime.getRuntime();
     long fitting =
         Design.hasCostlyRuns(scenario)
             ? Math.max(1, jvm.maxMemory() / COSTLY_RUN_BYTES)
             : Long.MAX_VALUE;
-    return Runner.on(RunPool.here((int) Math.min(jvm.availableProcessors(), fitting)));
+    return (int) Math.min(jvm.availableProcessors(), fitting);
   }
 
   private void warn(String warning) {

@@ -1,8 +1,10 @@
 package dev.cascade.testkit;
 
+import dev.cascade.run.ProgramMishaps;
 import dev.cascade.run.WallClock;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
+import dev.cascade.run.batch.RunsAhead;
 import dev.cascade.study.story.StoryPage;
 import dev.cascade.study.story.StoryRun;
 import dev.cascade.study.story.StoryRun.Outcome;
@@ -21,12 +23,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.opentest4j.TestAbortedException;
 
 /** The tests of one story: its run without a fault, each point, and their sum. */
-final class AssertedStory {
+final class AssertedStory implements AutoCloseable {
   private static final String FIRST = "without a fault";
 
   private final String test;
@@ -35,7 +38,10 @@ final class AssertedStory {
   private final Warnings warnings;
   private final StorySearch search;
   private final Map<Trial, StoryPage.Verdict> verdicts = new LinkedHashMap<>();
+  private @Nullable RunsAhead<Trial, StoryRun> ahead;
   private @Nullable Path page;
+  private boolean hasKeptLog;
+  private boolean isPartial;
 
   /** One line in JUnit's tree. */
   record Test(String name, Runnable run) {}
@@ -52,21 +58,24 @@ final class AssertedStory {
   /**
    * Lists the steps, and returns the tests.
    *
-   * @param selected the number of a point, or a part of the names of some; null for all
+   * @param selected the numbers of points as in 2,5-9, or a part of their names; null for all
    */
   List<Test> tests(@Nullable String selected) {
+    isPartial = selected != null;
     StoryRun first = search.list();
     List<Trial> all = search.trials();
     if (all.isEmpty()) {
-      return List.of(new Test(FIRST, () -> require(first, null)));
+      return List.of(new Test(FIRST, () -> requireWithoutPoints(first)));
     }
+    List<Trial> wanted =
+        all.stream().filter(one -> selected == null || isSelected(one, selected)).toList();
+    ahead =
+        new RunsAhead<>(wanted, AssertedSearch.threadsFor(first.result().scenario()), search::run);
     List<Test> tests = new ArrayList<>();
     if (selected == null) {
       tests.add(new Test(FIRST, () -> require(first, null)));
     }
-    all.stream()
-        .filter(one -> selected == null || isSelected(one, selected))
-        .forEach(one -> tests.add(new Test(one.name(), () -> run(one))));
+    wanted.forEach(one -> tests.add(new Test(one.name(), () -> run(one))));
     if (tests.isEmpty()) {
       throw new ExtensionConfigurationException(
           all.stream()
@@ -77,25 +86,46 @@ final class AssertedStory {
                       "The story has no point (%s). It has these:\n".formatted(selected),
                       "")));
     }
-    tests.add(new Test("all %d points".formatted(all.size()), this::sum));
+    tests.add(
+        new Test(
+            all.size() == 1 ? "its 1 point" : "all %d points".formatted(all.size()), this::sum));
     return tests;
   }
 
   private static boolean isSelected(Trial trial, String selected) {
-    return selected.matches("\\d+")
-        ? selected.equals(String.valueOf(trial.number()))
-        : trial.name().contains(selected);
+    if (!selected.matches("\\d{1,9}(-\\d{1,9})?(,\\d{1,9}(-\\d{1,9})?)*")) {
+      return trial.name().contains(selected) || trial.lastingName().equals(selected);
+    }
+    return Stream.of(selected.split(",", -1))
+        .map(range -> range.split("-", -1))
+        .anyMatch(
+            ends ->
+                Integer.parseInt(ends[0]) <= trial.number()
+                    && trial.number() <= Integer.parseInt(ends[ends.length - 1]));
   }
 
   private void run(Trial trial) {
     if (timeLimit != null && clock.elapsed().compareTo(timeLimit) >= 0) {
       throw new TestAbortedException("The story's time limit has passed.");
     }
-    require(search.run(trial), trial);
+    StoryRun run = Objects.requireNonNull(ahead).take(trial);
+    if (run.outcome() == Outcome.VIOLATED && count(Outcome.VIOLATED) == 0) {
+      System.out.printf(
+          Locale.ROOT,
+          "Point %d is violated. A repeat with fresh classes now checks that.%n",
+          trial.number());
+    }
+    require(search.checked(trial, run), trial);
   }
 
   private void require(StoryRun run, @Nullable Trial trial) {
     warnings.printAll(run.result().findings().checks().unused());
+    if (run.outcome() == Outcome.HOLDS
+        && !hasKeptLog
+        && !ProgramMishaps.countsOf(run.result()).isEmpty()) {
+      hasKeptLog = true;
+      new FailedRun(run.result(), test).keep().forEach(System.err::println);
+    }
     FailedRun.Failure failure = null;
     if (run.outcome() != Outcome.HOLDS && run.outcome() != Outcome.SKIPPED) {
       StoryRun listing = trial == null ? null : search.listings().get(trial.mode());
@@ -117,6 +147,26 @@ final class AssertedStory {
     }
   }
 
+  private void requireWithoutPoints(StoryRun run) {
+    require(run, null);
+    requireRightClasses();
+  }
+
+  private void requireRightClasses() {
+    Optional<String> problem = search.confirm();
+    if (problem.isPresent()) {
+      throw new AssertionError(
+          String.join("\n", Wrapping.ofLines("The story is inconclusive. " + problem.get())));
+    }
+  }
+
+  @Override
+  public void close() {
+    if (ahead != null) {
+      ahead.close();
+    }
+  }
+
   private Path page() {
     if (page == null) {
       String scenario =
@@ -125,7 +175,8 @@ final class AssertedStory {
           FailedRun.folder()
               .resolve(scenario)
               .resolve(
-                  test.substring(test.lastIndexOf('.') + 1).replaceAll("[^\\w]+", "-") + ".html");
+                  test.substring(test.lastIndexOf('.') + 1).replaceAll("[^\\w]+", "-")
+                      + (isPartial ? "-selected.html" : ".html"));
     }
     return page;
   }
@@ -164,13 +215,9 @@ final class AssertedStory {
   /** It passes only if all points hold. Those that have failed have said so themselves. */
   private void sum() {
     boolean isWhole = count(Outcome.HOLDS) == search.trials().size();
-    Optional<String> problem =
-        count(Outcome.HOLDS) > 0 && count(Outcome.HOLDS) == verdicts.size()
-            ? search.confirm()
-            : Optional.empty();
-    if (problem.isPresent()) {
-      throw new AssertionError(
-          String.join("\n", Wrapping.ofLines("The story is inconclusive. " + problem.get())));
+    close();
+    if (count(Outcome.HOLDS) > 0 && count(Outcome.HOLDS) == verdicts.size()) {
+      requireRightClasses();
     }
     writePage();
     List<String> lines = new ArrayList<>(Wrapping.ofLines("%s: %s.".formatted(test, headline())));
@@ -178,13 +225,13 @@ final class AssertedStory {
         "  steps        %d"
             .formatted(search.trials().stream().map(one -> one.point().step()).distinct().count()));
     lines.add(
-        "  left out     %d sends and writes that an idle system has too"
+        "  left out     %d, as an idle system sends and writes them too"
             .formatted(
                 search.listings().values().stream().mapToInt(one -> one.watch().leftOut()).sum()));
     lines.add("  page         " + page().toUri());
     lines.forEach(System.out::println);
     if (!isWhole) {
-      throw new TestAbortedException("Only " + headline() + ".");
+      throw new TestAbortedException(headline() + ".");
     }
   }
 }

@@ -36,8 +36,14 @@ public @interface AtEachStep {
   /** The name of a static method that returns the system as a {@code ScenarioBuilder}. */
   String system() default "system";
 
-  /** The faults for the steps of a single attempt. */
+  /** The faults for the steps of a single attempt; none if the story's own suffice. */
   Fault[] faults() default {Fault.KILL, Fault.LOST_REQUEST, Fault.LOST_REPLY, Fault.DELAY};
+
+  /**
+   * The one point of a regression test, as a failure prints it: {@code kill before COMMIT #2}. The
+   * test fails if the story has no such point. Empty for all points.
+   */
+  String only() default "";
 
   /** The longest delay of a message, in emulated time; most timeouts are shorter. */
   String delayUpTo() default "65s";

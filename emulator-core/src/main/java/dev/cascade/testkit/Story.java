@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 public final class Story {
   private final Attempts attempts;
 
-  /** Work without a result. */
+  /** Work without a result. It must throw if it fails; for a response, use a {@code Callable}. */
   @FunctionalInterface
   public interface Work {
     void run() throws Exception;
@@ -68,6 +68,36 @@ public final class Story {
   /** The same for work without a result. */
   public Outcomes attemptAtOnce(Work first, Work second) {
     return attemptAtOnce(callable(first), callable(second));
+  }
+
+  /** The same if only the first has a result. */
+  public Outcomes attemptAtOnce(Callable<?> first, Work second) {
+    return attemptAtOnce(first, callable(second));
+  }
+
+  /** The same if only the second has one. */
+  public Outcomes attemptAtOnce(Work first, Callable<?> second) {
+    return attemptAtOnce(callable(first), second);
+  }
+
+  /** Kills the program of an entry or a host now. It starts again after a second. */
+  public void kill(String program) {
+    attempts.kill(program);
+  }
+
+  /** Stops it for a time, as SIGSTOP does. The story goes on meanwhile. */
+  public void pause(String program, Duration time) {
+    attempts.pause(program, time);
+  }
+
+  /** Loses all packets between two entries or hosts, until {@link #heal} or {@link #settle}. */
+  public void partition(String one, String other) {
+    attempts.partition(one, other);
+  }
+
+  /** Ends the story's partitions. */
+  public void heal() {
+    attempts.heal();
   }
 
   /**

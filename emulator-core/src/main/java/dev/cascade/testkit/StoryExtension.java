@@ -37,8 +37,8 @@ final class StoryExtension
       ExtensionContext context) {
     String selected =
         context.getConfigurationParameter(POINT).orElse(System.getenv(POINT_VARIABLE));
-    return new AssertedStory(new StoryMethod(context), RunningTest.name(context))
-        .tests(selected).stream().map(StoryExtension::contextOf);
+    AssertedStory story = new AssertedStory(new StoryMethod(context), RunningTest.name(context));
+    return story.tests(selected).stream().map(StoryExtension::contextOf).onClose(story::close);
   }
 
   private static TestTemplateInvocationContext contextOf(AssertedStory.Test test) {

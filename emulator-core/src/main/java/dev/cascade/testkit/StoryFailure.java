@@ -1,15 +1,16 @@
 package dev.cascade.testkit;
 
 import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.check.Cues;
 import dev.cascade.jvm.story.StoryProgram.Mode;
 import dev.cascade.run.RunResult;
 import dev.cascade.search.SeenEffect;
 import dev.cascade.search.StoryPoints;
 import dev.cascade.study.explore.SearchRun;
+import dev.cascade.study.story.StoryRow;
 import dev.cascade.study.story.StoryRun;
 import dev.cascade.study.story.StoryRun.Outcome;
 import dev.cascade.study.story.StorySearch.Trial;
-import dev.cascade.study.story.StoryWatch;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,7 +57,11 @@ record StoryFailure(
     }
     lines.addAll(steps());
     if (trial != null) {
-      lines.add("To run this point alone:");
+      lines.add("To keep this point as a regression test, add to @AtEachStep:");
+      lines.add(
+          "  only = \"%s\""
+              .formatted(trial.lastingName().replace("\\", "\\\\").replace("\"", "\\\"")));
+      lines.add("To run it alone:");
       lines.add(
           "  mvn test -Dtest='%s' -D%s=%d"
               .formatted(
@@ -89,8 +94,11 @@ record StoryFailure(
                 row ->
                     !row.seen().isRoutine()
                         && (!row.isOfStart() || known.contains(row.seen().kind())))
-            .map(StoryWatch.Row::seen)
+            .map(StoryRow::seen)
             .toList();
+    if (shown.size() > ROWS_MAX) { // the page has the lines of a log
+      shown = shown.stream().filter(one -> one.effect().kind() != Cues.Kind.WRITE).toList();
+    }
     List<String> rows =
         new ArrayList<>(shown.stream().map(one -> line(one.timeNanos(), one.words())).toList());
     int fault = 0;
@@ -108,13 +116,23 @@ record StoryFailure(
                             .count())
             .clear();
       }
+      long releaseNanos = run.watch().log().faultEndNanos();
+      if (releaseNanos > point.timeNanos()
+          && (point.kind() == StoryPoints.Kind.DELAY || point.kind() == StoryPoints.Kind.HOLD)) {
+        rows.add(
+            (int) shown.stream().filter(one -> one.timeNanos() <= releaseNanos).count(),
+            line(releaseNanos, "Only now does that message go on."));
+      }
       rows.add(fault, line(point.timeNanos(), "FAULT: " + trial.name()));
     }
     int from = Math.max(0, Math.min(fault - ROWS_MAX / 2, rows.size() - ROWS_MAX));
     List<String> lines = new ArrayList<>(rows.isEmpty() ? List.of() : List.of("Steps:"));
+    if (from > 0) {
+      lines.add("  (earlier steps: %d)".formatted(from));
+    }
     rows.stream().skip(from).limit(ROWS_MAX).forEach(row -> lines.addAll(Wrapping.of(row, HANG)));
-    if (rows.size() > ROWS_MAX) {
-      lines.add("  (steps not listed: %d)".formatted(rows.size() - ROWS_MAX));
+    if (rows.size() > from + ROWS_MAX) {
+      lines.add("  (later steps: %d)".formatted(rows.size() - from - ROWS_MAX));
     }
     return lines;
   }

@@ -1,6 +1,7 @@
 package dev.cascade.testkit;
 
 import dev.cascade.engine.check.RunsStories;
+import dev.cascade.engine.check.StoryLog;
 import dev.cascade.jvm.story.Attempts;
 import dev.cascade.jvm.story.StoryProgram;
 import dev.cascade.jvm.story.StoryProgram.Call;
@@ -13,7 +14,6 @@ import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.search.StoryPoints.Kind;
 import dev.cascade.study.story.StorySearch;
-import dev.cascade.study.story.StoryWatch;
 import dev.cascade.text.Wrapping;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -193,6 +193,7 @@ final class StoryMethod {
     return new StorySearch.Terms(
         List.of(choices.of()),
         kinds,
+        choices.only(),
         timeOf("delayUpTo", choices.delayUpTo(), Attempts.PATIENCE.minusMinutes(1)),
         timeOf("holdUpTo", choices.holdUpTo(), Attempts.PATIENCE.minusMinutes(1)));
   }
@@ -220,13 +221,13 @@ final class StoryMethod {
 
   /** Returns the user's system, with the program that runs the method. */
   Emulation system(StoryProgram.Mode mode) {
-    List<String> arguments = StoryProgram.arguments(mode, classes, before, after);
+    List<String> arguments = StoryProgram.arguments(mode, terms().hold(), classes, before, after);
     Emulation system = Emulation.of(builder().duration(RUN_MAX));
     List<TopologyEntry<?>> entries = system.scenario().topology();
     refuseIf(
-        entries.stream().anyMatch(entry -> entry.name().equals(StoryWatch.ENTRY)),
+        entries.stream().anyMatch(entry -> entry.name().equals(StoryLog.ENTRY)),
         "The name of an entry (%s) belongs to the test's own host. Maybe choose another?"
-            .formatted(StoryWatch.ENTRY));
+            .formatted(StoryLog.ENTRY));
     List<String> names = new ArrayList<>();
     for (TopologyEntry<?> entry : entries.stream().filter(Design::runsProgram).toList()) {
       names.add(entry.name());
@@ -268,8 +269,8 @@ final class StoryMethod {
   }
 
   private static <C> TopologyEntry<C> entryOf(RunsStories<C> model, List<String> arguments) {
-    RunsStories.Program<C> program = model.program(StoryWatch.ENTRY, StoryProgram.class, arguments);
+    RunsStories.Program<C> program = model.program(StoryLog.ENTRY, StoryProgram.class, arguments);
     return new TopologyEntry<>(
-        StoryWatch.ENTRY, program.model(), program.config(), 1, List.of(), new TreeMap<>());
+        StoryLog.ENTRY, program.model(), program.config(), 1, List.of(), new TreeMap<>());
   }
 }

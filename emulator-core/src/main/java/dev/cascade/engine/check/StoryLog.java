@@ -1,5 +1,6 @@
 package dev.cascade.engine.check;
 
+import dev.cascade.fault.Fault;
 import dev.cascade.node.Address;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -9,11 +10,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The progress of a story: a test's method that runs as a program, and ends the run. */
 public final class StoryLog {
+  /** The entry of the program that runs the test's method. */
+  public static final String ENTRY = "story";
+
   /** Attempts and settlings that are kept; a story has a few. */
   private static final int ATTEMPTS_MAX = 1000;
 
@@ -26,6 +31,9 @@ public final class StoryLog {
   private long endNanos = Long.MAX_VALUE;
   private boolean isSettled = true;
   private boolean hasPair;
+  private long ownFaultsEndNanos;
+  private Consumer<Fault> injector = fault -> {};
+  private @Nullable String secondFailure;
   private @Nullable Duration shortSettling;
   private @Nullable String skipped;
 
@@ -51,7 +59,7 @@ public final class StoryLog {
    *
    * @param failure null if it has succeeded
    */
-  public record Attempt(boolean expectsRefusal, @Nullable String failure) {}
+  public record Attempt(boolean expectsRefusal, @Nullable String failure, long endNanos) {}
 
   public StoryLog(
       LongSupplier clock, SortedMap<Address, ProgramLife> programs, ProgramFaults faults) {
@@ -69,6 +77,10 @@ public final class StoryLog {
     return phase == Phase.OVER || (phase == Phase.STARTING && nowNanos >= endNanos);
   }
 
+  public long nowNanos() {
+    return clock.getAsLong();
+  }
+
   public Phase phase() {
     return phase;
   }
@@ -82,9 +94,9 @@ public final class StoryLog {
     }
   }
 
-  public void add(Attempt attempt) {
+  public void add(boolean expectsRefusal, @Nullable String failure) {
     if (attempts.size() < ATTEMPTS_MAX) {
-      attempts.add(attempt);
+      attempts.add(new Attempt(expectsRefusal, failure, clock.getAsLong()));
     }
   }
 
@@ -95,7 +107,46 @@ public final class StoryLog {
       settlings.add(clock.getAsLong());
     }
     isSettled = true;
-    shortSettling = ifShort;
+    shortSettling = ifShort == null ? shortSettling : ifShort;
+  }
+
+  /** Notes the outcome of the second of two attempts at once; null for a success. */
+  public void addSecond(@Nullable String failure) {
+    secondFailure = failure == null ? secondFailure : failure;
+  }
+
+  /** Says how the second of two attempts at once has failed; empty if none has. */
+  public Optional<String> secondFailure() {
+    return Optional.ofNullable(secondFailure);
+  }
+
+  /** Sets what begins the story's own faults, each one nanosecond later. */
+  public void injectWith(Consumer<Fault> injection) {
+    injector = injection;
+  }
+
+  /** Begins a fault of the story itself. Settling waits for its end. */
+  public void inject(Fault fault) {
+    Duration length = Objects.requireNonNullElse(fault.duration(), Duration.ZERO);
+    ownFaultsEndNanos = Math.max(ownFaultsEndNanos, clock.getAsLong() + length.toNanos());
+    injector.accept(fault);
+  }
+
+  /** The hosts of the programs that have a name, as their entry's or their own. */
+  public List<Address> programsOf(String name) {
+    return programs.keySet().stream()
+        .filter(one -> one.host().equals(name) || one.process().equals(name))
+        .toList();
+  }
+
+  /** The time of the last reset, or the end of the last delay. */
+  public long faultEndNanos() {
+    return faults.lastEndNanos();
+  }
+
+  /** Whether a delayed write waits. */
+  public boolean isDelaying() {
+    return clock.getAsLong() < faults.lastEndNanos();
   }
 
   /** Notes an assumption that does not hold. */
@@ -116,9 +167,9 @@ public final class StoryLog {
         .findFirst();
   }
 
-  /** The time since a fault has last reset or delayed a write; negative while a delay lasts. */
+  /** The time since the last reset, delay or fault of the story's own; negative while one lasts. */
   public long undisturbedNanos() {
-    return clock.getAsLong() - faults.lastEndNanos();
+    return clock.getAsLong() - Math.max(ownFaultsEndNanos, faults.lastEndNanos());
   }
 
   public List<Attempt> attempts() {
@@ -140,7 +191,7 @@ public final class StoryLog {
     return hasPair;
   }
 
-  /** The time of its last settling, if that was below the default and no attempt has followed. */
+  /** The time of the last settling below the default, unless an attempt has followed. */
   public Optional<Duration> shortSettling() {
     return Optional.ofNullable(shortSettling);
   }

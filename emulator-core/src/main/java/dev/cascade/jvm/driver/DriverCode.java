@@ -103,13 +103,33 @@ final class DriverCode {
   }
 
   /**
-   * Whether some frame never returns, nor comes back to the place where an operation began. An
-   * asynchronous driver collects its replies in such a loop.
+   * Whether some frame returns only at the end of the run, and never comes back to the place where
+   * an operation began. An asynchronous driver collects its replies in such a loop.
    */
   boolean loopsForever(List<StackTraceElement> stack, StackTraceElement begin) {
     List<AbstractInsnNode> line = codeOfLine(begin);
     return callsIn(stack)
-        .anyMatch(call -> !reaches(call, one -> isReturn(one) || line.contains(one), one -> false));
+        .anyMatch(
+            call ->
+                !reaches(call, line::contains, one -> false)
+                    && !reaches(
+                        call, DriverCode::isReturn, one -> isCallOf(one, DRIVER, "isEnding")));
+  }
+
+  /** Whether a frame waits for no value, and may then give operations up, as at a shutdown. */
+  boolean mayGiveUpAfterASignal(List<StackTraceElement> stack) {
+    return callsIn(stack)
+        .filter(call -> call instanceof MethodInsnNode wait && wait.desc.endsWith(")V"))
+        .anyMatch(
+            call ->
+                reaches(
+                    call,
+                    one -> isCallOf(one, INVOCATION.getInternalName(), "unknown"),
+                    one -> isCallOf(one, DRIVER, "invoke")));
+  }
+
+  private static boolean isCallOf(AbstractInsnNode one, String owner, String name) {
+    return one instanceof MethodInsnNode call && call.owner.equals(owner) && call.name.equals(name);
   }
 
   /** Whether a frame will read a variable's present value, wherever in its line it stands. */

@@ -260,6 +260,7 @@ public final class ProgramInspector implements RunningProgram {
     }
     List<StackTraceElement> inner = stack.subList(0, stack.lastIndexOf(move.to()) + 1);
     return code.hasOutcomeAhead(inner, Holding.inCollection(isAtWork(awaited)))
+        && (isAtWork(awaited) || !code.mayGiveUpAfterASignal(inner))
         && !code.loopsForever(
             inner.stream().filter(frame -> isOwn(jvm, frame)).toList(), move.from());
   }

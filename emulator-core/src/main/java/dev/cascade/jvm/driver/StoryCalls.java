@@ -3,6 +3,9 @@ package dev.cascade.jvm.driver;
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.check.StoryLog;
 import dev.cascade.engine.check.StoryLog.Phase;
+import dev.cascade.fault.Direction;
+import dev.cascade.fault.Fault;
+import dev.cascade.fault.Target;
 import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
@@ -39,7 +42,43 @@ public final class StoryCalls {
 
   /** Takes null as the failure of one that has succeeded. */
   public static void attempted(boolean expectsRefusal, @Nullable String failure) {
-    tell(log -> log.add(new StoryLog.Attempt(expectsRefusal, failure)));
+    tell(log -> log.add(expectsRefusal, failure));
+  }
+
+  public static void attemptedSecond(@Nullable String failure) {
+    tell(log -> log.addSecond(failure));
+  }
+
+  public static boolean isDelaying() {
+    return ask(StoryLog::isDelaying);
+  }
+
+  /** Whether an entry or a host of this name runs a program. */
+  public static boolean hasProgram(String name) {
+    return ask(log -> !log.programsOf(name).isEmpty());
+  }
+
+  public static void kill(String name, Duration downtime) {
+    tell(
+        log ->
+            log.programsOf(name)
+                .forEach(one -> log.inject(new Fault.Crash(Target.of(one.toString()), downtime))));
+  }
+
+  public static void pause(String name, Duration time) {
+    tell(log -> log.inject(new Fault.Pause(Target.of(name), time)));
+  }
+
+  public static void partition(String one, String other) {
+    tell(
+        log ->
+            log.inject(
+                new Fault.Partition(
+                    Target.of(one), Target.of(other), Direction.BOTH, Fault.Cut.SWALLOW, null)));
+  }
+
+  public static void heal() {
+    tell(log -> log.inject(new Fault.Heal(null)));
   }
 
   /** See {@link StoryLog#settled}. */

@@ -30,6 +30,7 @@ enum Entry {
   SCALA_FUTURE_COMPLETED("scalaFutureCompleted", "(Ljava/lang/Object;)V"),
   SCALA_FAILURE_READ("scalaFailureRead", "(Ljava/lang/Object;)V"),
   SCALA_ERROR_PROJECTED("scalaErrorProjected", "(Ljava/lang/Object;)V"),
+  SCALA_CASES_RETURNED("scalaCasesReturned", "(Ljava/lang/Object;)V"),
   SCALA_CALLBACK("scalaCallback", "(Ljava/lang/Object;Ljava/lang/Object;)V"),
   SCALA_RECOVERY_DECLINED("scalaRecoveryDeclined", "(Ljava/lang/Object;)V"),
   ERROR_WITHOUT_HANDLER("errorWithoutHandler", "(Ljava/lang/Object;)V"),

@@ -73,6 +73,8 @@ public final class ScalaFutures {
               new InsnNode(POP),
               new InsnNode(DUP2_X1),
               Entry.SCALA_CALLBACK.call()));
+      method.instructions.insert(
+          call, Code.of(new InsnNode(DUP), Entry.SCALA_CASES_RETURNED.call()));
     }
   }
 

@@ -48,6 +48,12 @@ public final class ScalaHooks {
     }
   }
 
+  /** The cases of andThen give their argument back if none matches. */
+  @Hook(at = ENTRY)
+  public static void scalaCasesReturned(@Nullable Object result) {
+    scalaRecoveryDeclined(thrownIn(result));
+  }
+
   /** A future's own reads do not count, except that for Await.result. */
   @Hook(at = ENTRY)
   public static void scalaFailureRead(Object failure) {

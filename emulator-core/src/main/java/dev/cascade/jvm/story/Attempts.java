@@ -26,8 +26,11 @@ public final class Attempts {
   /** The longest settling. */
   private static final Duration REST_MAX = Duration.ofHours(1);
 
-  /** The time after the first of two attempts in which its background work may still be held. */
-  private static final Duration LEAD = Duration.ofSeconds(1);
+  /** The time until a killed program is started again, as by a supervisor. */
+  public static final Duration DOWNTIME = Duration.ofSeconds(1);
+
+  /** A held attempt also waits this long for the background work of the other. */
+  private static final Duration TAIL = Duration.ofSeconds(1);
 
   /** A kill lasts longer, so none is missed. */
   private static final Duration REST_POLL = Duration.ofMillis(250);
@@ -39,12 +42,16 @@ public final class Attempts {
       List.of("statusCode", "code", "getStatusCode", "getStatus", "getCode");
 
   private final boolean isSwapped;
+  private final Duration lead;
   private final Thread main = Thread.currentThread();
   private final AtomicLong deadlineNanos = new AtomicLong(System.nanoTime() + PATIENCE.toNanos());
   private volatile boolean isWatched = true;
   private Duration missingRest = Duration.ZERO;
+  private boolean isPartitioned;
 
-  Attempts(boolean isSwapped) {
+  /** Takes the time after the leading one of two attempts in which its work may still be held. */
+  Attempts(boolean isSwapped, Duration lead) {
+    this.lead = lead;
     this.isSwapped = isSwapped;
   }
 
@@ -66,14 +73,21 @@ public final class Attempts {
     Thread thread = new Thread(leader, "attempt");
     thread.start();
     long idleNanos = 0;
-    while (StoryCalls.undisturbedNanos() >= 0 && idleNanos < LEAD.toNanos()) {
+    while (!StoryCalls.isDelaying() && idleNanos < lead.toNanos()) {
       sleep(HOLD_POLL);
       idleNanos += leader.isDone() ? HOLD_POLL.toNanos() : 0;
     }
     StoryCalls.beginSecondOfTwo();
-    boolean hasFollowed = failureOf(isSwapped ? first : second) == null;
+    String ofFollower = failureOf(isSwapped ? first : second);
+    boolean hasFollowed = ofFollower == null;
+    for (long waited = 0;
+        StoryCalls.isDelaying() && waited < TAIL.toNanos();
+        waited += HOLD_POLL.toNanos()) {
+      sleep(HOLD_POLL);
+    }
     StoryCalls.endDelays();
     String failure = outcomeOf(leader);
+    StoryCalls.attemptedSecond(isSwapped ? failure : ofFollower);
     if (!isSwapped) { // the second may need the first, as a cancellation needs its order
       StoryCalls.attempted(false, failure);
     }
@@ -137,12 +151,56 @@ public final class Attempts {
     }
   }
 
+  public void kill(String program) {
+    StoryCalls.kill(known(program), DOWNTIME);
+    awaitFault();
+  }
+
+  public void pause(String program, Duration time) {
+    if (time.isNegative() || time.isZero() || time.compareTo(PATIENCE) > 0) {
+      throw new IllegalArgumentException(
+          "The pause (%s) must be above zero, and at most %d minutes."
+              .formatted(time, PATIENCE.toMinutes()));
+    }
+    StoryCalls.pause(known(program), time);
+    awaitFault();
+  }
+
+  public void partition(String one, String other) {
+    StoryCalls.partition(known(one), known(other));
+    isPartitioned = true;
+    awaitFault();
+  }
+
+  public void heal() {
+    if (isPartitioned) {
+      isPartitioned = false;
+      StoryCalls.heal();
+      awaitFault();
+    }
+  }
+
+  private static String known(String program) {
+    if (!StoryCalls.hasProgram(program)) {
+      throw new IllegalArgumentException(
+          "The system has no program (%s). Maybe the name of an entry, or of a host as in shop-1?"
+              .formatted(program));
+    }
+    return program;
+  }
+
+  /** A fault begins when this turn is over. */
+  private static void awaitFault() {
+    sleep(Duration.ofMillis(1));
+  }
+
   /** Waits until all programs have been ready, and no fault has acted, for a time. */
   public void settle(Duration rest) {
     if (rest.isNegative() || rest.isZero() || rest.compareTo(REST_MAX) > 0) {
       throw new IllegalArgumentException(
           "The time to settle (%s) must be above zero, and at most an hour.".formatted(rest));
     }
+    heal();
     isWatched = false;
     long begunNanos = System.nanoTime();
     long quietFromNanos = begunNanos;

@@ -6,9 +6,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -25,7 +23,10 @@ public final class StoryProgram {
   /** The time in which a program may still collect an error from a future. */
   private static final Duration GRACE = Duration.ofMillis(1100);
 
-  private final Map<Class<?>, Object> instances = new LinkedHashMap<>();
+  /** No name in a class file has it, while one from Kotlin may have spaces. */
+  private static final String SEPARATOR = ";";
+
+  private final List<Object> instances = new ArrayList<>();
   private final Attempts attempts;
 
   /** The kinds of run. */
@@ -37,23 +38,25 @@ public final class StoryProgram {
     SWAPPED
   }
 
-  private StoryProgram(Mode mode) {
-    attempts = new Attempts(mode == Mode.SWAPPED);
+  private StoryProgram(Mode mode, Duration lead) {
+    attempts = new Attempts(mode == Mode.SWAPPED, lead);
   }
 
   /**
    * Returns the arguments of {@link #main}.
    *
+   * @param lead see {@link Attempts}
    * @param classes the test's class, after those in which it is nested
    * @param methods each with the index of its class: those before the test, and last the test
    */
   public static List<String> arguments(
-      Mode mode, List<Class<?>> classes, List<Call> methods, List<Call> after) {
+      Mode mode, Duration lead, List<Class<?>> classes, List<Call> methods, List<Call> after) {
     return List.of(
         mode.name(),
-        classes.stream().map(Class::getName).collect(Collectors.joining(" ")),
-        methods.stream().map(Call::text).collect(Collectors.joining(" ")),
-        after.stream().map(Call::text).collect(Collectors.joining(" ")));
+        classes.stream().map(Class::getName).collect(Collectors.joining(SEPARATOR)),
+        methods.stream().map(Call::text).collect(Collectors.joining(SEPARATOR)),
+        after.stream().map(Call::text).collect(Collectors.joining(SEPARATOR)),
+        lead.toString());
   }
 
   /** A method, and the index of the class on whose instance it is called. */
@@ -82,14 +85,14 @@ public final class StoryProgram {
     if (mode == Mode.IDLE) {
       Attempts.sleep(IDLE);
     } else {
-      new StoryProgram(mode)
+      new StoryProgram(mode, Duration.parse(arguments[4]))
           .run(wordsOf(arguments[1]), wordsOf(arguments[2]), wordsOf(arguments[3]));
     }
     StoryCalls.endRun();
   }
 
   private static List<String> wordsOf(String argument) {
-    return argument.isEmpty() ? List.of() : List.of(argument.split(" ", -1));
+    return argument.isEmpty() ? List.of() : List.of(argument.split(SEPARATOR, -1));
   }
 
   /** The first failure is thrown last, as late work may show that it came too early. */
@@ -111,13 +114,13 @@ public final class StoryProgram {
     StoryCalls.endMethod();
     attempts.stopWatchdog();
     Attempts.sleep(attempts.missingRest());
-    if (failures.isEmpty()) {
-      Attempts.sleep(GRACE);
-    } else if (isAssumption(failures.get(0))) {
-      StoryCalls.skip(String.valueOf(failures.get(0).getMessage()));
-    } else {
-      throw failures.get(0);
+    for (Throwable failure : failures) {
+      if (!isAssumption(failure)) {
+        throw failure;
+      }
+      StoryCalls.skip(String.valueOf(failure.getMessage()));
     }
+    Attempts.sleep(GRACE);
   }
 
   private static boolean isAssumption(Throwable thrown) {
@@ -137,13 +140,12 @@ public final class StoryProgram {
   }
 
   private void create(Class<?> type) throws Throwable {
-    Class<?> outer = type.getEnclosingClass();
     try {
-      instances.put(
-          type,
-          instances.containsKey(outer)
-              ? opened(type.getDeclaredConstructor(outer)).newInstance(instances.get(outer))
-              : opened(type.getDeclaredConstructor()).newInstance());
+      instances.add(
+          instances.isEmpty()
+              ? opened(type.getDeclaredConstructor()).newInstance()
+              : opened(type.getDeclaredConstructor(type.getEnclosingClass()))
+                  .newInstance(instances.get(instances.size() - 1)));
     } catch (InvocationTargetException failed) {
       throw failed.getTargetException();
     }
@@ -155,8 +157,7 @@ public final class StoryProgram {
       arguments.add(opened(story.getDeclaredConstructor(Attempts.class)).newInstance(attempts));
     }
     try {
-      opened(call.method)
-          .invoke(List.copyOf(instances.values()).get(call.instance), arguments.toArray());
+      opened(call.method).invoke(instances.get(call.instance), arguments.toArray());
       return Optional.empty();
     } catch (InvocationTargetException failed) {
       return Optional.of(failed.getTargetException());

@@ -2,6 +2,7 @@ package dev.cascade.run.method;
 
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.check.ProgramFaults;
+import dev.cascade.engine.check.StoryLog;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.ProgramFault;
@@ -90,6 +91,7 @@ public final class Method {
   private final Calm calm;
   private final Interruptions interruptions;
   private final List<Runnable> lastNotes = new ArrayList<>(); // one for each fault of programs
+  private int storySteps;
   private final Set<String> seen = new TreeSet<>();
   private final Map<String, Integer> runs = new TreeMap<>(); // of steps with a condition
 
@@ -137,6 +139,23 @@ public final class Method {
     if (draw != null) {
       interruptions.drawWith(draw);
     }
+    if (scenario.timing().schedule() != null && current.containsKey(StoryLog.ENTRY)) {
+      engine.inspection().listen(interruptions); // so that the engine can pause for its faults
+      engine.inspection().story().injectWith(this::injectForStory);
+    }
+  }
+
+  /** Takes a fault within a turn of the story's program. */
+  private void injectForStory(Fault fault) {
+    long timeNanos = engine.inspection().story().nowNanos() + 1;
+    MethodStep step =
+        new MethodStep(
+            "story-" + ++storySteps,
+            new MethodStep.At(Duration.ofNanos(timeNanos)),
+            new MethodStep.Inject(fault),
+            true);
+    agenda.add(timeNanos, () -> perform(step));
+    engine.inspection().pauseAt(timeNanos);
   }
 
   /** The faults that it has drawn so far. */

@@ -4,6 +4,7 @@ import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.random.Hash64;
 import dev.cascade.search.SeenEffect;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -12,7 +13,6 @@ final class KnownEffects {
   /** Further effects stay unknown, and so become steps. */
   private static final int KEPT_MAX = 100_000;
 
-  private final Set<Long> kinds = new TreeSet<>();
   private final Set<Long> ways = new TreeSet<>();
   private final Set<Long> contents = new TreeSet<>();
 
@@ -20,25 +20,51 @@ final class KnownEffects {
   private final Set<Long> constant = new TreeSet<>();
 
   void add(SeenEffect seen) {
+    add(wayOf(seen), contentOf(seen));
+  }
+
+  void addReply(SeenEffect request, SeenEffect reply) {
+    add(wayOf(request, reply), contentOf(request, reply));
+  }
+
+  private void add(long way, long content) {
     if (contents.size() < KEPT_MAX) {
-      kinds.add(seen.kind());
-      ways.add(wayOf(seen));
-      if (!contents.add(contentOf(seen))) {
-        constant.add(wayOf(seen));
+      ways.add(way);
+      if (!contents.add(content)) {
+        constant.add(way);
       }
     }
   }
 
-  /** Whether one has had its name, and has come from the same code. */
-  boolean hasKindOf(SeenEffect seen) {
-    return kinds.contains(seen.kind());
-  }
-
   /** Whether one was done in the same way. */
   boolean hasWayOf(SeenEffect seen) {
-    return constant.contains(wayOf(seen))
-        ? contents.contains(contentOf(seen))
-        : ways.contains(wayOf(seen));
+    return has(wayOf(seen), contentOf(seen));
+  }
+
+  /** Whether a request of this kind has had such a reply. */
+  boolean hasReply(SeenEffect request, SeenEffect reply) {
+    return has(wayOf(request, reply), contentOf(request, reply));
+  }
+
+  private boolean has(long way, long content) {
+    return constant.contains(way) ? contents.contains(content) : ways.contains(way);
+  }
+
+  private static long wayOf(SeenEffect request, SeenEffect reply) {
+    return Hash64.combine(
+        Hash64.combine(request.kind(), Hash64.of(reply.effect().label())), bodyOf(reply).length());
+  }
+
+  private static long contentOf(SeenEffect request, SeenEffect reply) {
+    return Hash64.combine(wayOf(request, reply), Hash64.of(bodyOf(reply)));
+  }
+
+  /** The head of an HTTP response has the date. */
+  private static String bodyOf(SeenEffect reply) {
+    String bytes = Objects.requireNonNull(reply.effect().stream()).bytes();
+    return bytes.startsWith("HTTP/1.")
+        ? bytes.substring(Math.max(0, bytes.indexOf("\r\n\r\n")))
+        : bytes;
   }
 
   /** An event loop sends all from one place, so bytes without a name differ by their number. */

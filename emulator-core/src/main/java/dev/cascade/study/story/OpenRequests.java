@@ -7,39 +7,47 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the write with which a server begins to answer a step. A client may send several at once.
- */
+/** Finds the writes with which a server answers a request. A client may send several at once. */
 final class OpenRequests<T> {
-  /** At most one for each step. */
+  /** Beyond this many connections all are forgotten. */
+  private static final int CONNECTIONS_MAX = 10_000;
+
+  /** Later requests of a connection that is never answered get no reply. */
+  private static final int OPEN_MAX = 64;
+
   private final Map<Object, Exchange<T>> byConnection = new LinkedHashMap<>();
 
   private static final class Exchange<T> {
     private final Deque<T> open = new ArrayDeque<>();
     private boolean isAnswered;
     private boolean isInReply;
+    private @Nullable T answered;
   }
 
   /** Takes a client's write. Once a reply has come, earlier requests are taken to have theirs. */
-  void add(TurnEffect.Stream stream, @Nullable T step) {
+  void add(TurnEffect.Stream stream, T request) {
     Exchange<T> old = byConnection.get(stream.connection());
     if (old != null && old.isAnswered) {
       byConnection.remove(stream.connection());
     }
-    if (step != null && !stream.isPart()) {
-      byConnection.computeIfAbsent(stream.connection(), any -> new Exchange<>()).open.add(step);
+    if (byConnection.size() == CONNECTIONS_MAX) {
+      byConnection.clear();
+    }
+    Deque<T> open = byConnection.computeIfAbsent(stream.connection(), any -> new Exchange<>()).open;
+    if (!stream.isPart() && open.size() < OPEN_MAX) {
+      open.add(request);
     }
   }
 
-  /** Takes a server's write, and returns the step whose reply it begins; null for none. */
+  /** Takes a server's write, and returns the request whose reply it is part of; null for none. */
   @Nullable T answeredBy(TurnEffect.Stream stream) {
     Exchange<T> exchange = byConnection.get(stream.connection());
     if (exchange == null) {
       return null;
     }
-    T step = exchange.isInReply ? null : exchange.open.poll();
+    exchange.answered = exchange.isInReply ? exchange.answered : exchange.open.poll();
     exchange.isAnswered = true;
     exchange.isInReply = stream.isPart();
-    return step;
+    return exchange.answered;
   }
 }

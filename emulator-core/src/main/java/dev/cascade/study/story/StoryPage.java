@@ -7,7 +7,6 @@ import dev.cascade.search.StoryPoints.Kind;
 import dev.cascade.study.story.StoryRun.Outcome;
 import dev.cascade.study.story.StorySearch.Trial;
 import dev.cascade.text.Markup;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -86,14 +85,12 @@ public final class StoryPage {
     return page.close("body").close("html").toString();
   }
 
-  private void table(List<StoryWatch.Row> rows, List<Trial> trials) {
+  private void table(List<StoryRow> rows, List<Trial> trials) {
     List<SeenEffect> effects =
         rows.stream()
             .flatMap(row -> Stream.concat(Stream.of(row.seen()), row.reply().stream()))
             .distinct()
-            .sorted(
-                Comparator.comparingLong(SeenEffect::timeNanos)
-                    .thenComparingInt(one -> one.earlier().size()))
+            .sorted(SeenEffect.ORDER)
             .toList();
     List<String> lanes =
         effects.stream()
@@ -153,7 +150,10 @@ public final class StoryPage {
 
   private void cell(Optional<Trial> trial) {
     Verdict verdict = trial.map(verdicts::get).orElse(null);
-    page.open("td");
+    page.open(
+        "td",
+        "title",
+        trial.map(one -> "point %d: %s".formatted(one.number(), one.lastingName())).orElse(""));
     if (verdict != null) {
       String word = verdict.outcome().name().toLowerCase(Locale.ROOT);
       if (verdict.message().isEmpty()) {

@@ -9,13 +9,10 @@ import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
-import dev.cascade.search.SeenEffect;
 import dev.cascade.study.explore.SearchRun;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a story, and its verdict.
@@ -34,12 +31,8 @@ public record StoryRun(RunResult result, StoryWatch watch, Outcome outcome, Stri
     REFUSED
   }
 
-  /**
-   * Makes a run in this thread.
-   *
-   * @param ofCheck the effects that the story's check causes; null in its first run
-   */
-  static StoryRun of(Scenario scenario, StoryWatch watch, @Nullable KnownEffects ofCheck) {
+  /** Makes a run in this thread. */
+  static StoryRun of(Scenario scenario, StoryWatch watch) {
     RunResult result;
     try (Run run =
         new Run(scenario, RunOptions.DEFAULT, RunListener.NONE, () -> false, watch, false)) {
@@ -50,17 +43,17 @@ public record StoryRun(RunResult result, StoryWatch watch, Outcome outcome, Stri
     boolean isViolated = !SearchRun.hits(result, List.of()).isEmpty();
     if (result.end().failure() != null && !isViolated) {
       return holds.as(Outcome.REFUSED, "");
-    } else if (log.skipped().isPresent()) {
+    } else if (log.skipped().isPresent() && !isViolated) {
       return holds.as(Outcome.SKIPPED, log.skipped().get());
     }
-    Optional<SeenEffect> late = watch.lateWork(Objects.requireNonNullElse(ofCheck, watch.plain()));
-    if (late.isPresent() && log.shortSettling().isPresent()) {
+    Optional<StoryWatch.LateWork> late = watch.lateWork();
+    if (late.isPresent()) {
       return holds.inconclusive(
           "The story settles for %s, but %s at %s, which an idle system does not. Maybe settle() for the default of %s?"
               .formatted(
-                  DurationText.format(log.shortSettling().get()),
-                  late.get().effect().words(),
-                  DurationText.instant(Duration.ofNanos(late.get().timeNanos())),
+                  DurationText.format(late.get().settling()),
+                  late.get().seen().effect().words(),
+                  DurationText.instant(Duration.ofNanos(late.get().seen().timeNanos())),
                   DurationText.format(Attempts.REST)));
     } else if (isViolated) {
       return holds.as(Outcome.VIOLATED, "");
@@ -84,8 +77,7 @@ public record StoryRun(RunResult result, StoryWatch watch, Outcome outcome, Stri
         .map(
             miss ->
                 holds.inconclusive(
-                    "The %s had no effect: %s. Maybe the runs differ, as the system reads something from outside?"
-                        .formatted(miss.action(), miss.reason())))
+                    "The %s had no effect: %s.".formatted(miss.action(), miss.reason())))
         .orElse(holds);
   }
 

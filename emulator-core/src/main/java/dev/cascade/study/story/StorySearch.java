@@ -2,6 +2,7 @@ package dev.cascade.study.story;
 
 import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.check.StoryLog;
+import dev.cascade.jvm.story.Attempts;
 import dev.cascade.jvm.story.StoryProgram.Mode;
 import dev.cascade.node.HostInfo;
 import dev.cascade.run.Emulation;
@@ -16,7 +17,6 @@ import dev.cascade.study.story.StoryRun.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +46,15 @@ public final class StorySearch {
    * The choices of a test.
    *
    * @param programs the names of entries or hosts
+   * @param only the lasting name of the one point to try; empty for all
    */
-  public record Terms(List<String> programs, List<Kind> kinds, Duration delay, Duration hold) {
+  public record Terms(
+      List<String> programs, List<Kind> kinds, String only, Duration delay, Duration hold) {
+    /** Whether the story wants no fault but its own. */
+    boolean hasNoPoints(StoryLog log) {
+      return kinds.isEmpty() && only.isEmpty() && !log.hasPair();
+    }
+
     boolean names(HostInfo host) {
       return programs.contains(host.entry()) || programs.contains(host.name());
     }
@@ -59,7 +66,7 @@ public final class StorySearch {
    * @param number from 1
    * @param name unique in the story
    */
-  public record Trial(int number, String name, Mode mode, Point point) {}
+  public record Trial(int number, String name, String lastingName, Mode mode, Point point) {}
 
   /** Takes a function that returns the system with the story's program. */
   public StorySearch(Function<Mode, Emulation> systems, Terms terms, Consumer<String> warnings) {
@@ -106,11 +113,7 @@ public final class StorySearch {
         addTrials(mode, run.watch());
       }
     }
-    return trials.isEmpty()
-        ? first()
-            .inconclusive(
-                "None of the story's faults fits any of its steps. Maybe name more faults?")
-        : first();
+    return selectOnly().map(first()::inconclusive).orElse(first());
   }
 
   private StoryRun first() {
@@ -120,7 +123,14 @@ public final class StorySearch {
   private Optional<String> mistakeIn(StoryWatch watch, Mode mode) {
     StoryLog log = watch.log();
     if (mode == Mode.SWAPPED) {
-      return Optional.empty();
+      return first()
+          .watch()
+          .log()
+          .secondFailure()
+          .flatMap(any -> log.secondFailure())
+          .map(
+              "The second of two attempts at once fails in both orders, so they never compete. %s"
+                  ::formatted);
     } else if (log.attempts().isEmpty()) {
       return Optional.of(
           "The story makes no attempt. Maybe put its request into story.attempt(...)?");
@@ -135,15 +145,22 @@ public final class StorySearch {
             "An attempt that expects a refusal succeeds. It counts as refused if it throws, or returns false.");
       }
     }
-    if (!log.isSettled()) {
+    StoryLog.Attempt first = log.attempts().get(0);
+    Optional<String> refusal =
+        first.expectsRefusal() ? Optional.empty() : watch.refusalUntil(first.endNanos());
+    if (refusal.isPresent()) {
+      return Optional.of(
+          "The attempt counts as a success, but its response is %s. Maybe let it return the response, or throw?"
+              .formatted(refusal.get()));
+    } else if (!log.isSettled()) {
       return Optional.of(
           "The story does not settle after its last attempt, so its check could come before the system has done its work. Maybe call story.settle() before the check?");
     } else if (watch.isFull()) {
       return Optional.of(
           "The story has over %d steps. Maybe make a smaller attempt, or name fewer programs?"
-              .formatted(StoryWatch.KEPT_MAX));
+              .formatted(StepFilter.KEPT_MAX));
     }
-    return watch.steps().isEmpty()
+    return watch.steps().isEmpty() && !terms.hasNoPoints(log)
         ? Optional.of(
             "The story has no step: during it, %s sends and writes only what it does when idle. Maybe the attempt goes to another program?"
                 .formatted(String.join(" or ", terms.programs())))
@@ -151,24 +168,34 @@ public final class StorySearch {
   }
 
   private void addTrials(Mode mode, StoryWatch watch) {
-    List<Point> points = StoryPoints.of(watch.steps(), terms.delay(), terms.hold());
-    for (Point point : points) {
-      if (point.kind() == Kind.HOLD
-          || (mode == Mode.AS_WRITTEN && terms.kinds().contains(point.kind()))) {
-        List<Point> namesakes =
-            points.stream()
-                .filter(one -> one.name().equals(point.name()))
-                .sorted(Comparator.comparingLong(Point::timeNanos))
-                .toList();
-        int place = namesakes.indexOf(point);
-        String attempt = mode == Mode.SWAPPED ? "second attempt: " : "first attempt: ";
-        String name =
-            (point.kind() == Kind.HOLD ? attempt : "")
-                + point.name()
-                + (place == 0 ? "" : " #" + (place + 1));
-        trials.add(new Trial(trials.size() + 1, name, mode, point));
+    for (Point point :
+        StoryPoints.of(watch.steps(), Attempts.DOWNTIME, terms.delay(), terms.hold())) {
+      boolean isHold = point.kind() == Kind.HOLD;
+      String attempt = !isHold ? "" : mode == Mode.SWAPPED ? "second attempt: " : "first attempt: ";
+      if (isHold || (mode == Mode.AS_WRITTEN && terms.kinds().contains(point.kind()))) {
+        trials.add(
+            new Trial(
+                trials.size() + 1,
+                attempt + point.name(),
+                attempt + point.lastingName(),
+                mode,
+                point));
       }
     }
+  }
+
+  /** Keeps the one point of a regression test, or says why there is none. */
+  private Optional<String> selectOnly() {
+    List<String> names = trials.stream().map(Trial::lastingName).toList();
+    trials.removeIf(one -> !terms.only().isEmpty() && !one.lastingName().equals(terms.only()));
+    if (!trials.isEmpty() || terms.hasNoPoints(first().watch().log())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        names.isEmpty()
+            ? "None of the story's faults fits any of its steps. Maybe name more faults?"
+            : "The step of its point (%s) never comes. It has these points:\n  %s"
+                .formatted(terms.only(), String.join("\n  ", names)));
   }
 
   /** The kind of the last run that {@link #list} has made. */
@@ -186,9 +213,13 @@ public final class StorySearch {
     return Collections.unmodifiableMap(listings);
   }
 
-  /** Makes the run of a point. */
+  /** Makes the run of a point. Several threads may call it at once. */
   public StoryRun run(Trial trial) {
-    StoryRun run = run(trial.mode(), trial.point(), sharesClasses);
+    return run(trial.mode(), trial.point(), sharesClasses);
+  }
+
+  /** Returns that run, or its inconclusive form if a repeat with fresh classes differs. */
+  public StoryRun checked(Trial trial, StoryRun run) {
     boolean mustRepeat =
         run.outcome() == Outcome.REFUSED || (run.outcome() == Outcome.VIOLATED && !isConfirmed);
     Optional<String> difference =
@@ -220,16 +251,17 @@ public final class StorySearch {
     return difference;
   }
 
-  private StoryRun run(Mode mode, @Nullable Point point, boolean shares) {
+  private synchronized Scenario scenarioOf(Mode mode, @Nullable Point point) {
     Emulation plain = emulations.computeIfAbsent(mode, systems);
-    Scenario scenario =
-        (point == null ? plain : plain.with(DrawnSteps.adding(List.of(point.fault()))))
-            .scenario()
-            .schedule(Schedule.RANDOM);
-    StoryRun listing = point == null ? null : listings.get(mode);
+    return (point == null ? plain : plain.with(DrawnSteps.adding(List.of(point.fault()))))
+        .scenario()
+        .schedule(Schedule.RANDOM);
+  }
+
+  private StoryRun run(Mode mode, @Nullable Point point, boolean shares) {
+    Scenario scenario = scenarioOf(mode, point);
     return StoryRun.of(
         shares ? ClassSharing.in(scenario).orElse(scenario) : scenario,
-        new StoryWatch(terms::names, idle),
-        listing == null ? null : listing.watch().plain());
+        new StoryWatch(terms::names, idle));
   }
 }

@@ -13,6 +13,7 @@ import dev.cascade.node.HostInfo;
 import dev.cascade.run.Run;
 import dev.cascade.search.SeenEffect;
 import dev.cascade.search.StoryPoints;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,82 +23,40 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one run of a story, and keeps the effects that an idle system does not have. */
+/** Follows one run of a story: its steps, and the work that comes after a short settling. */
 public final class StoryWatch implements Run.Witness, Cues {
-  /** The entry of the program that runs the test's method. */
-  public static final String ENTRY = "story";
+  /** Effects of one instant that are kept, and connections whose last write is. */
+  private static final int REMEMBERED_MAX = 10_000;
 
-  /** Effects that are kept. A story with more steps would take days. */
-  static final int KEPT_MAX = 5000;
-
-  /**
-   * The time after a step in which all else on its connection is one too, such as a commit that
-   * looks like that of a poll; a guess at a transaction.
-   */
-  private static final long TRANSACTION_NANOS = 100_000_000;
-
-  /** Connections whose last write is remembered; beyond them all are forgotten. */
-  private static final int CONNECTIONS_MAX = 10_000;
+  /** The time for which a request of the check may explain work; a guess at a slow query. */
+  private static final long CHECK_NANOS = 1_000_000_000;
 
   private final Predicate<HostInfo> isNamed;
   private final KnownEffects idle;
+  private final StepFilter steps;
 
   /** Takes what the programs do outside attempts: in an idle run, all that they do. */
   private final KnownEffects plain = new KnownEffects();
 
-  private final List<Row> rows = new ArrayList<>();
-  private final List<SeenEffect> late = new ArrayList<>();
   private final List<TurnEffect> ofInstant = new ArrayList<>();
   private final Map<Object, String> lastLabels = new LinkedHashMap<>();
-  private final Map<Object, Long> lastSteps = new LinkedHashMap<>();
-  private final OpenRequests<Row> requests = new OpenRequests<>();
+  private final OpenRequests<StoryRow> requests = new OpenRequests<>();
   private @Nullable Inspection inspection;
   private @Nullable Cues faults;
+  private @Nullable StoryRow lastOwn;
+  private @Nullable LateWork late;
   private long instantNanos = -1;
-  private long endOfCheckNanos;
-  private int leftOut;
-  private boolean isFull;
 
-  /** A step, or a request of the story itself. */
-  public static final class Row {
-    private final SeenEffect seen;
-    private final boolean isStep;
-    private final boolean isToModel;
-    private final boolean isOfStart;
-    private final StoryLog.Phase phase;
-    private @Nullable SeenEffect reply;
-
-    private Row(
-        SeenEffect seen,
-        boolean isStep,
-        boolean isToModel,
-        boolean isOfStart,
-        StoryLog.Phase phase) {
-      this.isOfStart = isOfStart;
-      this.seen = seen;
-      this.isStep = isStep;
-      this.isToModel = isToModel;
-      this.phase = phase;
-    }
-
-    public SeenEffect seen() {
-      return seen;
-    }
-
-    /** Whether its program was not ready yet. */
-    public boolean isOfStart() {
-      return isOfStart;
-    }
-
-    public Optional<SeenEffect> reply() {
-      return Optional.ofNullable(reply);
-    }
-  }
+  /**
+   * The first effect after a short settling that neither an idle system has nor the check causes.
+   */
+  record LateWork(Duration settling, SeenEffect seen) {}
 
   /** Takes the effects that are no steps. */
   StoryWatch(Predicate<HostInfo> isNamed, KnownEffects idle) {
     this.isNamed = isNamed;
     this.idle = idle;
+    this.steps = new StepFilter(idle);
   }
 
   @Override
@@ -116,7 +75,7 @@ public final class StoryWatch implements Run.Witness, Cues {
         || phase == StoryLog.Phase.OVER
         || engine
             .inspection()
-            .programAt(Address.of(ENTRY + "-1", ENTRY))
+            .programAt(Address.of(StoryLog.ENTRY + "-1", StoryLog.ENTRY))
             .flatMap(ProgramLife::running)
             .isPresent();
   }
@@ -131,7 +90,7 @@ public final class StoryWatch implements Run.Witness, Cues {
     if (phase != StoryLog.Phase.STARTING && phase != StoryLog.Phase.OVER) {
       note(nowNanos, effect, phase);
     }
-    if (ofInstant.size() < KEPT_MAX) {
+    if (ofInstant.size() < REMEMBERED_MAX) {
       ofInstant.add(effect);
     }
     if (faults != null) {
@@ -142,36 +101,33 @@ public final class StoryWatch implements Run.Witness, Cues {
   private void note(long nowNanos, TurnEffect effect, StoryLog.Phase phase) {
     Inspection all = Objects.requireNonNull(inspection);
     ProgramLife program = all.programAt(effect.process()).orElse(null);
-    boolean isActing = phase != StoryLog.Phase.PLAIN && phase != StoryLog.Phase.AFTER;
-    boolean isOwn = effect.host().entry().equals(ENTRY);
-    boolean isStep = isNamed.test(effect.host());
     TurnEffect.Stream stream = effect.stream();
-    Row request = stream != null && stream.isFromServer() ? requests.answeredBy(stream) : null;
-    boolean isWatched = isStep || (program != null && !program.isInfrastructure());
+    StoryRow request = stream != null && stream.isFromServer() ? requests.answeredBy(stream) : null;
+    boolean isWatched = isWatched(effect.host());
     if (program == null || !(isWatched || request != null)) {
       return;
     }
     SeenEffect seen = seen(nowNanos, effect, isWatched ? program.running() : Optional.empty());
-    Row row = null;
     if (request != null) {
-      request.reply = seen;
+      noteReply(request, seen);
     }
-    if (isActing && (isOwn ? stream != null : isStep && isNew(seen))) {
+    if (isWatched) {
       boolean isToModel = effect.receiver() != null && all.programOn(effect.receiver()).isEmpty();
-      row = new Row(seen, !isOwn, isToModel, program.isUnready(), phase);
-      add(row);
-    } else if (isActing && isStep && phase != StoryLog.Phase.FOLLOWING) {
-      leftOut++;
-    } else if (!isActing && isWatched && !isOwn) {
-      noteAtRest(seen, phase);
-    }
-    if (stream != null && !stream.isFromServer()) {
-      requests.add(stream, isFull ? null : row);
+      add(new StoryRow(seen, phase, isToModel, program.isUnready()));
     }
   }
 
+  /** A ready-made server has background work of its own, such as checkpoints. */
+  private boolean isWatched(HostInfo host) {
+    return isNamed.test(host)
+        || Objects.requireNonNull(inspection)
+            .programOn(host)
+            .filter(program -> !program.isInfrastructure())
+            .isPresent();
+  }
+
   private SeenEffect seen(long nowNanos, TurnEffect effect, Optional<RunningProgram> program) {
-    if (lastLabels.size() == CONNECTIONS_MAX) {
+    if (lastLabels.size() == REMEMBERED_MAX) {
       lastLabels.clear();
     }
     String previous =
@@ -185,37 +141,44 @@ public final class StoryWatch implements Run.Witness, Cues {
         Objects.requireNonNullElse(previous, ""));
   }
 
-  private boolean isNew(SeenEffect seen) {
-    TurnEffect.Stream stream = seen.effect().stream();
-    boolean isNew = !idle.hasWayOf(seen);
-    if (stream == null || seen.isRoutine()) {
-      return isNew;
-    } else if (isNew && !isFull) {
-      lastSteps.put(stream.connection(), seen.timeNanos());
-    }
-    Long last = lastSteps.get(stream.connection());
-    return isNew || (last != null && seen.timeNanos() - last <= TRANSACTION_NANOS);
-  }
-
-  private void add(Row row) {
-    late.clear();
-    isFull = rows.size() == KEPT_MAX;
-    if (!isFull) {
-      rows.add(row);
+  private void noteReply(StoryRow request, SeenEffect reply) {
+    request.answer(reply);
+    if (!request.isActing()) {
+      plain.addReply(request.seen(), reply);
+    } else if (isNamed.test(request.seen().effect().host())) {
+      steps.answered(request, reply);
     }
   }
 
-  private void noteAtRest(SeenEffect seen, StoryLog.Phase phase) {
-    if (phase == StoryLog.Phase.PLAIN) {
-      plain.add(seen);
+  private void add(StoryRow row) {
+    TurnEffect effect = row.seen().effect();
+    if (effect.stream() != null && !effect.stream().isFromServer()) {
+      requests.add(effect.stream(), row);
     }
-    if (log().shortSettling().isPresent()
-        && !seen.isRoutine()
-        && !idle.hasKindOf(seen)
-        && late.size() < KEPT_MAX) {
-      late.add(seen);
-      endOfCheckNanos = phase == StoryLog.Phase.PLAIN ? seen.timeNanos() : endOfCheckNanos;
+    if (row.isActing()) {
+      if (row.isOwn() ? effect.stream() != null : isNamed.test(effect.host())) {
+        steps.offer(row);
+      }
+    } else if (!row.isOwn()) {
+      plain.add(row.seen());
+      if (late == null
+          && !row.seen().isRoutine()
+          && !idle.hasWayOf(row.seen())
+          && !isOfCheck(row.seen())) {
+        late = log().shortSettling().map(time -> new LateWork(time, row.seen())).orElse(null);
+      }
+    } else if (effect.receiver() != null && isWatched(effect.receiver())) {
+      lastOwn = row;
     }
+  }
+
+  /** Whether it answers the story, or a program has yet to do that. */
+  private boolean isOfCheck(SeenEffect seen) {
+    HostInfo receiver = seen.effect().receiver();
+    return (receiver != null && receiver.entry().equals(StoryLog.ENTRY))
+        || (lastOwn != null
+            && lastOwn.reply().isEmpty()
+            && seen.timeNanos() - lastOwn.lastNanos() < CHECK_NANOS);
   }
 
   @Override
@@ -238,7 +201,7 @@ public final class StoryWatch implements Run.Witness, Cues {
     return faults == null ? Long.MAX_VALUE : faults.pauseAtNanos();
   }
 
-  StoryLog log() {
+  public StoryLog log() {
     return Objects.requireNonNull(inspection).story();
   }
 
@@ -248,41 +211,54 @@ public final class StoryWatch implements Run.Witness, Cues {
   }
 
   /** The steps and the story's own requests, in their order. */
-  public List<Row> rows() {
-    return rows;
+  public List<StoryRow> rows() {
+    return steps.rows();
   }
 
   List<StoryPoints.Step> steps() {
-    return rows.stream()
-        .filter(row -> row.isStep && row.phase != StoryLog.Phase.FOLLOWING)
+    return rows().stream()
+        .filter(row -> !row.isOwn() && row.phase != StoryLog.Phase.FOLLOWING)
         .map(
             row ->
                 new StoryPoints.Step(
-                    row.seen,
-                    row.reply,
+                    row.seen(),
+                    row.reply().orElse(null),
                     row.isToModel,
                     row.phase == StoryLog.Phase.LEADING,
-                    log().settledAfter(row.seen.timeNanos())))
+                    log().settledAfter(row.seen().timeNanos())))
         .toList();
   }
 
-  /**
-   * Returns the first work after a short settling.
-   *
-   * @param ofCheck the effects that the story's own check causes
-   */
-  Optional<SeenEffect> lateWork(KnownEffects ofCheck) {
-    return late.stream()
-        .filter(one -> one.timeNanos() > endOfCheckNanos || !ofCheck.hasKindOf(one))
-        .findFirst();
+  /** Returns the status line if the story's requests until a time have had only HTTP's refusals. */
+  Optional<String> refusalUntil(long timeNanos) {
+    List<String> replies =
+        rows().stream()
+            .filter(row -> row.isOwn() && row.lastNanos() <= timeNanos)
+            .flatMap(row -> row.reply().stream())
+            .map(
+                reply ->
+                    Objects.requireNonNull(reply.effect().stream())
+                        .bytes()
+                        .lines()
+                        .findFirst()
+                        .orElse("")
+                        .strip())
+            .toList();
+    return replies.stream().allMatch(line -> line.matches("HTTP/1\\.\\d [45]\\d\\d.{0,60}"))
+        ? replies.stream().findFirst()
+        : Optional.empty();
+  }
+
+  Optional<LateWork> lateWork() {
+    return Optional.ofNullable(late);
   }
 
   /** The effects of named programs that are no steps, as an idle system has them too. */
   public int leftOut() {
-    return leftOut;
+    return steps.leftOut();
   }
 
   boolean isFull() {
-    return isFull;
+    return steps.isFull();
   }
 }

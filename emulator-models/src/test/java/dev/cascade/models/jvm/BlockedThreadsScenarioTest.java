@@ -120,6 +120,8 @@ class BlockedThreadsScenarioTest {
     "sendsAtTicksThatEnd, true",
     "givesUpAtTheShutdown, true",
     "sendsWithAWatchdog, true",
+    "endsOrGivesUpItsListAtTheShutdown, true",
+    "collectsRepliesUntilTheEnd, true",
     "givesUpItsListAtTheShutdown, true",
     "sendsAndCollectsInOneEventLoop, true",
     "sendsAndEndsOnlyItsNext, true",

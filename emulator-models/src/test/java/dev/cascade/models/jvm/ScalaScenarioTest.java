@@ -47,6 +47,7 @@ class ScalaScenarioTest {
             "promise",
             "recoverOther",
             "recoverOtherWith",
+            "andThenOther",
             "rethrow");
     List<String> collecting =
         List.of(

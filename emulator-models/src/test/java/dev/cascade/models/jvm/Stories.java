@@ -12,6 +12,8 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.testkit.AtEachStep;
 import dev.cascade.testkit.Story;
+import java.net.HttpURLConnection;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -96,6 +98,39 @@ final class Stories {
       var outcomes = story.attemptAtOnce(() -> call("shop-1/sell"), () -> call("shop-1/sell"));
       story.settle(Duration.ofSeconds(1));
       assertThat(count("sold")).isOne().isEqualTo(outcomes.successes());
+    }
+
+    @AtEachStep(of = "shop", only = "kill before POST /add #2")
+    void byName(Story story) throws Exception {
+      twoWrites(story);
+    }
+
+    @AtEachStep(
+        of = "shop",
+        faults = {})
+    void ownFaults(Story story) throws Exception {
+      story.partition("shop-1", "ledger");
+      story.attemptExpectingRefusal(() -> call("shop-1/sell"));
+      story.attempt(() -> call("shop-2/retryWithKey"));
+      story.heal();
+      story.pause("shop-2", Duration.ofSeconds(15));
+      story.attemptExpectingRefusal(() -> call("shop-2/retryWithKey"));
+      story.settle();
+      assertThat(count("charges")).isOne();
+      story.kill("ledger");
+      story.settle();
+      assertThat(count("charges")).as("what the ledger had in memory").isZero();
+    }
+
+    static ScenarioBuilder withWorker() {
+      return system().entry(JvmProgram.of("worker", 1).main(StoryPrograms.Worker.class).entry());
+    }
+
+    @AtEachStep(of = "worker", system = "withWorker", faults = LOST_REPLY)
+    void claims(Story story) throws Exception {
+      story.attempt(() -> call("ledger/add?jobs"));
+      story.settle();
+      assertThat(count("charges")).isOne();
     }
 
     static ScenarioBuilder withRelay() {
@@ -240,6 +275,43 @@ final class Stories {
       var outcomes = story.attemptAtOnce(() -> call("shop-1/sell"), () -> call("shop-2/sell"));
       story.settle();
       assertThat(outcomes.first()).isTrue();
+    }
+
+    @AtEachStep(of = "ledger")
+    void droppedResponse(Story story) {
+      story.attempt(
+          () -> {
+            var unused =
+                ((HttpURLConnection) URI.create("http://ledger/gone").toURL().openConnection())
+                    .getResponseCode();
+          });
+      story.settle();
+    }
+
+    @AtEachStep(of = "shop")
+    void secondNeverWorks(Story story) {
+      story.attemptAtOnce(() -> call("shop-1/sell"), () -> call("shop-9/sell"));
+      story.settle();
+    }
+
+    @AtEachStep(of = "shop")
+    void lateWorkDuringTheCheck(Story story) throws Exception {
+      story.attempt(() -> call("shop-1/later"));
+      story.settle(Duration.ofSeconds(1));
+      while (count("charges") == 0) {
+        Thread.sleep(100);
+      }
+    }
+
+    @AtEachStep(of = "shop", only = "kill before POST /add #3")
+    void goneStep(Story story) {
+      story.attempt(() -> call("shop-1/twoWrites"));
+      story.settle();
+    }
+
+    @AtEachStep(of = "shop")
+    void killsAStranger(Story story) {
+      story.kill("shpo");
     }
 
     @AtEachStep(of = "shpo")

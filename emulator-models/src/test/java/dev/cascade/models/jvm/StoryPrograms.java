@@ -62,7 +62,8 @@ final class StoryPrograms {
       URI uri = exchange.getRequestURI();
       byte[] body =
           handler.handle(uri.getPath(), uri.getQuery()).toString().getBytes(StandardCharsets.UTF_8);
-      exchange.sendResponseHeaders(200, body.length == 0 ? -1 : body.length);
+      exchange.sendResponseHeaders(
+          uri.getPath().equals("/gone") ? 404 : 200, body.length == 0 ? -1 : body.length);
       exchange.getResponseBody().write(body);
     } catch (Exception failed) {
       System.out.println("failed: " + failed);
@@ -92,6 +93,7 @@ final class StoryPrograms {
       return switch (path) {
         case "/add" -> COUNTS.merge(name, 1, Integer::sum);
         case "/addOnce" -> COUNTS.putIfAbsent(name, 1) == null;
+        case "/gone" -> "";
         case "/clear" -> COUNTS.remove(name) != null;
         default -> COUNTS.getOrDefault(name, 0);
       };
@@ -107,6 +109,23 @@ final class StoryPrograms {
         Integer order = orders.poll(5, TimeUnit.SECONDS);
         try (Socket ledger = new Socket("ledger", 7)) {
           ledger.getOutputStream().write(order == null ? 0 : order);
+        } catch (IOException failed) {
+          System.out.println("failed: " + failed);
+        }
+      }
+    }
+  }
+
+  /** Polls for a job, which is gone once it is claimed. Its work takes a while. */
+  static final class Worker {
+    public static void main(String[] none) throws Exception {
+      while (true) {
+        Thread.sleep(5000);
+        try {
+          if (Boolean.parseBoolean(call("ledger/clear?jobs"))) {
+            Thread.sleep(2000);
+            Shop.retry("ledger/addOnce?charges");
+          }
         } catch (IOException failed) {
           System.out.println("failed: " + failed);
         }

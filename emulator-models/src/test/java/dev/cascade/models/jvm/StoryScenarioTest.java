@@ -101,7 +101,10 @@ class StoryScenarioTest {
     launch(Stories.Bugs.class, story);
 
     assertThat(namesWith(Status.FAILED)).containsExactly(points.split("; ", -1));
-    assertThat(namesWith(Status.ABORTED)).singleElement().asString().startsWith("all ");
+    assertThat(namesWith(Status.ABORTED))
+        .singleElement()
+        .asString()
+        .matches("all \\d+ points|its 1 point");
   }
 
   @ParameterizedTest
@@ -127,6 +130,7 @@ class StoryScenarioTest {
             "story-1 -> shop-1 POST /twoWrites",
             "shop-1 -> ledger-1 POST /add (StoryPrograms.call:",
             "FAULT: kill before POST /add",
+            "only = \"kill before POST /add #2\"",
             "-Dtest='Stories$Bugs#twoWrites' -Dcascade.point=2",
             "failure.html");
     assertThat(Path.of(URI.create(message.replaceAll(".* story: (file:\\S+) .*", "$1"))))
@@ -151,6 +155,37 @@ class StoryScenarioTest {
 
     assertThat(namesWith(Status.FAILED)).hasSize(1);
     assertThat(messageOf(namesWith(Status.FAILED).get(0))).contains(words);
+  }
+
+  @Test
+  void failureShowsWhenADelayedRequestArrives() {
+    launch(Stories.Bugs.class, "cancelAtTimeout", "delay of POST /add");
+
+    assertThat(messageOf("delay of POST /add"))
+        .containsSubsequence("FAULT: delay", "POST /clear", "Only now");
+  }
+
+  @Test
+  void regressionTestTriesItsOnePoint() {
+    launch(Stories.Bugs.class, "byName");
+
+    assertThat(results)
+        .containsOnlyKeys("without a fault", "kill before POST /add #2", "its 1 point");
+    assertThat(namesWith(Status.FAILED)).containsExactly("kill before POST /add #2");
+  }
+
+  @Test
+  void storyCanMakeItsOwnFaults() {
+    launch(Stories.Bugs.class, "ownFaults");
+
+    assertThat(namesWith(Status.SUCCESSFUL)).hasSize(1).isEqualTo(List.copyOf(results.keySet()));
+  }
+
+  @Test
+  void pollThatFindsWorkIsAStep() {
+    launch(Stories.Bugs.class, "claims");
+
+    assertThat(namesWith(Status.FAILED)).containsExactly("loss of the reply to POST /clear");
   }
 
   @Test
@@ -198,6 +233,11 @@ class StoryScenarioTest {
         "endless | apart from its settling. at Stories$Mistakes.endless(",
         "lastCheck | \"the last check\" has no verdict",
         "needsItsOrder | With its second attempt before the first",
+        "droppedResponse | its response is HTTP/1.1 404",
+        "secondNeverWorks | fails in both orders",
+        "lateWorkDuringTheCheck | The story settles for 1s, but shop-1 sends POST /add",
+        "goneStep | (kill before POST /add #3) never comes. It has these points: kill before POST /add",
+        "killsAStranger | no program (shpo)",
         "exits | System.exit",
         "unknownProgram | no program (shpo). Maybe \"shop\"?",
         "unknownSystem | static ScenarioBuilder other()",

@@ -528,6 +528,26 @@ final class WaitingDrivers {
     pending.forEach(Invocation::unknown);
   }
 
+  static void endsOrGivesUpItsListAtTheShutdown() throws Exception {
+    List<Invocation<Object>> pending = List.of(Driver.invoke("ask"));
+    new CountDownLatch(1).await();
+    for (Invocation<Object> one : pending) {
+      if (OPEN.containsValue(one)) {
+        one.ok();
+      } else {
+        one.unknown();
+      }
+    }
+  }
+
+  static void collectsRepliesUntilTheEnd() throws Exception {
+    begin();
+    BlockingQueue<Integer> replies = new LinkedBlockingQueue<>();
+    while (!Driver.isEnding()) {
+      take(replies.take()).ok();
+    }
+  }
+
   static void sendsAndCollectsInOneEventLoop() throws Exception {
     BlockingQueue<Integer> events = new LinkedBlockingQueue<>(List.of(-1));
     while (!Driver.isEnding()) {

@@ -10,6 +10,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.testkit.AtEachStep;
 import dev.cascade.testkit.Story;
+import java.util.concurrent.Callable;
 import org.springframework.boot.web.client.RestTemplateBuilder;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -43,7 +44,7 @@ class OrderStories {
   @AtEachStep(of = "orders")
   void theLastUnitIsReservedOnce(Story story) {
     sql.update("insert into stock values ('lamp', 1)");
-    Story.Work reserve = () -> http.postForLocation("/reservations?item=lamp", null);
+    Callable<?> reserve = () -> http.postForLocation("/reservations?item=lamp", null);
     var outcomes = story.attemptAtOnce(reserve, reserve);
     story.settle();
     assertThat(outcomes.successes()).as("reservations").isOne();
