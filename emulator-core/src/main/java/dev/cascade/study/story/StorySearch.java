@@ -122,7 +122,11 @@ public final class StorySearch {
 
   private Optional<String> mistakeIn(StoryWatch watch, Mode mode) {
     StoryLog log = watch.log();
-    if (mode == Mode.SWAPPED) {
+    if (watch.isFull()) {
+      return Optional.of(
+          "The story has over %d steps. Maybe make a smaller attempt, or name fewer programs?"
+              .formatted(StepFilter.KEPT_MAX));
+    } else if (mode == Mode.SWAPPED) {
       return first()
           .watch()
           .log()
@@ -155,10 +159,6 @@ public final class StorySearch {
     } else if (!log.isSettled()) {
       return Optional.of(
           "The story does not settle after its last attempt, so its check could come before the system has done its work. Maybe call story.settle() before the check?");
-    } else if (watch.isFull()) {
-      return Optional.of(
-          "The story has over %d steps. Maybe make a smaller attempt, or name fewer programs?"
-              .formatted(StepFilter.KEPT_MAX));
     }
     return watch.steps().isEmpty() && !terms.hasNoPoints(log)
         ? Optional.of(
