@@ -186,7 +186,9 @@ class NetworkScenarioTest {
                 EmulationAssertions.assertThat(emulation)
                     .under(FaultKind.kills("app-2"))
                     .holdsIn(100));
-    assertThat(failure).contains("half a message", ":7000/sender", "close to :7000");
+    assertThat(failure)
+        .contains(
+            "half a message", "just before app-2 sends 1 B to :7000 by sender-7", "close to :7000");
     assertThat(Files.readString(Path.of(URI.create(lastWord(failure)))))
         .contains("1 B to :7000 by sender-7");
   }
