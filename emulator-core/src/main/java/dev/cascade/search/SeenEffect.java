@@ -6,7 +6,6 @@ import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.random.Hash64;
 import java.util.Comparator;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /**
  * A send, write or sync in a run of a story.
@@ -27,11 +26,6 @@ public record SeenEffect(
   /** The order in which they happen. */
   public static final Comparator<SeenEffect> ORDER =
       Comparator.comparingLong(SeenEffect::timeNanos).thenComparingInt(one -> one.earlier().size());
-
-  /** A UUID, a hash or a count in a file's name. */
-  private static final Pattern NUMBER =
-      Pattern.compile(
-          "\\p{XDigit}{8}(?:[-_]\\p{XDigit}{4}){3}[-_]\\p{XDigit}{12}|\\p{XDigit}{8,}|\\d+");
 
   /** Whether it is a heartbeat, a login or the like. */
   public boolean isRoutine() {
@@ -62,7 +56,7 @@ public record SeenEffect(
     TurnEffect.Stream stream = effect.stream();
     if (effect.kind() != Cues.Kind.SEND) {
       return (effect.kind() == Cues.Kind.WRITE ? "write of " : "sync of ")
-          + NUMBER.matcher(effect.label()).replaceAll("N");
+          + Patterns.withoutIds(effect.label(), "N");
     } else if (stream != null && stream.naming() != TurnEffect.Naming.NONE) {
       return isRoutine() ? effect.shown() : effect.label();
     }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,10 @@ public final class Patterns {
    * Words of a text that tell its kind; a guess at a logger's prefix and the start of its format.
    */
   private static final int WORDS_MAX = 16;
+
+  private static final Pattern ID =
+      Pattern.compile(
+          "\\p{XDigit}{8}(?:[-_]\\p{XDigit}{4}){3}[-_]\\p{XDigit}{12}|\\p{XDigit}{8,}|\\d+");
 
   /** The first processes whose starts are kept. */
   private static final int PROCESSES_MAX = 1_000;
@@ -200,6 +205,11 @@ public final class Patterns {
       hash = Character.isDigit(name.charAt(i)) ? hash : 31 * hash + name.charAt(i);
     }
     return hash;
+  }
+
+  /** Puts a mark in place of each UUID, hash and count in the name of a file, table or topic. */
+  public static String withoutIds(String name, String mark) {
+    return ID.matcher(name).replaceAll(mark);
   }
 
   /** Hashes the first words of a text, without those that have a digit, as times and ids do. */

@@ -1,5 +1,7 @@
 package dev.cascade.jvm.jdk;
 
+import static dev.cascade.jvm.hook.Hook.At.AFTER;
+import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 
@@ -11,6 +13,8 @@ import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.ThreadStatus;
 import dev.cascade.jvm.process.Threads;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
@@ -24,6 +28,14 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadHooks {
   private static final String THREAD = "java/lang/Thread.";
   private static final String TREE_BIN = "java.util.concurrent.ConcurrentHashMap$TreeBin";
+  private static final String FIND_IN_TREE_BIN =
+      "java/util/concurrent/ConcurrentHashMap$TreeBin.find";
+
+  /**
+   * A bin for each thread of this process that reads one; it stays there while the program's equals
+   * waits. If that throws, the bin remains, which is harmless: no parallel run shares such a table.
+   */
+  private final List<Object> readBins = new ArrayList<>();
 
   private int unnamedThreads;
   private int forkJoinPools;
@@ -179,8 +191,7 @@ public final class ThreadHooks {
   private static boolean waitsForRealLock(GuestThread thread) {
     Object blocker = LockSupport.getBlocker(thread.thread());
     if (isTreeBin(blocker)) {
-      return thread.jvm().threads().all().stream()
-          .noneMatch(other -> !other.equals(thread) && readsTreeBin(other));
+      return thread.jvm().part(ThreadHooks.class).placeOfReader(blocker) < 0;
     }
     if (!(blocker instanceof AbstractQueuedSynchronizer lock) || !isPlainLock(lock)) {
       return false;
@@ -197,11 +208,26 @@ public final class ThreadHooks {
     return blocker != null && blocker.getClass().getName().equals(TREE_BIN);
   }
 
-  /** A reader stays there only while the program's equals or compareTo waits. */
-  private static boolean readsTreeBin(GuestThread thread) {
-    return thread.stack().stream()
-        .anyMatch(
-            frame -> frame.getClassName().equals(TREE_BIN) && frame.getMethodName().equals("find"));
+  @Hook(at = BEFORE, of = FIND_IN_TREE_BIN)
+  public static void enterTreeBin(Object bin) {
+    GuestJvm.current().part(ThreadHooks.class).readBins.add(bin);
+  }
+
+  @Hook(at = AFTER, of = FIND_IN_TREE_BIN)
+  public static @Nullable Object leaveTreeBin(@Nullable Object found, Object bin) {
+    ThreadHooks hooks = GuestJvm.current().part(ThreadHooks.class);
+    hooks.readBins.remove(hooks.placeOfReader(bin));
+    return found;
+  }
+
+  /** A bin is not equal to itself. */
+  @SuppressWarnings("ReferenceEquality")
+  private int placeOfReader(@Nullable Object bin) {
+    int place = readBins.size() - 1;
+    while (place >= 0 && readBins.get(place) != bin) {
+      place--;
+    }
+    return place;
   }
 
   private static boolean isPlainLock(Object blocker) {

@@ -1,10 +1,10 @@
 package dev.cascade.os.decode;
 
+import dev.cascade.engine.check.Patterns;
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Caption;
 import dev.cascade.os.tcp.Label;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /** The parts of naming that the built-in decoders share. */
 final class Names {
@@ -13,10 +13,6 @@ final class Names {
 
   /** Open requests or prepared statements of a connection; a guess, far above clients' defaults. */
   static final int REMEMBERED_MAX = 4096;
-
-  private static final Pattern ID =
-      Pattern.compile(
-          "\\p{XDigit}{8}(?:[-_]?\\p{XDigit}{4}){3}[-_]?\\p{XDigit}{12}|\\p{XDigit}{8,}|\\d+");
 
   private Names() {}
 
@@ -29,7 +25,7 @@ final class Names {
     return target.isEmpty()
         ? plain(action, role)
         : Label.decoded(
-            action + " " + ID.matcher(target).replaceAll("*"), action + " " + target, role);
+            action + " " + Patterns.withoutIds(target, "*"), action + " " + target, role);
   }
 
   static Label reply(Label request, String outcome) {

@@ -8,6 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A writer of a ConcurrentHashMap waits for the readers of its bin once that is a tree. In the
@@ -61,6 +63,12 @@ class CrowdedBinScenarioTest {
       System.out.println("waited " + (System.nanoTime() - began) / 1_000_000_000);
     }
 
+    static void readsItsOwnAndWritesThatOfTheTest() throws Exception {
+      new Thread(() -> Table.read(() -> LockSupport.parkNanos(5_500_000_000L))).start();
+      Thread.sleep(1000);
+      writesTheTableOfTheTest();
+    }
+
     static void readsAndWrites() throws InterruptedException {
       new Thread(() -> Table.read(() -> LockSupport.parkNanos(5_500_000_000L))).start();
       Thread.sleep(1000);
@@ -70,8 +78,10 @@ class CrowdedBinScenarioTest {
     }
   }
 
-  @Test
-  void readerOutsideTheRunCostsNoEmulatedTime() {
+  @ParameterizedTest
+  @ValueSource(strings = {"writesTheTableOfTheTest", "readsItsOwnAndWritesThatOfTheTest"})
+  void readerOutsideTheRunCostsNoEmulatedTime(String program) {
+    Table.MAP.put(Table.KEY, 7);
     CompletableFuture<Void> inside = new CompletableFuture<>();
     CompletableFuture<Void> ended = new CompletableFuture<>();
     Runnable untilTheWriterWaits =
@@ -86,8 +96,7 @@ class CrowdedBinScenarioTest {
     inside.join();
 
     try {
-      assertThat(Programs.log(Programs.of(1, Apps.class, "writesTheTableOfTheTest")))
-          .contains("app-1 waited 0");
+      assertThat(Programs.log(Programs.of(1, Apps.class, program))).contains("app-1 waited 0");
     } finally {
       ended.complete(null);
     }
