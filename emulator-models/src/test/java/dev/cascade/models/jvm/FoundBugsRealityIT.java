@@ -9,8 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 class FoundBugsRealityIT {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-  private final List<Process> processes = new ArrayList<>();
+  /** Each process, and the file with its standard error. */
+  private final Map<Process, Path> errors = new LinkedHashMap<>();
+
   private final List<Integer> ports;
   private final Path folder;
 
@@ -36,7 +39,7 @@ class FoundBugsRealityIT {
 
   @AfterEach
   void killAll() {
-    processes.forEach(FoundBugsRealityIT::kill);
+    errors.keySet().forEach(FoundBugsRealityIT::kill);
   }
 
   @Test
@@ -133,12 +136,19 @@ class FoundBugsRealityIT {
     return voter;
   }
 
-  private static String write(Process voter, String value) throws IOException {
-    voter.outputWriter(UTF_8).append(value).append('\n').flush();
-    return voter.inputReader(UTF_8).readLine();
+  private String write(Process voter, String value) throws IOException {
+    String state = null;
+    if (voter.isAlive()) {
+      voter.outputWriter(UTF_8).append(value).append('\n').flush();
+      state = voter.inputReader(UTF_8).readLine();
+    }
+    if (state == null) {
+      throw new IOException("A voter has ended:\n" + Files.readString(errors.get(voter)));
+    }
+    return state;
   }
 
-  private static void awaitState(Process voter, String... parts) {
+  private void awaitState(Process voter, String... parts) {
     await().atMost(PATIENCE).untilAsserted(() -> assertThat(write(voter, "")).contains(parts));
   }
 
@@ -183,6 +193,7 @@ class FoundBugsRealityIT {
 
   private Process start(Workload workload, String name, String main, String... arguments)
       throws Exception {
+    Path error = folder.resolve(name + ".err");
     Process process =
         RealJvm.command(
                 String.join(File.pathSeparator, workload.newestClassPath()),
@@ -190,9 +201,9 @@ class FoundBugsRealityIT {
                 main,
                 arguments)
             .directory(folder.toFile())
-            .redirectError(folder.resolve(name + ".err").toFile())
+            .redirectError(error.toFile())
             .start();
-    processes.add(process);
+    errors.put(process, error);
     return process;
   }
 
