@@ -18,6 +18,7 @@ CASES = {"twice": True, "once": False}
 BRIEFLY_BACK, GONE_AGAIN, BACK, END = 16, 22, 60, 125
 SETTLE_SECONDS = 15
 START_LIMIT_SECONDS = 600
+ATTEMPTS = 4
 SWITCH = f"cascade{os.getpid()}"
 
 
@@ -69,7 +70,7 @@ class Boot:
         self.jvm.kill()
 
 
-def is_as_expected(case, folder):
+def is_as_expected(case, folder, attempts=ATTEMPTS):
     is_briefly_back = CASES[case]
     folder.mkdir(exist_ok=True)
     with ExitStack() as cleanup:
@@ -91,6 +92,10 @@ def is_as_expected(case, folder):
     back, removed = last.find(r"UP (\d)"), majority.find(r"REMOVED (\d)")
     decisions = {decision for boot in (majority, last) for decision in boot.find(r"SBR took decision (\w+)")}
     print(f"{case}: Up again: {back}; removed of the majority: {removed}; decisions: {sorted(decisions)}", flush=True)
+    # Gossip goes to random peers, so a connection may lose its first packet late, and send again while node 4 is back.
+    if is_briefly_back and attempts > 1 and brief.find("Received InitJoinAck"):
+        print(f"{case}: node 4 got an answer during its brief return, which is another case. Trying again.", flush=True)
+        return is_as_expected(case, folder, attempts - 1)
     return back == list(last.nodes) and removed == (list(majority.nodes) if is_briefly_back else [])
 
 
