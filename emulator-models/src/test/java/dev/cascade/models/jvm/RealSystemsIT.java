@@ -9,6 +9,8 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import javax.management.JMException;
+import javax.management.ObjectName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,7 +77,7 @@ class RealSystemsIT {
   }
 
   private record Usage(long heapBytes, int threads, int descriptors, int temporaryFiles) {
-    static Usage now() {
+    static Usage now() throws JMException {
       await()
           .atMost(Duration.ofMinutes(1))
           .pollInSameThread()
@@ -83,12 +85,27 @@ class RealSystemsIT {
               () ->
                   Thread.getAllStackTraces().keySet().stream()
                       .noneMatch(one -> one.getName().startsWith("cascade-")));
-      System.gc();
       return new Usage(
-          ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(),
+          liveBytes(),
           Thread.activeCount(),
           new File("/proc/self/fd").list().length,
           new File(System.getProperty("java.io.tmpdir")).list().length);
+    }
+
+    /**
+     * The heap's usage would include the megabytes of garbage that even a full collection leaves.
+     */
+    private static long liveBytes() throws JMException {
+      String histogram =
+          ((String)
+                  ManagementFactory.getPlatformMBeanServer()
+                      .invoke(
+                          new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                          "gcClassHistogram",
+                          new Object[] {new String[0]},
+                          new String[] {String[].class.getName()}))
+              .strip();
+      return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1)); // its total
     }
   }
 }
