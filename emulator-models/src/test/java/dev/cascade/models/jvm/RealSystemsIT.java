@@ -9,6 +9,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Tag;
@@ -77,7 +78,7 @@ class RealSystemsIT {
   }
 
   private record Usage(long heapBytes, int threads, int descriptors, int temporaryFiles) {
-    static Usage now() throws JMException {
+    static Usage now() {
       await()
           .atMost(Duration.ofMinutes(1))
           .pollInSameThread()
@@ -93,9 +94,19 @@ class RealSystemsIT {
     }
 
     /**
-     * The heap's usage would include the megabytes of garbage that even a full collection leaves.
+     * A collection leaves what cleaners and finalizers hold, so it collects until little more goes.
      */
-    private static long liveBytes() throws JMException {
+    private static long liveBytes() {
+      AtomicLong last = new AtomicLong(Long.MAX_VALUE);
+      return await()
+          .atMost(Duration.ofMinutes(1))
+          .pollInterval(Duration.ofMillis(500))
+          .pollInSameThread()
+          .until(Usage::collectAndCount, now -> last.getAndSet(now) - now < GROWTH_BYTES_MAX / 100);
+    }
+
+    /** The heap's usage would include the allocation buffers of threads. */
+    private static long collectAndCount() throws JMException {
       String histogram =
           ((String)
                   ManagementFactory.getPlatformMBeanServer()
