@@ -22,7 +22,7 @@ final class ScalaCompiler {
   static String compile(String version, String source, String... classPath) throws Exception {
     File file = RealSystems.SOURCES.resolve(source).toFile();
     Path classes = Files.createDirectories(RealSystems.folderOf(source).resolveSibling(version));
-    Path log = classes.resolveSibling(version + ".log");
+    Path log = classes.resolveSibling(file.getName() + "-" + version + ".log");
     if (file.lastModified() > log.toFile().lastModified()) {
       Process compiler =
           new ProcessBuilder(
