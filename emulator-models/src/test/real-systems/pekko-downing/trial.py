@@ -15,10 +15,11 @@ from pathlib import Path
 # Whether node 4 is back for a moment, and so loses power twice. Only then is the majority downed.
 CASES = {"twice": True, "once": False}
 # Seconds after the first cut. Linux sends again after about 13, 27, 54 and 108 s, and Pekko removes a node after 25 s.
-BRIEFLY_BACK, GONE_AGAIN, BACK, END = 16, 22, 60, 125
+# Peers gossip to a node until it is unreachable, after 5 s. So a connection may send again up to 18 s after the cut;
+# if node 4 were back by then, it would reset that connection.
+BRIEFLY_BACK, GONE_AGAIN, BACK, END = 20, 23, 60, 125
 SETTLE_SECONDS = 15
 START_LIMIT_SECONDS = 600
-ATTEMPTS = 4
 SWITCH = f"cascade{os.getpid()}"
 
 
@@ -70,7 +71,7 @@ class Boot:
         self.jvm.kill()
 
 
-def is_as_expected(case, folder, attempts=ATTEMPTS):
+def is_as_expected(case, folder):
     is_briefly_back = CASES[case]
     folder.mkdir(exist_ok=True)
     with ExitStack() as cleanup:
@@ -92,10 +93,6 @@ def is_as_expected(case, folder, attempts=ATTEMPTS):
     back, removed = last.find(r"UP (\d)"), majority.find(r"REMOVED (\d)")
     decisions = {decision for boot in (majority, last) for decision in boot.find(r"SBR took decision (\w+)")}
     print(f"{case}: Up again: {back}; removed of the majority: {removed}; decisions: {sorted(decisions)}", flush=True)
-    # Gossip goes to random peers, so a connection may lose its first packet late, and send again while node 4 is back.
-    if is_briefly_back and attempts > 1 and brief.find("Received InitJoinAck"):
-        print(f"{case}: node 4 got an answer during its brief return, which is another case. Trying again.", flush=True)
-        return is_as_expected(case, folder, attempts - 1)
     return back == list(last.nodes) and removed == (list(majority.nodes) if is_briefly_back else [])
 
 
