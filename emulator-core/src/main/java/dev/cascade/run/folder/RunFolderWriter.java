@@ -94,7 +94,7 @@ public final class RunFolderWriter {
       RunFolderWriter begun = new RunFolderWriter(scenario, start, partial, whole);
       try {
         files().add(partial.resolve("scenario.yaml"), scenario.merged()).write();
-        RunLink.CURRENT.pointAt(partial);
+        RunLink.begun(partial);
       } catch (WriteException full) {
         begun.discard();
         throw full;
@@ -172,8 +172,7 @@ public final class RunFolderWriter {
       RuntimeException defect = defectOf(more);
       others.await();
       WholeFiles.renameFolder(partial, whole);
-      RunLink.LATEST.pointAt(whole);
-      RunLink.CURRENT.pointAt(whole);
+      RunLink.finished(whole);
       if (defect != null) {
         throw defect;
       }
@@ -215,14 +214,7 @@ public final class RunFolderWriter {
         Files.delete(file);
       }
       Files.deleteIfExists(partial);
-      Path current = RunLink.CURRENT.beside(partial);
-      if (Files.isSymbolicLink(current) && !Files.exists(current)) {
-        Files.delete(current);
-        Path latest = RunLink.LATEST.beside(partial);
-        if (Files.isSymbolicLink(latest)) {
-          RunLink.CURRENT.pointAt(latest.resolveSibling(Files.readSymbolicLink(latest)));
-        }
-      }
+      RunLink.discarded(partial);
       Path parent = partial.resolve("..").normalize();
       if (RunFolders.content(parent).isEmpty()) {
         Files.deleteIfExists(parent);

@@ -1,6 +1,7 @@
 package dev.cascade.run.folder;
 
 import dev.cascade.run.WholeFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -10,7 +11,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
-/** A name for the newest run of a scenario. It also works where symbolic links do not. */
+/**
+ * A name for the newest run of a scenario. It also works where symbolic links do not.
+ *
+ * <p>The runs of a batch end on several threads. They move the links one at a time, or the two
+ * links could name different finished runs.
+ */
 enum RunLink {
   /** The newest finished run. */
   LATEST,
@@ -22,7 +28,7 @@ enum RunLink {
     return scenario.resolve(fileName());
   }
 
-  Path beside(Path run) {
+  private Path beside(Path run) {
     return run.resolveSibling(fileName());
   }
 
@@ -32,6 +38,29 @@ enum RunLink {
 
   void pointAt(Path run) {
     WholeFiles.link(beside(run), run, WholeFiles.OTHER_OUT);
+  }
+
+  /** Points {@code current} at a run that has begun. */
+  static synchronized void begun(Path partial) {
+    CURRENT.pointAt(partial);
+  }
+
+  /** Points both links at a run that has finished. */
+  static synchronized void finished(Path run) {
+    LATEST.pointAt(run);
+    CURRENT.pointAt(run);
+  }
+
+  /** Takes {@code current} back to the latest run, if it named a folder that is removed. */
+  static synchronized void discarded(Path partial) throws IOException {
+    Path current = CURRENT.beside(partial);
+    if (Files.isSymbolicLink(current) && !Files.exists(current)) {
+      Files.delete(current);
+      Path latest = LATEST.beside(partial);
+      if (Files.isSymbolicLink(latest)) {
+        CURRENT.pointAt(latest.resolveSibling(Files.readSymbolicLink(latest)));
+      }
+    }
   }
 
   /** Returns the run that a missing link stands for, or else the path itself. */
