@@ -22,6 +22,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -212,6 +213,14 @@ class FailingDiskIT {
     return tree;
   }
 
+  private static List<String> changes(Map<String, String> before, Map<String, String> after) {
+    return Stream.concat(before.keySet().stream(), after.keySet().stream())
+        .distinct()
+        .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+        .map(name -> "%s: %s, then %s".formatted(name, before.get(name), after.get(name)))
+        .toList();
+  }
+
   private static List<String> logs() throws IOException {
     return tree().keySet().stream().filter(name -> name.contains("/unfinished-")).toList();
   }
@@ -249,7 +258,7 @@ class FailingDiskIT {
                 !before.containsKey(name)
                     && one.limit() == NO_PAGE
                     && name.matches(".*-sweep[.\\d]*(/scenario.yaml|/sweep.csv)?"));
-    assertThat(after).isEqualTo(before);
+    assertThat(changes(before, after)).as("changed by %s", one).isEmpty();
     if (one.saved() != Saved.NOTHING) {
       resumes(one);
     }
