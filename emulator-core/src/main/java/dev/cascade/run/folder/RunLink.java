@@ -36,7 +36,7 @@ enum RunLink {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  void pointAt(Path run) {
+  private void pointAt(Path run) {
     WholeFiles.link(beside(run), run, WholeFiles.OTHER_OUT);
   }
 

@@ -273,7 +273,7 @@ class RunFolderTest {
     try (var zip = FileSystems.newFileSystem(runs.resolve("a.zip"), Map.of("create", "true"))) {
       Path outdated = Files.createFile(zip.getPath("/latest"));
 
-      RunLink.LATEST.pointAt(Files.createDirectory(zip.getPath("/run")));
+      RunLink.finished(Files.createDirectory(zip.getPath("/run")));
 
       assertThat(outdated).doesNotExist();
     }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -23,27 +24,34 @@ class RunLinkTest {
 
   @Test
   void runsThatFinishAtOnceLeaveBothLinksAtOneRun() throws IOException {
-    RunLink.finished(Files.createDirectory(scenario.resolve("first")));
-    assumeTrue(Files.isSymbolicLink(RunLink.LATEST.in(scenario)), "no symbolic links here");
+    assumeTrue(scenario.getFileSystem().supportedFileAttributeViews().contains("posix"));
     Phaser together = new Phaser(RUNS);
     ExecutorService threads = Executors.newFixedThreadPool(RUNS);
 
     try {
       for (int round = 0; round < ROUNDS; round++) {
+        List<Path> runs =
+            IntStream.range(round * RUNS, (round + 1) * RUNS)
+                .mapToObj(run -> scenario.resolve("run-" + run))
+                .toList();
         CompletableFuture.allOf(
-                IntStream.range(0, RUNS)
-                    .mapToObj(run -> scenario.resolve("run-" + run))
+                runs.stream()
                     .map(run -> CompletableFuture.runAsync(() -> finish(run, together), threads))
                     .toArray(CompletableFuture[]::new))
             .join();
 
-        assertThat(Files.readSymbolicLink(RunLink.CURRENT.in(scenario)))
+        assertThat(target(RunLink.CURRENT))
             .as("current in round %d", round)
-            .isEqualTo(Files.readSymbolicLink(RunLink.LATEST.in(scenario)));
+            .isIn(runs)
+            .isEqualTo(target(RunLink.LATEST));
       }
     } finally {
       threads.shutdown();
     }
+  }
+
+  private Path target(RunLink link) throws IOException {
+    return scenario.resolve(Files.readSymbolicLink(link.in(scenario)));
   }
 
   private static void finish(Path run, Phaser together) {
