@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.check.Meaning;
 import dev.cascade.engine.check.TurnEffect;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,7 @@ public interface DecodedBytes {
   Slice slice();
 
   /** Returns its place in its connection, as the fault search sees that. */
-  TurnEffect.Stream stream();
+  TurnEffect.Stream stream(Meaning meaning);
 
   /** Whether the end that has accepted its connection sends it. */
   boolean isFromServer();

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.check.Meaning;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.HostInfo;
@@ -58,9 +59,10 @@ public abstract class HostKernel {
   /**
    * Runs a process's send of a message, unless a crash falls before it; a pause there delays it.
    */
-  public static void sendAsEffect(Env<?> process, Address to, WireMessage message, Runnable send) {
+  public static void sendAsEffect(
+      Env<?> process, Address to, WireMessage message, Meaning meaning, Runnable send) {
     ProcessEnv<?> sender = (ProcessEnv<?>) process;
-    if (sender.sends(to, message)) {
+    if (sender.sends(to, message, meaning)) {
       sender.runtime().sendWhenThawed(ActorTree.queueOf(sender.context()), true, send);
     }
   }

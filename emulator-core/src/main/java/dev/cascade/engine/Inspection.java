@@ -5,6 +5,7 @@ import dev.cascade.engine.check.Activity;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.Holdups;
 import dev.cascade.engine.check.Invariants;
+import dev.cascade.engine.check.Meaning;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.check.ProgramFaults;
@@ -268,7 +269,8 @@ public final class Inspection {
     return () -> shard.on(null, shard.transport()::release);
   }
 
-  void beforeSend(HostRuntime host, Address from, Address to, WireMessage message) {
+  void beforeSend(
+      HostRuntime host, Address from, Address to, WireMessage message, Meaning meaning) {
     if (isStrict) {
       activity.sent(shard.nowNanos(), from, to);
     }
@@ -284,7 +286,7 @@ public final class Inspection {
               from,
               far == null ? null : far.host(),
               "",
-              message instanceof DecodedBytes bytes ? bytes.stream() : null,
+              message instanceof DecodedBytes bytes ? bytes.stream(meaning) : null,
               message instanceof ProgramDatagram datagram && datagram.looksUpName(),
               isObserved));
     }

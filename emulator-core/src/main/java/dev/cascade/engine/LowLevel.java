@@ -1,6 +1,7 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.agent.UnisolatedNodes;
+import dev.cascade.engine.check.HttpCalls;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.StoryLog;
@@ -77,6 +78,9 @@ public interface LowLevel {
 
   /** The faults that wait for a connection, a look-up or a thread. */
   ProgramFaults programFaults();
+
+  /** Who hears of this process's calls by HTTP. */
+  HttpCalls httpCalls();
 
   /** The progress of the run's story. */
   StoryLog story();

@@ -2,7 +2,9 @@ package dev.cascade.engine;
 
 import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.check.HttpCalls;
 import dev.cascade.engine.check.LastCheck;
+import dev.cascade.engine.check.Meaning;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
@@ -480,8 +482,12 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
 
   /** Announces a message, which may halt the process; returns whether it is sent. */
   boolean sends(Address to, WireMessage message) {
+    return sends(to, message, Meaning.UNKNOWN);
+  }
+
+  boolean sends(Address to, WireMessage message, Meaning meaning) {
     if (isAlive() && !queue.isKernel) {
-      shard.inspection().beforeSend(host, self, to, message);
+      shard.inspection().beforeSend(host, self, to, message, meaning);
     }
     return isAlive();
   }
@@ -868,6 +874,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
                 self, any -> new ProgramLife(pod == null ? self : pod.shown(self.process())));
     life.runBy(this::isHalted);
     return life;
+  }
+
+  @Override
+  public HttpCalls httpCalls() {
+    return HttpCalls.IGNORED;
   }
 
   @Override

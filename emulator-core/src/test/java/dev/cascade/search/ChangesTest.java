@@ -3,6 +3,7 @@ package dev.cascade.search;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.check.Meaning;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
@@ -45,7 +46,7 @@ class ChangesTest {
             ? TurnEffect.Naming.ROUTINE
             : TurnEffect.Naming.MESSAGE;
     TurnEffect.Stream stream =
-        new TurnEffect.Stream(connection, connection, false, "", naming, false);
+        new TurnEffect.Stream(connection, connection, false, "", naming, false, Meaning.UNKNOWN);
     return new SeenEffect(
         0,
         new TurnEffect(

@@ -41,6 +41,7 @@ public record TurnEffect(
    * @param bytes those of this write, one character for each
    * @param naming what a decoder has made of them
    * @param isPart whether later bytes complete their message
+   * @param meaning what they do, or how a request has ended
    */
   public record Stream(
       Object id,
@@ -48,7 +49,8 @@ public record TurnEffect(
       boolean isFromServer,
       String bytes,
       Naming naming,
-      boolean isPart) {}
+      boolean isPart,
+      Meaning meaning) {}
 
   /** The ways in which a program's bytes are named. */
   public enum Naming {

@@ -1,6 +1,8 @@
 package dev.cascade.jvm.decode;
 
 import dev.cascade.node.Caption;
+import dev.cascade.node.MessageEffect;
+import dev.cascade.node.MessageOutcome;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -35,16 +37,31 @@ public interface Decoder {
    *     types
    * @param text its label in diagrams
    * @param role {@code FOLDED} for heartbeats; only {@code DRAWN} types are cues of their own
+   * @param effect what a client's message does; that of a server's message is not read
+   * @param outcome what a server's message says; that of a client's message is not read
    */
-  record Message(long sizeBytes, String type, String text, Caption.Role role) {
+  record Message(
+      long sizeBytes,
+      String type,
+      String text,
+      Caption.Role role,
+      MessageEffect effect,
+      MessageOutcome outcome) {
     public Message {
       Objects.requireNonNull(text, "text");
       Objects.requireNonNull(role, "role");
+      Objects.requireNonNull(effect, "effect");
+      Objects.requireNonNull(outcome, "outcome");
       if (sizeBytes < 1 || type.isBlank()) {
         throw new IllegalArgumentException(
             "A message needs a size (%d) of at least 1, and a type (%s)."
                 .formatted(sizeBytes, type));
       }
+    }
+
+    /** A message whose effect is unknown, and that has no outcome. */
+    public Message(long sizeBytes, String type, String text, Caption.Role role) {
+      this(sizeBytes, type, text, role, MessageEffect.UNKNOWN, MessageOutcome.NONE);
     }
 
     /** A message that is drawn with its type as the label. */

@@ -1,10 +1,14 @@
 package dev.cascade.os.decode;
 
+import dev.cascade.engine.check.Meaning;
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Caption.Role;
+import dev.cascade.node.MessageEffect;
+import dev.cascade.node.MessageOutcome;
 import dev.cascade.os.tcp.Label;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +28,25 @@ public final class Conversation {
 
     Label current = Names.HIDDEN;
     long leftBytes;
+    MessageEffect effect = MessageEffect.NONE;
+    MessageOutcome outcome = MessageOutcome.NONE;
+    int httpStatus;
+  }
+
+  /** Gathers a {@link Passage}. */
+  private static final class Findings {
+    final List<MessageEffect> effects = new ArrayList<>();
+    final List<Integer> httpStatuses = new ArrayList<>();
+    Label name = Names.HIDDEN;
+    MessageOutcome outcome = MessageOutcome.NONE;
+    int httpStatus;
+    int httpRequestsBegun;
+    int httpRequestsEnded;
+
+    void addReply(MessageOutcome next, int status) {
+      outcome = next.compareTo(outcome) > 0 ? next : outcome;
+      httpStatus = Math.max(httpStatus, status);
+    }
   }
 
   private final List<Supplier<Decoder>> own;
@@ -37,6 +60,7 @@ public final class Conversation {
   private Label unanswered = Names.HIDDEN;
 
   private boolean isDecoded;
+  private boolean isInHttpRequest;
 
   /** Asks a user's decoders before the built-in ones. */
   public Conversation(List<Supplier<Decoder>> own) {
@@ -55,8 +79,8 @@ public final class Conversation {
         : Optional.empty();
   }
 
-  /** Takes the next bytes of a direction, and returns their name; null if they are unknown. */
-  public @Nullable Label next(byte[] bytes, boolean isFromClient) {
+  /** Takes the next bytes of a direction. */
+  public Passage next(byte[] bytes, boolean isFromClient) {
     if (candidates == null) {
       candidates = Decoders.create(own);
     }
@@ -69,7 +93,7 @@ public final class Conversation {
                 .put(bytes)
                 .flip();
     direction.held = NOTHING;
-    Label all = Names.HIDDEN;
+    Findings found = new Findings();
     while (rest.hasRemaining() && !candidates.isEmpty()) {
       if (direction.leftBytes == 0) {
         Decoder.Message message = decode(candidates, rest, isFromClient);
@@ -78,18 +102,79 @@ public final class Conversation {
           rest.get(direction.held);
           break;
         }
-        direction.current = Label.decoded(message.type(), message.text(), message.role());
-        direction.leftBytes = message.sizeBytes();
-        if (message.role() != Role.HIDDEN) {
-          unanswered = isFromClient ? unanswered.followedBy(direction.current) : Names.HIDDEN;
-        }
+        begin(message, isFromClient, found);
       }
       int taken = (int) Math.min(direction.leftBytes, rest.remaining());
       rest.position(rest.position() + taken);
       direction.leftBytes -= taken;
-      all = all.followedBy(direction.leftBytes == 0 ? direction.current : direction.current.part());
+      found.name =
+          found.name.followedBy(
+              direction.leftBytes == 0 ? direction.current : direction.current.part());
+      if (isFromClient) {
+        followRequest(found);
+      } else {
+        found.addReply(direction.outcome, direction.httpStatus);
+      }
     }
-    return isDecoded ? all : null;
+    return passageOf(found, isFromClient);
+  }
+
+  private void begin(Decoder.Message message, boolean isFromClient, Findings found) {
+    Direction direction = isFromClient ? requests : replies;
+    direction.current = Label.decoded(message.type(), message.text(), message.role());
+    direction.leftBytes = message.sizeBytes();
+    direction.effect = message.effect();
+    direction.outcome = message.outcome();
+    if (message.role() != Role.HIDDEN) {
+      unanswered = isFromClient ? unanswered.followedBy(direction.current) : Names.HIDDEN;
+    }
+    HttpDecoder http = http();
+    if (http != null && !isFromClient) {
+      direction.httpStatus = http.status();
+      if (http.isAtFinalHead()) {
+        found.httpStatuses.add(http.status());
+      }
+    }
+  }
+
+  private void followRequest(Findings found) {
+    boolean isComplete = requests.leftBytes == 0;
+    if (isComplete && requests.effect != MessageEffect.NONE) {
+      found.effects.add(requests.effect);
+    }
+    if (http() != null) {
+      found.httpRequestsBegun += isInHttpRequest ? 0 : 1;
+      isInHttpRequest = !isComplete || requests.current.type().equals(Label.PART);
+      found.httpRequestsEnded += isInHttpRequest ? 0 : 1;
+    }
+  }
+
+  private Passage passageOf(Findings found, boolean isFromClient) {
+    HttpDecoder http = http();
+    boolean isHttp = http != null && (isDecoded || HttpDecoder.hasRequestLine(requests.held));
+    if (isHttp && isFromClient && requests.held.length > 0 && !isInHttpRequest) {
+      isInHttpRequest = true;
+      found.httpRequestsBegun++;
+    } else if (http != null && !isFromClient && replies.held.length > 0 && http.awaitsChunk()) {
+      found.addReply(replies.outcome, replies.httpStatus);
+    }
+    return new Passage(
+        isDecoded ? found.name : null,
+        isDecoded || isHttp
+            ? new Meaning(found.effects, found.outcome, isHttp, found.httpStatus)
+            : Meaning.UNKNOWN,
+        found.httpRequestsBegun,
+        found.httpRequestsEnded,
+        found.httpStatuses);
+  }
+
+  /** Returns HTTP's decoder if it is the first that may know the protocol. */
+  private @Nullable HttpDecoder http() {
+    return candidates != null
+            && !candidates.isEmpty()
+            && candidates.get(0) instanceof HttpDecoder http
+        ? http
+        : null;
   }
 
   /** Keeps the decoder that names the message, or else those that wait for more bytes. */

@@ -52,6 +52,16 @@ public final class Decoders {
     }
   }
 
+  /**
+   * Returns the body of an HTTP/1.x response as text, without chunks and gzip; empty if it has
+   * none, or another encoding.
+   *
+   * @param response one character for each byte; it may be cut short
+   */
+  public static String httpBodyOf(String response) {
+    return HttpBody.of(response);
+  }
+
   /** Returns new instances of some decoders, and then of the built-in ones. */
   static List<Decoder> create(List<Supplier<Decoder>> own) {
     List<Decoder> all = new ArrayList<>();

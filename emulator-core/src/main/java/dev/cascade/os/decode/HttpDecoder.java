@@ -2,7 +2,10 @@ package dev.cascade.os.decode;
 
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Caption.Role;
+import dev.cascade.node.MessageEffect;
+import dev.cascade.node.MessageOutcome;
 import dev.cascade.os.tcp.Label;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -34,6 +37,19 @@ final class HttpDecoder implements Decoder {
   private static final Pattern AWS_ACTION =
       Pattern.compile("(?i)x-amz-target: *+\\w++\\.([a-z]{1,64}) *+");
 
+  /** AWS's query protocol, as of SNS, may send any action by GET. */
+  private static final Pattern AWS_QUERY = Pattern.compile("[?&]Action=([A-Z][A-Za-z]*+)[& ]");
+
+  /** GetActivityTask of Step Functions hands a task out. */
+  private static final Pattern AWS_READ =
+      Pattern.compile(
+          "(?!GetActivityTask)(?:(?:Batch|Transact)?Get|List|Describe)[A-Z].*|Query|Scan");
+
+  /** ReceiveMessage of SQS hides a message from other consumers. */
+  private static final Pattern AWS_CHANGE =
+      Pattern.compile(
+          "(?:Batch|Transact)?(?:Put|Update|Delete|Create|Write|Send|Receive|Change|Purge|Set|Publish)(?:[A-Z].*)?");
+
   /** Characters of a method; a guess, above those of WebDAV. */
   private static final int METHOD_MAX = 20;
 
@@ -59,9 +75,39 @@ final class HttpDecoder implements Decoder {
   /** The request whose body waits for a 100, and may never come. */
   private @Nullable Message announced;
 
+  /** That of the last request. */
+  private MessageEffect effect = MessageEffect.NONE;
+
+  private int finalStatus;
+  private boolean isAtFinalHead;
+
+  /** That of the response to which the server's last message belongs; 0 for an interim one. */
+  int status() {
+    return finalStatus;
+  }
+
+  /** Whether the last message begins a final response. */
+  boolean isAtFinalHead() {
+    return isAtFinalHead;
+  }
+
+  /** Whether the server's next bytes continue its response. */
+  boolean awaitsChunk() {
+    return chunked.containsKey(false);
+  }
+
+  static boolean hasRequestLine(byte[] start) {
+    try {
+      return REQUEST.matcher(line(ByteBuffer.wrap(start))).matches();
+    } catch (BufferUnderflowException incomplete) {
+      return false;
+    }
+  }
+
   @Override
   public @Nullable Message decode(ByteBuffer bytes, boolean isFromClient) {
     Label unfinished = chunked.get(isFromClient);
+    isAtFinalHead = false;
     if (isOver) {
       return null;
     } else if (unfinished != null) {
@@ -71,7 +117,7 @@ final class HttpDecoder implements Decoder {
       announced = null;
       return body == null ? request(bytes) : body;
     }
-    return untilClose == null ? reply(bytes) : Names.message(Long.MAX_VALUE, untilClose);
+    return untilClose == null ? reply(bytes) : message(Long.MAX_VALUE, untilClose, false);
   }
 
   private @Nullable Message request(ByteBuffer bytes) {
@@ -84,12 +130,47 @@ final class HttpDecoder implements Decoder {
         head.action() != null
             ? Names.plain(head.action(), Role.DRAWN)
             : nameOf(start.group(1), start.group(2).isEmpty() ? "/" : start.group(2));
+    effect = effectOf(start, head);
     open.add(new Request(start.group(1), name, head.expectsContinue()));
     if (head.expectsContinue() && head.bodyBytes() > 0) {
-      announced = Names.message(head.bodyBytes(), name);
-      return Names.message(bytes.position(), name.part());
+      announced = message(head.bodyBytes(), name, true);
+      return message(bytes.position(), name.part(), true);
     }
     return withBody(bytes, head, name, true);
+  }
+
+  private static MessageEffect effectOf(Matcher start, Head head) {
+    if (head.action() != null) {
+      return effectOfAws(head.action());
+    }
+    Matcher query = AWS_QUERY.matcher(start.group());
+    return switch (start.group(1)) {
+      case "GET", "HEAD", "OPTIONS" -> {
+        if (HEALTH.matcher(start.group(2)).matches()) {
+          yield MessageEffect.NONE;
+        }
+        yield query.find() ? effectOfAws(query.group(1)) : MessageEffect.READS;
+      }
+      case "POST", "PUT", "PATCH", "DELETE" -> MessageEffect.CHANGES;
+      default -> MessageEffect.UNKNOWN;
+    };
+  }
+
+  private static MessageEffect effectOfAws(String action) {
+    if (AWS_READ.matcher(action).matches()) {
+      return MessageEffect.READS;
+    }
+    return AWS_CHANGE.matcher(action).matches() ? MessageEffect.CHANGES : MessageEffect.UNKNOWN;
+  }
+
+  /** Each part of a response has its outcome, but only the last part of a request its effect. */
+  private Message message(long sizeBytes, Label name, boolean isFromClient) {
+    if (isFromClient) {
+      return Names.request(
+          sizeBytes, name, name.type().equals(Label.PART) ? MessageEffect.NONE : effect);
+    }
+    return Names.answer(
+        sizeBytes, name, finalStatus < 400 ? MessageOutcome.OK : MessageOutcome.REFUSED);
   }
 
   /** Rejects most other protocols without waiting for a line. */
@@ -122,16 +203,19 @@ final class HttpDecoder implements Decoder {
     Request request = open.remove();
     String type = status + " to " + request.name().type();
     String text = status + " to " + request.name().text();
-    if (status < 200 && status != 101) {
+    isAtFinalHead = status >= 200 || status == 101;
+    finalStatus = isAtFinalHead ? status : 0;
+    if (!isAtFinalHead) {
       open.addFirst(
           new Request(request.method(), request.name(), request.mayOmitBody() && status != 100));
-      return new Message(bytes.position(), type, text, Role.ROUTINE);
+      return new Message(
+          bytes.position(), type, text, Role.ROUTINE, MessageEffect.NONE, MessageOutcome.NONE);
     }
     Label name = Label.decoded(type, text, status < 400 ? request.name().role() : Role.DRAWN);
     boolean isTunnel = status == 101 || (request.method().equals("CONNECT") && status < 300);
     isOver = isTunnel || request.mayOmitBody();
     if (isTunnel || status == 204 || status == 304 || request.method().equals("HEAD")) {
-      return Names.message(bytes.position(), name);
+      return message(bytes.position(), name, false);
     }
     untilClose = head.bodyBytes() == ABSENT ? name : null;
     return withBody(bytes, head, name, false);
@@ -140,9 +224,9 @@ final class HttpDecoder implements Decoder {
   private Message withBody(ByteBuffer bytes, Head head, Label name, boolean isFromClient) {
     if (head.bodyBytes() == CHUNKED) {
       chunked.put(isFromClient, name);
-      return Names.message(bytes.position(), name.part());
+      return message(bytes.position(), name.part(), isFromClient);
     }
-    return Names.message(bytes.position() + Math.max(0, head.bodyBytes()), name);
+    return message(bytes.position() + Math.max(0, head.bodyBytes()), name, isFromClient);
   }
 
   private @Nullable Message chunk(ByteBuffer bytes, Label name, boolean isFromClient) {
@@ -152,12 +236,12 @@ final class HttpDecoder implements Decoder {
     }
     long size = Long.parseLong(start.group(1), 16);
     if (size > 0) {
-      return Names.message(bytes.position() + size + "\r\n".length(), name.part());
+      return message(bytes.position() + size + "\r\n".length(), name.part(), isFromClient);
     } else if (head(bytes) == null) {
       return null;
     }
     chunked.remove(isFromClient);
-    return Names.message(bytes.position(), name);
+    return message(bytes.position(), name, isFromClient);
   }
 
   /** Reads fields up to the empty line; null if they leave the body's end in doubt. */

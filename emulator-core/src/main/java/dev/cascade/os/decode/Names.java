@@ -3,6 +3,8 @@ package dev.cascade.os.decode;
 import dev.cascade.engine.check.Patterns;
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Caption;
+import dev.cascade.node.MessageEffect;
+import dev.cascade.node.MessageOutcome;
 import dev.cascade.os.tcp.Label;
 import java.util.Map;
 
@@ -42,6 +44,16 @@ final class Names {
 
   static Decoder.Message message(long sizeBytes, Label name) {
     return new Decoder.Message(sizeBytes, name.type(), name.text(), name.role());
+  }
+
+  static Decoder.Message request(long sizeBytes, Label name, MessageEffect effect) {
+    return new Decoder.Message(
+        sizeBytes, name.type(), name.text(), name.role(), effect, MessageOutcome.NONE);
+  }
+
+  static Decoder.Message answer(long sizeBytes, Label name, MessageOutcome outcome) {
+    return new Decoder.Message(
+        sizeBytes, name.type(), name.text(), name.role(), MessageEffect.NONE, outcome);
   }
 
   /** Adds an entry to a map in insertion order, and forgets the oldest of too many. */

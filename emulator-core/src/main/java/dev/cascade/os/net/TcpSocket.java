@@ -7,6 +7,7 @@ import dev.cascade.engine.dump.ConnectionState.Phase;
 import dev.cascade.node.Caption;
 import dev.cascade.os.Errno;
 import dev.cascade.os.decode.Conversation;
+import dev.cascade.os.decode.Passage;
 import dev.cascade.os.tcp.IpPort;
 import dev.cascade.os.tcp.Keepalive;
 import dev.cascade.os.tcp.Label;
@@ -353,7 +354,9 @@ public final class TcpSocket extends IpSocket {
     }
     byte[] bytes = socket.read(length);
     noteUse(Phase.RECEIVED);
-    var unused = conversation.next(bytes, isServer);
+    for (int status : conversation.next(bytes, isServer).httpStatuses()) {
+      ((LowLevel) process.env).httpCalls().answered(this, status);
+    }
     return bytes;
   }
 
@@ -393,7 +396,11 @@ public final class TcpSocket extends IpSocket {
       process.caller.writesTo(socket.peer().host(), remote.port());
     }
     int length = bytes.length;
-    Label name = conversation.next(bytes, !isServer);
+    Passage passage = conversation.next(bytes, !isServer);
+    for (int i = 0; i < passage.httpRequestsBegun(); i++) {
+      ((LowLevel) process.env).httpCalls().requested(this);
+    }
+    Label name = passage.name();
     String thread = process.caller.threadName();
     Label whole = label(name, length, true, thread);
     String payload = new String(bytes, StandardCharsets.ISO_8859_1);
@@ -401,6 +408,7 @@ public final class TcpSocket extends IpSocket {
         process.env,
         socket.peer(),
         socket.segment(Packet.Part.DATA, payload, whole),
+        passage.meaning(),
         () ->
             socket.send(
                 payload,

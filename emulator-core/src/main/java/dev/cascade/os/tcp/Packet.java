@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.cascade.engine.ConnectionEnd;
 import dev.cascade.engine.DecodedBytes;
 import dev.cascade.engine.ProgramDatagram;
+import dev.cascade.engine.check.Meaning;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.node.Address;
 import dev.cascade.node.Caption;
@@ -103,7 +104,7 @@ public sealed interface Packet extends WireMessage {
     }
 
     @Override
-    public TurnEffect.Stream stream() {
+    public TurnEffect.Stream stream(Meaning meaning) {
       TurnEffect.Naming decoded =
           frame.role() == Caption.Role.DRAWN
               ? TurnEffect.Naming.MESSAGE
@@ -114,7 +115,8 @@ public sealed interface Packet extends WireMessage {
           isFromServer(),
           bytes,
           frame.isDecoded() ? decoded : TurnEffect.Naming.NONE,
-          frame.isUnfinished());
+          frame.isUnfinished(),
+          meaning);
     }
 
     @Override

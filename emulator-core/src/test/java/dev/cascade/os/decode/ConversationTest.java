@@ -247,7 +247,7 @@ class ConversationTest {
           if (random.nextInt(writes.all().size()) < 2) {
             bytes[random.nextInt(bytes.length)] = (byte) random.nextInt();
           }
-          Label name = conversation.next(bytes, write.isFromClient());
+          Label name = conversation.next(bytes, write.isFromClient()).name();
           assertThat(name == null ? "" : name.text()).matches("\\P{Cc}{0,124}");
         }
       }
@@ -263,9 +263,9 @@ class ConversationTest {
       if (i % 2 == 0) {
         ByteBuffer.wrap(bytes).putInt(60);
       }
-      assertThat(new Conversation(List.of()).next(bytes, true)).isNull();
+      assertThat(new Conversation(List.of()).next(bytes, true).name()).isNull();
       ByteBuffer.wrap(bytes).putInt(60 << 24).put((byte) (i % 2 == 0 ? 10 : -1)); // as MySQL begins
-      assertThat(new Conversation(List.of()).next(bytes, false)).isNull();
+      assertThat(new Conversation(List.of()).next(bytes, false).name()).isNull();
     }
   }
 
@@ -285,11 +285,13 @@ class ConversationTest {
     MySqlWrites.login(0).all().forEach(one -> conversation.next(one.bytes(), one.isFromClient()));
 
     Label first =
-        conversation.next(
-            MySqlWrites.packet(0, insert + "x".repeat(0xffffff - insert.length())), true);
+        conversation
+            .next(MySqlWrites.packet(0, insert + "x".repeat(0xffffff - insert.length())), true)
+            .name();
 
     assertThat(first.text()).isEqualTo("part of INSERT a");
-    assertThat(conversation.next(MySqlWrites.packet(1, ""), true).text()).isEqualTo("INSERT a");
+    assertThat(conversation.next(MySqlWrites.packet(1, ""), true).name().text())
+        .isEqualTo("INSERT a");
   }
 
   @Test
@@ -297,10 +299,12 @@ class ConversationTest {
     Conversation conversation = new Conversation(List.of());
     byte[] mebibyte = new byte[1 << 20];
     Label name =
-        conversation.next(Writes.bytesOf("PUT /a HTTP/1.1|Content-Length: 4294967296||"), true);
+        conversation
+            .next(Writes.bytesOf("PUT /a HTTP/1.1|Content-Length: 4294967296||"), true)
+            .name();
     for (int i = 0; i < 4096; i++) {
       assertThat(name.text()).isEqualTo("part of PUT /a");
-      name = conversation.next(mebibyte, true);
+      name = conversation.next(mebibyte, true).name();
     }
     assertThat(name.text()).isEqualTo("PUT /a");
   }
@@ -329,7 +333,9 @@ class ConversationTest {
   })
   void pathsLoseIdsAndSecrets(String target, String type, String text) {
     assertThat(
-            new Conversation(List.of()).next(Writes.bytesOf("GET " + target + " HTTP/1.1||"), true))
+            new Conversation(List.of())
+                .next(Writes.bytesOf("GET " + target + " HTTP/1.1||"), true)
+                .name())
         .isEqualTo(Label.decoded("GET " + type, "GET " + text, Caption.Role.DRAWN));
   }
 

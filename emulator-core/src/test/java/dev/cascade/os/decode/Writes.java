@@ -58,7 +58,9 @@ record Writes(String title, List<Write> all) {
       while (from < write.bytes().length) {
         int to = from + Math.min(write.bytes().length - from, 1 + random.nextInt(pieceMax));
         Label piece =
-            conversation.next(Arrays.copyOfRange(write.bytes(), from, to), write.isFromClient());
+            conversation
+                .next(Arrays.copyOfRange(write.bytes(), from, to), write.isFromClient())
+                .name();
         joined = joined == null || piece == null ? piece : joined.followedBy(piece);
         from = to;
       }

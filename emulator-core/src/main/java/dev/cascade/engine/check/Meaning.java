@@ -1,0 +1,25 @@
+package dev.cascade.engine.check;
+
+import dev.cascade.node.MessageEffect;
+import dev.cascade.node.MessageOutcome;
+import java.util.List;
+
+/**
+ * What a decoder says of the bytes of one write. No packet carries it.
+ *
+ * @param effects those of the client's messages that the write completes, in order, without NONE
+ * @param outcome REFUSED if the write has bytes of any reply that is an error
+ * @param isHttp whether the connection speaks HTTP/1.x
+ * @param httpStatus of the final response to which the bytes belong, from the end of its head on;
+ *     the highest of several, and 0 without one
+ */
+public record Meaning(
+    List<MessageEffect> effects, MessageOutcome outcome, boolean isHttp, int httpStatus) {
+  /** That of bytes which no decoder knows. */
+  public static final Meaning UNKNOWN =
+      new Meaning(List.of(MessageEffect.UNKNOWN), MessageOutcome.NONE, false, 0);
+
+  public Meaning {
+    effects = List.copyOf(effects);
+  }
+}
