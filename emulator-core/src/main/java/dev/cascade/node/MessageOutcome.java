@@ -4,6 +4,7 @@ package dev.cascade.node;
 public enum MessageOutcome {
   /** It is a request, a push, or an interim reply. */
   NONE,
+  /** It is a reply in which the decoder sees no error. */
   OK,
   /** It is an error. That does not prove that the request had no effect. */
   REFUSED

@@ -28,7 +28,7 @@ public final class Conversation {
 
     Label current = Names.HIDDEN;
     long leftBytes;
-    MessageEffect effect = MessageEffect.NONE;
+    List<MessageEffect> effects = List.of();
     MessageOutcome outcome = MessageOutcome.NONE;
     int httpStatus;
   }
@@ -123,7 +123,8 @@ public final class Conversation {
     Direction direction = isFromClient ? requests : replies;
     direction.current = Label.decoded(message.type(), message.text(), message.role());
     direction.leftBytes = message.sizeBytes();
-    direction.effect = message.effect();
+    direction.effects =
+        first() instanceof SqlDecoder sql ? sql.effects() : List.of(message.effect());
     direction.outcome = message.outcome();
     if (message.role() != Role.HIDDEN) {
       unanswered = isFromClient ? unanswered.followedBy(direction.current) : Names.HIDDEN;
@@ -139,8 +140,10 @@ public final class Conversation {
 
   private void followRequest(Findings found) {
     boolean isComplete = requests.leftBytes == 0;
-    if (isComplete && requests.effect != MessageEffect.NONE) {
-      found.effects.add(requests.effect);
+    if (isComplete) {
+      requests.effects.stream()
+          .filter(one -> one != MessageEffect.NONE)
+          .forEach(found.effects::add);
     }
     if (http() != null) {
       found.httpRequestsBegun += isInHttpRequest ? 0 : 1;
@@ -168,13 +171,13 @@ public final class Conversation {
         found.httpStatuses);
   }
 
-  /** Returns HTTP's decoder if it is the first that may know the protocol. */
+  /** Returns the first decoder that may know the protocol. */
+  private @Nullable Decoder first() {
+    return candidates == null || candidates.isEmpty() ? null : candidates.get(0);
+  }
+
   private @Nullable HttpDecoder http() {
-    return candidates != null
-            && !candidates.isEmpty()
-            && candidates.get(0) instanceof HttpDecoder http
-        ? http
-        : null;
+    return first() instanceof HttpDecoder http ? http : null;
   }
 
   /** Keeps the decoder that names the message, or else those that wait for more bytes. */

@@ -1,8 +1,10 @@
 package dev.cascade.os.decode;
 
 import dev.cascade.node.Caption.Role;
+import dev.cascade.node.MessageEffect;
 import dev.cascade.os.tcp.Label;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KafkaApis {
   static final int API_VERSIONS = 18;
+  static final int INIT_PRODUCER_ID = 22;
 
   /** The requests whose bodies are read. Other versions get only their name. */
   enum Layout {
@@ -45,7 +48,7 @@ final class KafkaApis {
 
   /** The requests in the order of their API keys, from 0. */
   private static final List<String> NAMES =
-      words(
+      Names.words(
           """
           Produce Fetch ListOffsets Metadata LeaderAndIsr StopReplica UpdateMetadata
           ControlledShutdown OffsetCommit OffsetFetch FindCoordinator JoinGroup Heartbeat
@@ -72,11 +75,11 @@ final class KafkaApis {
 
   /** The requests that move an application's data. */
   private static final List<String> DRAWN =
-      words("Produce OffsetCommit TxnOffsetCommit EndTxn ShareAcknowledge");
+      Names.words("Produce OffsetCommit TxnOffsetCommit EndTxn ShareAcknowledge");
 
   /** Polls, heartbeats, discovery and the controllers' quorum. */
   private static final List<String> FOLDED =
-      words(
+      Names.words(
           """
           Fetch ShareFetch Heartbeat ConsumerGroupHeartbeat ShareGroupHeartbeat BrokerHeartbeat
           ApiVersions Metadata FindCoordinator GetTelemetrySubscriptions PushTelemetry
@@ -84,10 +87,39 @@ final class KafkaApis {
           BrokerRegistration ControllerRegistration AllocateProducerIds OffsetForLeaderEpoch
           """);
 
+  /** Logins, discovery, membership, and the announcements within a transaction. */
+  private static final Pattern WITHOUT_DATA =
+      Pattern.compile(
+          "ApiVersions|Metadata|FindCoordinator|Describe(?:Cluster|TopicPartitions)|Sasl.*|.*Telemetry.*|.*Heartbeat|(?:Join|Sync|Leave)Group|Add.*ToTxn");
+
+  private static final Pattern READING =
+      Pattern.compile(
+          "Fetch(?:Snapshot)?|OffsetFetch|OffsetForLeaderEpoch|(?:List|Read).*|.*Describe.*");
+
+  /** ShareFetch hides records from other consumers, and can acknowledge some. */
+  private static final Pattern CHANGING =
+      Pattern.compile(
+          "Offset(?:Commit|Delete)|Share(?:Fetch|Acknowledge)|(?:Create|Delete|Write|(?:Incremental)?Alter).*");
+
+  /** In the order of the API keys. Only their bodies say what Produce and EndTxn do. */
+  private static final List<MessageEffect> EFFECTS =
+      NAMES.stream().map(KafkaApis::effectOfName).toList();
+
   private KafkaApis() {}
 
-  private static List<String> words(String text) {
-    return List.of(text.strip().split("\\s+"));
+  static MessageEffect effectOf(int key) {
+    return isKnown(key) ? EFFECTS.get(key) : MessageEffect.UNKNOWN;
+  }
+
+  private static MessageEffect effectOfName(String name) {
+    if (WITHOUT_DATA.matcher(name).matches()) {
+      return MessageEffect.NONE;
+    } else if (READING.matcher(name).matches()) {
+      return MessageEffect.READS;
+    } else if (name.equals("TxnOffsetCommit")) {
+      return MessageEffect.STAGES;
+    }
+    return CHANGING.matcher(name).matches() ? MessageEffect.CHANGES : MessageEffect.UNKNOWN;
   }
 
   static boolean isKnown(int key) {

@@ -2,6 +2,8 @@ package dev.cascade.os.decode;
 
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Caption.Role;
+import dev.cascade.node.MessageEffect;
+import dev.cascade.node.MessageOutcome;
 import dev.cascade.os.decode.KafkaApis.Layout;
 import dev.cascade.os.tcp.Label;
 import java.nio.BufferUnderflowException;
@@ -27,7 +29,10 @@ final class KafkaDecoder implements Decoder {
   private static final Label REPLICA_FETCH = Names.plain("replica Fetch", Role.FOLDED);
 
   /** A request, with a layout if its reply is to be read. */
-  private record Request(Label name, String detail, @Nullable Layout layout, int version) {}
+  private record Request(
+      Label name, String detail, @Nullable Layout layout, int version, MessageEffect effect) {}
+
+  private record Reply(Label name, boolean hasError) {}
 
   /** A Produce with acks=0 stays here until newer ones displace it. */
   private final Map<Integer, Request> open = new LinkedHashMap<>();
@@ -42,11 +47,10 @@ final class KafkaDecoder implements Decoder {
       return null;
     }
     bytes.limit((int) Math.min(size, bytes.limit()));
-    Label name = isFromClient ? request(bytes, size) : reply(bytes, size);
-    return name == null ? null : Names.message(size, name);
+    return isFromClient ? request(bytes, size) : reply(bytes, size);
   }
 
-  private @Nullable Label request(ByteBuffer bytes, long size) {
+  private @Nullable Message request(ByteBuffer bytes, long size) {
     int key = bytes.getChar();
     int version = bytes.getChar();
     int id = bytes.getInt();
@@ -68,7 +72,11 @@ final class KafkaDecoder implements Decoder {
       return null;
     }
     Layout layout = Layout.of(key, version);
-    Request request = new Request(KafkaApis.nameOf(key), "", null, version);
+    MessageEffect effect =
+        key == KafkaApis.INIT_PRODUCER_ID && lacksTransactionalId(bytes, version)
+            ? MessageEffect.NONE
+            : KafkaApis.effectOf(key);
+    Request request = new Request(KafkaApis.nameOf(key), "", null, version, effect);
     if (layout != null) {
       try {
         request = requestBody(request.name(), layout, new KafkaFields(bytes, layout, version));
@@ -81,7 +89,13 @@ final class KafkaDecoder implements Decoder {
     }
     isRecognized = true;
     Names.remember(open, id, request);
-    return Names.detailed(request.name(), request.detail());
+    return Names.request(size, Names.detailed(request.name(), request.detail()), request.effect());
+  }
+
+  /** With that id, InitProducerId fences an earlier producer. Version 2 has the compact null. */
+  private static boolean lacksTransactionalId(ByteBuffer body, int version) {
+    return body.remaining() >= Short.BYTES
+        && body.getShort(body.position()) == (version < 2 ? -1 : 0);
   }
 
   /** Throws if more of the message can become visible. */
@@ -95,23 +109,30 @@ final class KafkaDecoder implements Decoder {
     in.skipTags();
     return switch (layout) {
       case PRODUCE -> {
-        in.skipString(); // TransactionalId
+        boolean isTransactional = !in.string().isEmpty(); // TransactionalId
         in.skip(6); // Acks, TimeoutMs
-        yield new Request(withTopic(api, in.count(), in), "", layout, in.version);
+        yield new Request(
+            withTopic(api, in.count(), in),
+            "",
+            layout,
+            in.version,
+            isTransactional ? MessageEffect.STAGES : MessageEffect.CHANGES);
       }
       case FETCH ->
           isReplica(in)
-              ? new Request(REPLICA_FETCH, "", null, in.version)
-              : new Request(api, "", layout, in.version);
+              ? new Request(REPLICA_FETCH, "", null, in.version, MessageEffect.READS)
+              : new Request(api, "", layout, in.version, MessageEffect.READS);
       case OFFSET_COMMIT -> offsetCommit(api, in);
       case END_TXN -> {
         in.skipString(); // TransactionalId
         in.skip(10); // ProducerId, ProducerEpoch
+        boolean commits = in.bytes.get() != 0;
         yield new Request(
-            Names.on(api.type(), in.bytes.get() == 0 ? "abort" : "commit", api.role()),
+            Names.on(api.type(), commits ? "commit" : "abort", api.role()),
             "",
             layout,
-            in.version);
+            in.version,
+            commits ? MessageEffect.COMMITS : MessageEffect.ABORTS);
       }
     };
   }
@@ -136,7 +157,7 @@ final class KafkaDecoder implements Decoder {
     Label name = withTopic(api, topics, in);
     String detail =
         topics == 1 && in.count() == 1 ? place(in.bytes.getInt(), in.bytes.getLong()) : "";
-    return new Request(name, detail, Layout.OFFSET_COMMIT, in.version);
+    return new Request(name, detail, Layout.OFFSET_COMMIT, in.version, MessageEffect.CHANGES);
   }
 
   private static boolean isReplica(KafkaFields in) {
@@ -154,26 +175,28 @@ final class KafkaDecoder implements Decoder {
     return in.hasTag(REPLICA_STATE_TAG);
   }
 
-  private @Nullable Label reply(ByteBuffer bytes, long size) {
+  private @Nullable Message reply(ByteBuffer bytes, long size) {
     int id = bytes.getInt();
     Request request = open.get(id);
     if (request == null) {
       return null;
     }
-    Label name = Names.reply(request.name(), "answered");
+    Reply reply = new Reply(Names.reply(request.name(), "answered"), false);
     Layout layout = request.layout();
     if (layout != null) {
       try {
-        name = replyBody(request.name(), layout, new KafkaFields(bytes, layout, request.version()));
+        reply =
+            replyBody(request.name(), layout, new KafkaFields(bytes, layout, request.version()));
       } catch (BufferUnderflowException incomplete) {
         awaitRest(bytes, size, incomplete);
       }
     }
     open.remove(id);
-    return name;
+    return Names.answer(
+        size, reply.name(), reply.hasError() ? MessageOutcome.REFUSED : MessageOutcome.OK);
   }
 
-  private static Label replyBody(Label request, Layout layout, KafkaFields in) {
+  private static Reply replyBody(Label request, Layout layout, KafkaFields in) {
     in.skipTags();
     return switch (layout) {
       case PRODUCE -> produced(request, in);
@@ -195,7 +218,7 @@ final class KafkaDecoder implements Decoder {
     };
   }
 
-  private static Label produced(Label request, KafkaFields in) {
+  private static Reply produced(Label request, KafkaFields in) {
     List<Short> codes = new ArrayList<>();
     List<String> places = new ArrayList<>();
     in.eachPartition(
@@ -218,7 +241,7 @@ final class KafkaDecoder implements Decoder {
   }
 
   /** Reads up to the first record batch, which begins with its offset. */
-  private static Label fetched(KafkaFields in) {
+  private static Reply fetched(KafkaFields in) {
     in.skip(4); // ThrottleTimeMs
     short error = in.version >= 7 ? in.bytes.getShort() : 0;
     in.skipSince(7, 4); // SessionId
@@ -233,26 +256,31 @@ final class KafkaDecoder implements Decoder {
         in.each(() -> in.skip(16)); // AbortedTransactions
         in.skipSince(11, 4); // PreferredReadReplica
         if (in.count() > 0) {
-          return Names.detailed(
-              Names.reply(Names.on("Fetch", topic, Role.DRAWN), "done"),
-              place(partition, in.bytes.getLong()) + (topics > 1 || partitions > 1 ? ", ..." : ""));
+          return new Reply(
+              Names.detailed(
+                  Names.reply(Names.on("Fetch", topic, Role.DRAWN), "done"),
+                  place(partition, in.bytes.getLong())
+                      + (topics > 1 || partitions > 1 ? ", ..." : "")),
+              error != 0);
         }
         in.skipTags();
       }
       in.skipTags();
     }
     return error == 0
-        ? Names.plain("Fetch empty", Role.FOLDED)
+        ? new Reply(Names.plain("Fetch empty", Role.FOLDED), false)
         : outcome(Names.plain("Fetch", Role.ROUTINE), List.of(error), "");
   }
 
-  private static Label outcome(Label request, List<Short> codes, String detail) {
+  private static Reply outcome(Label request, List<Short> codes, String detail) {
     List<Short> errors = codes.stream().filter(code -> code != 0).toList();
-    return errors.isEmpty()
-        ? Names.detailed(Names.reply(request, "done"), detail)
-        : Names.detailed(
-            Names.reply(request, errors.size() < codes.size() ? "partly failed" : "failed"),
-            KafkaApis.errorOf(errors.get(0)));
+    Label name =
+        errors.isEmpty()
+            ? Names.detailed(Names.reply(request, "done"), detail)
+            : Names.detailed(
+                Names.reply(request, errors.size() < codes.size() ? "partly failed" : "failed"),
+                KafkaApis.errorOf(errors.get(0)));
+    return new Reply(name, !errors.isEmpty());
   }
 
   private static String place(int partition, long offset) {

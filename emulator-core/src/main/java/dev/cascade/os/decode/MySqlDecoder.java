@@ -1,13 +1,15 @@
 package dev.cascade.os.decode;
 
-import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Caption.Role;
+import dev.cascade.node.MessageEffect;
+import dev.cascade.node.MessageOutcome;
 import dev.cascade.os.tcp.Label;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Names the statements in the client/server protocol 4.1 of MySQL and MariaDB. The last packet of a
  * reply carries its name. It gives up at TLS, compression, LOAD DATA LOCAL and replication.
  */
-final class MySqlDecoder implements Decoder {
+final class MySqlDecoder implements SqlDecoder {
   private static final int HEADER_BYTES = 4;
 
   /** A packet of this size is continued by the next. */
@@ -35,6 +37,8 @@ final class MySqlDecoder implements Decoder {
   private static final int UNREADABLE = 1 << 5 | 1 << 25 | 1 << 26;
 
   // The server's status
+  private static final int IN_TRANSACTION = 0x1;
+  private static final int AUTOCOMMIT = 0x2;
   private static final int MORE_RESULTS = 0x8;
   private static final int CURSOR_EXISTS = 0x40;
   private static final int NO_BACKSLASH_ESCAPES = 0x200;
@@ -60,6 +64,8 @@ final class MySqlDecoder implements Decoder {
   private static final List<String> COUNTED = List.of("INSERT", "UPDATE", "DELETE", "REPLACE");
   private static final Label LOGIN = Names.plain("SQL login", Role.FOLDED);
   private static final Label PREPARE = Names.plain("SQL prepare", Role.FOLDED);
+  private static final SqlStatement RESET =
+      new SqlStatement("", Names.plain("SQL reset", Role.FOLDED), SqlAction.NONE);
 
   private enum Phase {
     GREETING,
@@ -107,6 +113,18 @@ final class MySqlDecoder implements Decoder {
   /** MariaDB's clients execute it by the id -1, before they know its own. */
   private SqlStatement latest = SqlStatement.UNKNOWN;
 
+  private final SqlSession session = new SqlSession();
+
+  /** Those of the client's last command. */
+  private final List<MessageEffect> effects = new ArrayList<>();
+
+  private MessageOutcome outcome = MessageOutcome.NONE;
+
+  @Override
+  public List<MessageEffect> effects() {
+    return continued[1] == null ? List.copyOf(effects) : List.of();
+  }
+
   @Override
   public @Nullable Message decode(ByteBuffer bytes, boolean isFromClient) {
     if (phase == Phase.UNREADABLE
@@ -127,6 +145,11 @@ final class MySqlDecoder implements Decoder {
     Label name = continued[side];
     if (name == null) {
       ByteBuffer body = bytes.slice(HEADER_BYTES, visible).order(ByteOrder.LITTLE_ENDIAN);
+      if (isFromClient) {
+        effects.clear();
+      } else {
+        outcome = MessageOutcome.NONE;
+      }
       try {
         name = isFromClient ? fromClient(body, sequence, size == visible) : fromServer(body, size);
       } catch (BufferUnderflowException tooShort) {
@@ -137,7 +160,10 @@ final class MySqlDecoder implements Decoder {
       return null;
     }
     continued[side] = size == PAYLOAD_BYTES_MAX ? name : null;
-    return Names.message(HEADER_BYTES + size, size == PAYLOAD_BYTES_MAX ? name.part() : name);
+    Label shown = size == PAYLOAD_BYTES_MAX ? name.part() : name;
+    return isFromClient
+        ? Names.message(HEADER_BYTES + size, shown)
+        : Names.answer(HEADER_BYTES + size, shown, outcome);
   }
 
   private @Nullable Label fromClient(ByteBuffer body, int sequence, boolean isWhole) {
@@ -171,6 +197,7 @@ final class MySqlDecoder implements Decoder {
       case 0x0e -> ask(List.of(SqlStatement.PING), Reply.RESULTS);
       case 0x11 -> { // CHANGE_USER
         phase = open.isEmpty() ? Phase.LOGIN : Phase.UNREADABLE;
+        effects.addAll(session.run(SqlAction.ABORTS));
         yield LOGIN;
       }
       case 0x16 -> { // STMT_PREPARE
@@ -189,8 +216,8 @@ final class MySqlDecoder implements Decoder {
         prepared.remove(body.getInt());
         yield Names.plain("SQL close", Role.FOLDED);
       }
-      case 0x1a, 0x1b, 0x1f -> // STMT_RESET, SET_OPTION, RESET_CONNECTION
-          ask(List.of(new SqlStatement("", Names.plain("SQL reset", Role.FOLDED))), Reply.RESULTS);
+      case 0x1a, 0x1b -> ask(List.of(RESET), Reply.RESULTS); // STMT_RESET, SET_OPTION
+      case 0x1f -> ask(List.of(RESET.doing(SqlAction.ABORTS)), Reply.RESULTS); // RESET_CONNECTION
       case 0x1c -> ask(statements("fetch", true), Reply.ROWS);
       default -> null;
     };
@@ -207,6 +234,7 @@ final class MySqlDecoder implements Decoder {
 
   private Label ask(List<SqlStatement> statements, Reply reply) {
     open.add(new Request(statements, reply));
+    statements.forEach(one -> effects.addAll(session.run(one.action())));
     return statements.stream().map(SqlStatement::name).reduce(Names.HIDDEN, Label::followedBy);
   }
 
@@ -241,6 +269,7 @@ final class MySqlDecoder implements Decoder {
     } else if (phase == Phase.LOGIN && first == OK) {
       phase = has(UNREADABLE) ? Phase.UNREADABLE : Phase.COMMANDS;
       noteStatus(body.position(1), true);
+      answered(MessageOutcome.OK);
       return LOGIN;
     } else if (phase == Phase.LOGIN) {
       return Names.HIDDEN;
@@ -281,6 +310,7 @@ final class MySqlDecoder implements Decoder {
       return Names.HIDDEN;
     }
     open.remove();
+    outcome = MessageOutcome.OK;
     return PREPARE;
   }
 
@@ -329,6 +359,21 @@ final class MySqlDecoder implements Decoder {
     status = rest.getShort();
   }
 
+  /** An error has no status, and may have rolled the transaction back, as a deadlock does. */
+  private void answered(MessageOutcome how) {
+    outcome = how;
+    boolean isAutocommit = (status & AUTOCOMMIT) != 0;
+    boolean isOpen = (status & IN_TRANSACTION) != 0;
+    boolean hasFailed = how == MessageOutcome.REFUSED;
+    session.correct(
+        isOpen || (hasFailed && !isAutocommit),
+        isAutocommit,
+        hasFailed && isOpen && isAutocommit,
+        open.stream()
+            .filter(one -> one.reply != Reply.PREPARED)
+            .flatMap(one -> one.statements.stream()));
+  }
+
   /** Takes -1 for a result without a count of rows. */
   private Label completed(Request request, long rows) {
     request.definitions = -1;
@@ -337,6 +382,7 @@ final class MySqlDecoder implements Decoder {
       return Names.HIDDEN;
     }
     open.remove();
+    answered(MessageOutcome.OK);
     Label name =
         request.statements.stream()
             .map(one -> Names.reply(one.name(), "done"))
@@ -355,6 +401,7 @@ final class MySqlDecoder implements Decoder {
       return Names.HIDDEN;
     }
     Request request = open.poll();
+    answered(MessageOutcome.REFUSED);
     if (request == null || FATAL.contains(code) || text(rest).startsWith("#08")) {
       // The open statement may have taken effect.
       return Names.detailed(Names.plain("SQL session failed", Role.DRAWN), Integer.toString(code));

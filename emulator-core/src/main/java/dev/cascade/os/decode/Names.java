@@ -6,6 +6,7 @@ import dev.cascade.node.Caption;
 import dev.cascade.node.MessageEffect;
 import dev.cascade.node.MessageOutcome;
 import dev.cascade.os.tcp.Label;
+import java.util.List;
 import java.util.Map;
 
 /** The parts of naming that the built-in decoders share. */
@@ -54,6 +55,10 @@ final class Names {
   static Decoder.Message answer(long sizeBytes, Label name, MessageOutcome outcome) {
     return new Decoder.Message(
         sizeBytes, name.type(), name.text(), name.role(), MessageEffect.NONE, outcome);
+  }
+
+  static List<String> words(String text) {
+    return List.of(text.strip().split("\\s+"));
   }
 
   /** Adds an entry to a map in insertion order, and forgets the oldest of too many. */

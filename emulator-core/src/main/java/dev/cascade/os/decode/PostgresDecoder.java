@@ -1,7 +1,8 @@
 package dev.cascade.os.decode;
 
-import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Caption.Role;
+import dev.cascade.node.MessageEffect;
+import dev.cascade.node.MessageOutcome;
 import dev.cascade.os.tcp.Label;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * answers a round carries the names of its results: clients wait for it, and until then an implicit
  * commit can fail.
  */
-final class PostgresDecoder implements Decoder {
+final class PostgresDecoder implements SqlDecoder {
   private static final int CANCEL_REQUEST = 80_877_102;
   private static final int SSL_REQUEST = 80_877_103;
   private static final int GSS_REQUEST = 80_877_104;
@@ -35,7 +36,8 @@ final class PostgresDecoder implements Decoder {
   private static final int NAME_MAX = 63;
 
   private static final Label LOGIN = Names.plain("SQL login", Role.FOLDED);
-  private static final SqlStatement END_OF_ROUND = new SqlStatement("", Names.HIDDEN);
+  private static final SqlStatement END_OF_ROUND =
+      new SqlStatement("", Names.HIDDEN, SqlAction.NONE);
   private static final Pattern ROWS = Pattern.compile("([A-Z]+)(?: 0)? (\\d+)");
 
   private enum Phase {
@@ -60,8 +62,23 @@ final class PostgresDecoder implements Decoder {
   /** Whether the client has asked for results before the end of its round. */
   private boolean isFlushing;
 
+  private final SqlSession session = new SqlSession();
+  private final List<MessageEffect> effects = new ArrayList<>();
+
+  /** Whether the client's round has changed something in its implicit transaction. */
+  private boolean hasImplicitChange;
+
+  /** Whether the server's round has had an error, or a commit that rolled back. */
+  private boolean isRefused;
+
+  @Override
+  public List<MessageEffect> effects() {
+    return List.copyOf(effects);
+  }
+
   @Override
   public @Nullable Message decode(ByteBuffer bytes, boolean isFromClient) {
+    effects.clear();
     return switch (phase) {
       case STARTUP -> isFromClient ? startup(bytes) : null;
       case NEGOTIATING -> {
@@ -79,6 +96,7 @@ final class PostgresDecoder implements Decoder {
     if (size < bytes.position() || size > STARTUP_BYTES_MAX) {
       return null;
     } else if (code == CANCEL_REQUEST) {
+      effects.add(MessageEffect.UNKNOWN);
       return new Message(size, "SQL cancel");
     } else if (code == SSL_REQUEST || code == GSS_REQUEST) {
       phase = Phase.NEGOTIATING;
@@ -98,7 +116,33 @@ final class PostgresDecoder implements Decoder {
       return null;
     }
     Label name = isFromClient ? request(type, bytes, size) : reply(type, bytes, size);
-    return name == null ? null : Names.message(size, name);
+    if (name == null) {
+      return null;
+    }
+    return isFromClient
+        ? Names.message(size, name)
+        : Names.answer(size, name, outcomeOf(type, name));
+  }
+
+  private MessageOutcome outcomeOf(char type, Label name) {
+    if (type == 'A' || (type != 'E' && type != 'Z' && name.role() == Role.HIDDEN)) {
+      return MessageOutcome.NONE;
+    }
+    MessageOutcome outcome = isRefused ? MessageOutcome.REFUSED : MessageOutcome.OK;
+    isRefused &= type != 'Z';
+    return outcome;
+  }
+
+  private void run(SqlAction action) {
+    if (action == SqlAction.BEGINS && hasImplicitChange) { // the block takes that change in
+      effects.add(MessageEffect.STAGES);
+    }
+    List<MessageEffect> own = session.run(action);
+    effects.addAll(own);
+    hasImplicitChange =
+        own.contains(MessageEffect.CHANGES)
+            || own.contains(MessageEffect.UNKNOWN)
+            || (hasImplicitChange && (action == SqlAction.NONE || action == SqlAction.READS));
   }
 
   private @Nullable Label request(char type, ByteBuffer bytes, long size) {
@@ -112,6 +156,7 @@ final class PostgresDecoder implements Decoder {
       }
       case 'E' -> { // Execute
         open.add(portals.getOrDefault(name(body(bytes, size)), SqlStatement.UNKNOWN));
+        run(open.getLast().action());
         isExtended = true;
         yield open.getLast().name();
       }
@@ -122,6 +167,12 @@ final class PostgresDecoder implements Decoder {
       }
       case 'S', 'F' -> { // Sync, FunctionCall
         open.add(END_OF_ROUND);
+        if (type == 'F') {
+          run(SqlAction.MAY_WRITE);
+        } else if (isFlushing && hasImplicitChange) { // the client has waited, and commits only now
+          effects.add(MessageEffect.CHANGES);
+        }
+        hasImplicitChange = false;
         isFlushing = false;
         yield type == 'S' ? Names.HIDDEN : Names.plain("SQL function call", Role.DRAWN);
       }
@@ -131,14 +182,24 @@ final class PostgresDecoder implements Decoder {
       }
       case 'D' -> Names.HIDDEN; // Describe
       // A server ignores Sync during COPY, so that rounds can no longer be counted.
-      case 'd', 'c', 'f' -> isExtended ? null : Names.plain("COPY", Role.DRAWN).part();
+      case 'd', 'c', 'f' -> isExtended ? null : copy(type == 'c');
       case 'p' -> LOGIN;
       case 'X' -> Names.plain("SQL logout", Role.FOLDED);
       default -> null;
     };
   }
 
+  /** The rows of a COPY count only once it is done. */
+  private Label copy(boolean isDone) {
+    if (isDone) {
+      effects.addAll(session.run(SqlAction.WRITES));
+    }
+    return Names.plain("COPY", Role.DRAWN).part();
+  }
+
   private Label query(List<SqlStatement> statements) {
+    statements.forEach(one -> run(one.action()));
+    hasImplicitChange = false;
     open.addAll(statements);
     open.add(END_OF_ROUND);
     isExtended = false;
@@ -149,8 +210,12 @@ final class PostgresDecoder implements Decoder {
     String name = name(body);
     SqlStatement statement = statements(body, size).get(0);
     // The server refuses a name that is in use, unless DEALLOCATE has freed it.
-    boolean isCertain = name.isEmpty() || prepared.getOrDefault(name, statement).equals(statement);
-    Names.remember(prepared, name, isCertain ? statement : SqlStatement.UNKNOWN);
+    SqlStatement earlier = name.isEmpty() ? statement : prepared.getOrDefault(name, statement);
+    if (!earlier.equals(statement)) {
+      boolean isNamedAlike = earlier.doing(statement.action()).equals(statement);
+      statement = isNamedAlike ? statement.doing(SqlAction.OPAQUE) : SqlStatement.UNKNOWN;
+    }
+    Names.remember(prepared, name, statement);
     return Names.plain("SQL prepare", Role.FOLDED);
   }
 
@@ -160,7 +225,7 @@ final class PostgresDecoder implements Decoder {
       case 'I' -> completed("done", ""); // EmptyQueryResponse
       case 's' -> completed("suspended", "");
       case 'E' -> error(strings(body(bytes, size)));
-      case 'Z' -> ready();
+      case 'Z' -> ready(bytes);
       case 'A' -> Names.plain("SQL notification", Role.DRAWN);
       // Rows, descriptions, notices, steps of the login, and confirmations of Parse and Bind.
       default -> "123DGHKNRSTVcdntv".indexOf(type) >= 0 ? Names.HIDDEN : null;
@@ -178,6 +243,7 @@ final class PostgresDecoder implements Decoder {
     SqlStatement statement = open.remove();
     boolean isUndone =
         tag.equals("ROLLBACK") && List.of("COMMIT", "END", "PREPARE").contains(statement.verb());
+    isRefused |= isUndone;
     Label name = Names.reply(statement.name(), isUndone ? "rolled back" : outcome);
     Matcher rows = ROWS.matcher(tag);
     if (rows.matches() && rows.group(1).equals(statement.verb())) {
@@ -189,6 +255,7 @@ final class PostgresDecoder implements Decoder {
 
   /** Shows only the SQLSTATE, as an error's text quotes values. */
   private Label error(List<String> fields) {
+    isRefused = true;
     if (errorCode == null) {
       errorCode =
           fields.stream()
@@ -205,12 +272,15 @@ final class PostgresDecoder implements Decoder {
     return isFlushing && !open.contains(END_OF_ROUND) ? takeResults() : Names.HIDDEN;
   }
 
-  private Label ready() {
+  private Label ready(ByteBuffer status) {
     Label name = takeResults();
     while (hasOpenStatement()) {
       open.remove();
     }
     open.poll();
+    if (status.hasRemaining()) { // to wait for this byte would change the name of those before it
+      session.correct(status.get() != 'I', true, false, open.stream());
+    }
     errorCode = null;
     return name;
   }

@@ -2,6 +2,8 @@ package dev.cascade.os.decode;
 
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Caption.Role;
+import dev.cascade.node.MessageEffect;
+import dev.cascade.node.MessageOutcome;
 import dev.cascade.os.tcp.Label;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -59,6 +61,8 @@ final class RedisDecoder implements Decoder {
   /** Whether the server says in RESP 2 that the connection has subscriptions. */
   private boolean isSubscribed;
 
+  private boolean isInTransaction;
+
   @Override
   public @Nullable Message decode(ByteBuffer bytes, boolean isFromClient) {
     if (phase == Phase.UNKNOWN && !(isFromClient && beginsCommand(bytes.duplicate()))) {
@@ -79,8 +83,29 @@ final class RedisDecoder implements Decoder {
       return null;
     }
     phase = phase == Phase.UNKNOWN ? Phase.COMMANDS : phase;
-    Label name = !values.add(piece) ? Names.HIDDEN : isFromClient ? request() : reply();
-    return name == null ? null : Names.message(piece.sizeBytes(), name);
+    if (!values.add(piece)) {
+      return Names.request(piece.sizeBytes(), Names.HIDDEN, MessageEffect.NONE);
+    } else if (!isFromClient) {
+      return reply(piece.sizeBytes());
+    }
+    Label name = request();
+    return name == null ? null : Names.request(piece.sizeBytes(), name, run(name.type()));
+  }
+
+  private MessageEffect run(String command) {
+    boolean wasInTransaction = isInTransaction;
+    isInTransaction =
+        command.equals("MULTI") || (isInTransaction && !command.matches("EXEC|DISCARD|RESET"));
+    if (command.equals("EXEC")) {
+      return MessageEffect.COMMITS;
+    } else if (command.equals("DISCARD") || (wasInTransaction && !isInTransaction)) {
+      return MessageEffect.ABORTS;
+    } else if (command.equals("PUBLISH") && requests.text(1).equals(SENTINELS_CHANNEL)) {
+      return MessageEffect.NONE;
+    }
+    MessageEffect effect = RedisCommands.effectOf(command, requests.text(1));
+    boolean mayChange = effect == MessageEffect.CHANGES || effect == MessageEffect.UNKNOWN;
+    return isInTransaction && mayChange ? MessageEffect.STAGES : effect;
   }
 
   private static boolean beginsCommand(ByteBuffer bytes) {
@@ -123,13 +148,15 @@ final class RedisDecoder implements Decoder {
         isRoutine || key.equals(SENTINELS_CHANNEL) ? Role.FOLDED : Role.DRAWN);
   }
 
-  private @Nullable Label reply() {
+  private @Nullable Message reply(long size) {
     if (phase == Phase.REPLICATING) {
       Label command = commandOf(replies);
       return command == null
           ? null
-          : Label.decoded(
-              "replicated " + command.type(), "replicated " + command.text(), command.role());
+          : Names.message(
+              size,
+              Label.decoded(
+                  "replicated " + command.type(), "replicated " + command.text(), command.role()));
     }
     String kind = replies.text(0);
     boolean awaitsSubscription =
@@ -138,15 +165,19 @@ final class RedisDecoder implements Decoder {
         replies.type() == '>'
             || (replies.type() == '*' && (isSubscribed || awaitsSubscription || open.isEmpty()));
     if (mayBePushed && PUBLISHED.matcher(kind).matches()) {
-      return withKey("Redis message", replies.text(kind.equals("pmessage") ? 2 : 1), false);
+      return Names.message(
+          size, withKey("Redis message", replies.text(kind.equals("pmessage") ? 2 : 1), false));
     } else if (mayBePushed && SUBSCRIPTION.matcher(kind).matches()) {
       isSubscribed = replies.type() == '*' && !replies.text(2).equals("0");
       if (awaitsSubscription) { // each channel has a reply of its own
         open.remove();
       }
-      return Names.reply(withKey(kind.toUpperCase(Locale.ROOT), replies.text(1), false), "done");
+      return Names.answer(
+          size,
+          Names.reply(withKey(kind.toUpperCase(Locale.ROOT), replies.text(1), false), "done"),
+          MessageOutcome.OK);
     } else if (replies.type() == '>') {
-      return Names.plain("Redis push", Role.DRAWN);
+      return Names.message(size, Names.plain("Redis push", Role.DRAWN));
     }
     Label request = open.isEmpty() ? Names.plain("Redis", Role.DRAWN) : open.remove();
     if (phase == Phase.SYNCING && request.type().equals("PSYNC")) {
@@ -155,6 +186,16 @@ final class RedisDecoder implements Decoder {
               ? Phase.SNAPSHOT
               : kind.startsWith("CONTINUE") ? Phase.REPLICATING : Phase.COMMANDS;
     }
+    if (request.type().equals("MULTI") && replies.hasError()) {
+      isInTransaction = false;
+    }
+    // EXEC gives nil if a watched key has changed.
+    boolean isRefused = replies.hasError() || (request.type().equals("EXEC") && replies.isNil());
+    return Names.answer(
+        size, replyTo(request, kind), isRefused ? MessageOutcome.REFUSED : MessageOutcome.OK);
+  }
+
+  private Label replyTo(Label request, String kind) {
     if (replies.type() == '-' || replies.type() == '!') { // the rest of its text may quote values
       Label failed = Names.reply(request, "failed");
       return Names.detailed(

@@ -23,6 +23,7 @@ final class RespValues {
 
   private char type;
   private boolean isNil;
+  private boolean hasError;
   private final List<String> texts = new ArrayList<>();
 
   /**
@@ -85,8 +86,10 @@ final class RespValues {
       missing = 1;
       type = piece.type;
       isNil = piece.isNil;
+      hasError = false;
       texts.clear();
     }
+    hasError |= piece.type == '-' || piece.type == '!';
     missing += piece.parts - 1;
     if ("*~>%".indexOf(piece.type) < 0 && texts.size() < TEXTS_MAX) {
       texts.add(piece.text);
@@ -105,6 +108,11 @@ final class RespValues {
 
   boolean isNil() {
     return isNil;
+  }
+
+  /** Whether the latest value is an error or holds one, as the results of EXEC can. */
+  boolean hasError() {
+    return hasError;
   }
 
   /** One of the first texts or numbers in the latest value; empty if it has fewer. */

@@ -12,16 +12,17 @@ import java.util.regex.Pattern;
  *
  * @param verb its first word in capitals; empty if that is unknown
  */
-record SqlStatement(String verb, Label name) {
+record SqlStatement(String verb, Label name, SqlAction action) {
   static final SqlStatement UNKNOWN =
-      new SqlStatement("", Names.plain("SQL statement", Role.DRAWN));
+      new SqlStatement("", Names.plain("SQL statement", Role.DRAWN), SqlAction.OPAQUE);
 
   /** Pools test a connection with an empty statement or SELECT 1. */
-  static final SqlStatement PING = new SqlStatement("", Names.plain("SQL ping", Role.FOLDED));
+  static final SqlStatement PING =
+      new SqlStatement("", Names.plain("SQL ping", Role.FOLDED), SqlAction.NONE);
 
   /** MySQL's clients read variables of their session, as Connector/J does before each update. */
   private static final SqlStatement VARIABLES =
-      new SqlStatement("", Names.plain("SQL read of variables", Role.FOLDED));
+      new SqlStatement("", Names.plain("SQL read of variables", Role.FOLDED), SqlAction.NONE);
 
   private static final List<String> MODIFIERS = List.of("ONLY", "LATERAL");
   private static final List<String> MYSQL_MODIFIERS = List.of("LOW_PRIORITY", "IGNORE", "LATERAL");
@@ -43,21 +44,35 @@ record SqlStatement(String verb, Label name) {
     boolean isMySql = dialect != SqlWords.Dialect.POSTGRES;
     List<SqlStatement> all = new ArrayList<>();
     List<String> words = new ArrayList<>();
+    List<String> deepKeys = new ArrayList<>(); // with those in parentheses
+    int depth = 0;
     boolean isInBody = false; // BEGIN ATOMIC is followed by statements that do not run now
     for (String word : SqlWords.of(sql, dialect)) {
+      boolean isOuter = depth == 0;
+      depth += word.equals("(") ? 1 : word.equals(")") ? -1 : 0;
+      if (!isOuter || !word.equals(";")) {
+        deepKeys.add(word.toUpperCase(Locale.ROOT));
+      }
+      if (!isOuter) {
+        continue;
+      }
       isInBody |= word.equalsIgnoreCase("ATOMIC");
       isInBody |= isMySql && words.size() == 1 && mayHaveBody(words.get(0));
       if (isInBody || !word.equals(";")) {
         words.add(word);
       } else if (!words.isEmpty()) {
-        all.add(of(words, isMySql));
+        all.add(of(words, deepKeys, isMySql));
         words.clear();
+        deepKeys.clear();
       }
     }
     if (!isWhole) {
-      all.add(words.size() > 2 ? of(words.subList(0, words.size() - 1), isMySql) : UNKNOWN);
+      all.add(
+          words.size() > 2
+              ? of(words.subList(0, words.size() - 1), deepKeys, isMySql).doing(SqlAction.OPAQUE)
+              : UNKNOWN);
     } else if (!words.isEmpty()) {
-      all.add(of(words, isMySql));
+      all.add(of(words, deepKeys, isMySql));
     }
     return all.isEmpty() ? List.of(PING) : all;
   }
@@ -69,17 +84,22 @@ record SqlStatement(String verb, Label name) {
         || !(DRAWN.contains(verb) || ROUTINE.contains(verb));
   }
 
-  private static SqlStatement of(List<String> words, boolean isMySql) {
+  SqlStatement doing(SqlAction other) {
+    return new SqlStatement(verb, name, other);
+  }
+
+  private static SqlStatement of(List<String> words, List<String> deepKeys, boolean isMySql) {
     List<String> keys = words.stream().map(word -> word.toUpperCase(Locale.ROOT)).toList();
     String verb = keys.get(0);
+    SqlAction action = SqlAction.of(keys, deepKeys, isMySql);
     if (keys.equals(List.of("SELECT", "1"))) {
       return PING;
     } else if (isMySql && String.join("", keys).startsWith("SELECT@@") && !keys.contains("FROM")) {
-      return VARIABLES;
+      return action == SqlAction.READS ? VARIABLES : VARIABLES.doing(action);
     } else if (ROUTINE.contains(verb)) {
-      return new SqlStatement(verb, Names.plain(verb, Role.ROUTINE));
+      return new SqlStatement(verb, Names.plain(verb, Role.ROUTINE), action);
     } else if (!DRAWN.contains(verb)) {
-      return UNKNOWN;
+      return UNKNOWN.doing(action);
     }
     List<String> modifiers = isMySql ? MYSQL_MODIFIERS : MODIFIERS;
     String target =
@@ -92,7 +112,8 @@ record SqlStatement(String verb, Label name) {
         };
     return new SqlStatement(
         verb,
-        Names.on(verb, target, CATALOG.matcher(target).lookingAt() ? Role.ROUTINE : Role.DRAWN));
+        Names.on(verb, target, CATALOG.matcher(target).lookingAt() ? Role.ROUTINE : Role.DRAWN),
+        action);
   }
 
   private static String tableAfter(

@@ -25,18 +25,15 @@ final class SqlWords {
     this.dialect = dialect;
   }
 
-  /** Returns the names and signs outside parentheses. A quote stands for a whole string. */
+  /** Returns the names and signs. A quote stands for a whole string. */
   static List<String> of(String sql, Dialect dialect) {
     SqlWords reader = new SqlWords(sql, dialect);
     List<String> words = new ArrayList<>();
-    int depth = 0;
     while (reader.at < sql.length()) {
       String word = dialect == Dialect.POSTGRES ? reader.next() : reader.nextOfMySql();
-      if (depth == 0 && !word.isBlank()) {
+      if (!word.isBlank()) {
         words.add(word);
       }
-      depth += word.equals("(") ? 1 : 0;
-      depth -= word.equals(")") ? 1 : 0;
     }
     return words;
   }

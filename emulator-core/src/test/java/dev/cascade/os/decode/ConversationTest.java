@@ -23,21 +23,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ConversationTest {
   private static final String GET = ">GET /a HTTP/1.1||";
   private static final String TLS = "\026\003\001\002\000\001\000\001\374\003\003 random bytes";
-  private static final String STARTUP = ">\0\0\0\020\0\003\0\0user\0a\0\0";
+  static final String STARTUP = ">\0\0\0\020\0\003\0\0user\0a\0\0";
   private static final String READY = postgres('Z', "I");
 
-  private static String sized(int extra, String body) {
+  static String sized(int extra, String body) {
     return new String(
             ByteBuffer.allocate(4).putInt(extra + body.length()).array(),
             StandardCharsets.ISO_8859_1)
         + body;
   }
 
-  private static String postgres(char type, String body) {
+  static String postgres(char type, String body) {
     return type + sized(4, body);
   }
 
-  private static String execute(String statement) {
+  static String execute(String statement) {
     return postgres('B', "\0" + statement + "\0") + postgres('E', "\0");
   }
 
@@ -53,7 +53,7 @@ class ConversationTest {
         .flatMap(some -> some);
   }
 
-  private static String resp(String... words) {
+  static String resp(String... words) {
     return Stream.of(words)
         .map(word -> "$" + word.length() + "|" + word + "|")
         .reduce("*" + words.length + "|", String::concat);

@@ -38,7 +38,7 @@ final class MySqlWrites {
     return new String(whole, 0, bytes, StandardCharsets.ISO_8859_1);
   }
 
-  private static String error(int code, String state) {
+  static String error(int code, String state) {
     return "\377" + number(code, 2) + "#" + state + "secret";
   }
 
