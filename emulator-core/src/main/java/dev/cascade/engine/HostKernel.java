@@ -107,6 +107,9 @@ public abstract class HostKernel {
     return List.of();
   }
 
+  /** Resets the connections whose server's end it keeps, if that server has an outage. */
+  protected void meetOutages() {}
+
   public final Env<Object> env() {
     return env;
   }

@@ -198,6 +198,20 @@ public final class Inspection {
     }
   }
 
+  /** Resets the connections to the servers that have an outage, while the engine is paused. */
+  public void meetOutages() {
+    for (HostRuntime host : shard.machines().hosts().values()) {
+      for (HostKernel kernel : host.isUp() ? host.kernels() : List.<HostKernel>of()) {
+        shard.on(host, kernel::meetOutages);
+      }
+    }
+  }
+
+  /** The hosts that exist now, with or without power. */
+  public List<HostInfo> hosts() {
+    return shard.directory().hosts();
+  }
+
   /** A thread of a program is the first to reach a place at which it can be stalled. */
   void reachedPlace(HostInfo host, String place, boolean isOwn) {
     if (cues != null) {

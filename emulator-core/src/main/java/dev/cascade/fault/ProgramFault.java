@@ -120,6 +120,22 @@ public sealed interface ProgramFault extends Fault.OnHosts {
     }
   }
 
+  @JsonClassDescription(
+      "Resets all TCP connections from other hosts to a server, and refuses new ones. Its process runs on. One end must be a real program.")
+  record Outage(
+      @JsonPropertyDescription("Entry, host or zone (zone:a) of the server.") Target target,
+      @JsonPropertyDescription("Time for which the server is away.") Duration duration)
+      implements ProgramFault {
+    public Outage {
+      requireDuration(duration);
+    }
+
+    @Override
+    public String describe() {
+      return "reset and refused the connections to " + hosts(target);
+    }
+  }
+
   private static void requireHold(Duration hold, String of) {
     if (hold.isNegative() || hold.isZero() || hold.toDays() > 0) {
       throw new IllegalArgumentException(

@@ -97,6 +97,7 @@ record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems proble
           fault instanceof ProgramFault.Stall,
           entry ->
               fault instanceof ProgramFault.OnConnection
+                  || fault instanceof ProgramFault.Outage
                   || fault.target().name() == null
                   || TopologyEntry.owns(entry, fault.target().name()),
           where.of(section.key, step.name(), "target"));
@@ -154,11 +155,12 @@ record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems proble
         && (inject.fault() instanceof Fault.Crash
             || inject.fault() instanceof Fault.Pause
             || inject.fault() instanceof Fault.OnLinks
+            || inject.fault() instanceof ProgramFault.Outage
             || (inject.fault() instanceof ProgramFault.OnConnection one
                 && one.moment() != ProgramFault.Moment.IDLE)))) {
       problems.error(
           place,
-          "Only a crash, a pause, a fault of links, or a reset or drop at a write can begin inside a turn. Maybe leave out afterEffects?");
+          "Only a crash, a pause, a fault of links, an outage, or a fault of a connection at a write can begin inside a turn. Maybe leave out afterEffects?");
       return;
     }
     Target target = inject.fault().targets().get(0);

@@ -2,6 +2,8 @@ package dev.cascade.engine.check;
 
 import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.ProgramFault;
+import dev.cascade.random.DurationText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -15,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * met. A run with such faults has one shard. Its lists hold each run of a step at most once.
  */
 public final class ProgramFaults {
+  private static final String STORY_HOST = StoryLog.ENTRY + "-1";
+
   private final LongSupplier clock;
   private final Activity activity;
   private final Holdups holdups;
@@ -42,7 +46,7 @@ public final class ProgramFaults {
       this.peers = peers;
     }
 
-    /** The last thing that it has met; empty if there is none. */
+    /** The last thing that it has met, or the outage that it is; empty if there is none. */
     public Optional<Hit> last() {
       return Optional.ofNullable(last);
     }
@@ -242,6 +246,53 @@ public final class ProgramFaults {
     boolean isReset = begun.fault instanceof ProgramFault.Reset;
     hit(begun, isReset ? FaultKind.Type.CONNECTION_RESET : FaultKind.Type.CONNECTION_DROP, 0)
         .describe((isReset ? "reset of " : "silent drop of ") + connection);
+  }
+
+  // ---- outages
+
+  /**
+   * Puts a step's outage in force, unless it has begun inside the last turn. It has one {@link Hit}
+   * from its start to its end, whatever it meets.
+   *
+   * @param before the write at which it begins; null between turns
+   */
+  public Begun beginOutage(
+      String step,
+      ProgramFault.Outage outage,
+      Collection<String> hosts,
+      long untilNanos,
+      @Nullable TurnEffect before) {
+    Begun begun = begin(step, outage, hosts, null);
+    if (begun.last == null) {
+      Hit whole = new Hit(clock.getAsLong(), untilNanos - clock.getAsLong());
+      whole.describe(
+          "outage of %s for %s%s"
+              .formatted(
+                  String.join(", ", hosts),
+                  DurationText.brief(Duration.ofNanos(whole.lengthNanos)),
+                  before == null ? "" : ", from just before " + before.words()));
+      begun.last = whole;
+    }
+    return begun;
+  }
+
+  /** Whether an outage of a server would cut a client off. A story's checks meet no fault. */
+  static boolean feelsOutage(String client, String server) {
+    return !client.equals(server) && !client.equals(STORY_HOST);
+  }
+
+  /** Whether the caller must reset or refuse a connection, which then counts as met. */
+  public boolean meetsOutage(String client, String server) {
+    boolean isMet = false;
+    for (Begun one : inForce) {
+      if (one.fault instanceof ProgramFault.Outage
+          && one.hosts.contains(server)
+          && feelsOutage(client, server)) {
+        one.hits++;
+        isMet = true;
+      }
+    }
+    return isMet;
   }
 
   // ---- look-ups

@@ -76,6 +76,15 @@ public record TurnEffect(
           && ProgramFaults.fits(connection.moment(), stream.isFromServer())
           && (leads(connection, host, receiver) || leads(connection, receiver, host));
     }
+    if (fault instanceof ProgramFault.Outage) {
+      if (stream == null || receiver == null) {
+        return false;
+      }
+      HostInfo server = stream.isFromServer() ? host : receiver;
+      HostInfo client = stream.isFromServer() ? receiver : host;
+      return target.matches(server, Map.of())
+          && ProgramFaults.feelsOutage(client.name(), server.name());
+    }
     if (fault instanceof Fault.OnLinks) {
       return crossesLink() && (isOwn || target.matches(Objects.requireNonNull(receiver), Map.of()));
     }

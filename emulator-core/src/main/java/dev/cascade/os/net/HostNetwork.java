@@ -1,6 +1,7 @@
 package dev.cascade.os.net;
 
 import dev.cascade.engine.HostKernel;
+import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.PodControl;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
@@ -95,6 +96,16 @@ public final class HostNetwork extends HostKernel {
   }
 
   @Override
+  protected void meetOutages() {
+    tcp.meetOutages();
+  }
+
+  /** Whether the caller must refuse a connection between two hosts, as its server has an outage. */
+  public boolean meetsOutage(Address client, Address server) {
+    return ((LowLevel) env()).programFaults().meetsOutage(client.host(), server.host());
+  }
+
+  @Override
   protected boolean isClosedTo(Object request) {
     return bridge.isClosedTo(request);
   }
@@ -122,6 +133,10 @@ public final class HostNetwork extends HostKernel {
   }
 
   private void arrived(Packet.Syn sent) {
+    if (meetsOutage(sent.replyTo().client(), env().self())) {
+      env().refuse(sent, "closed");
+      return;
+    }
     IpPort to = sent.to();
     if (!namespace.isOwn(to.ip()) && pod() != null) { // it was sent to a service
       to = new IpPort(namespace.ip(), bridge.targetPort(to.port()).orElse(0));

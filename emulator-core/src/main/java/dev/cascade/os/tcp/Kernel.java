@@ -216,6 +216,16 @@ public final class Kernel {
     return !dropped.isEmpty() && dropped.contains(end.connection());
   }
 
+  /** Resets the connections that it has accepted for a server which has an outage. */
+  public void meetOutages() {
+    sockets.forEach(
+        (end, socket) -> {
+          if (end.isServer() && socket.hasWritten()) {
+            socket.meetOutage();
+          }
+        });
+  }
+
   /** Those whose client's end it keeps, the oldest first. */
   public List<HostKernel.IdleConnection> idleConnections() {
     return sockets.entrySet().stream()

@@ -243,6 +243,7 @@ public final class Socket {
    */
   private String passFaults(String bytes, Labels labels) {
     hasWrittenLast = true;
+    meetOutage();
     int length = bytes.length();
     ProgramFaults.Begun met =
         kernel.faults().isEmpty() || error != null || isBroken || hasSentFin
@@ -267,6 +268,18 @@ public final class Socket {
     }
     breakOff(fault instanceof ProgramFault.Drop);
     return bytes.substring(cut);
+  }
+
+  /** Breaks it if its server has an outage. */
+  void meetOutage() {
+    if (!kernel.faults().isEmpty()
+        && error == null
+        && !isBroken
+        && (end.isServer()
+            ? kernel.faults().meetsOutage(otherHost(), ownHost())
+            : kernel.faults().meetsOutage(ownHost(), otherHost()))) {
+      breakOff(false);
+    }
   }
 
   private void awaitEndOf(ProgramFaults.Hit delay) {

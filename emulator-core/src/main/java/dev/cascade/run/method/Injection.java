@@ -262,8 +262,14 @@ final class Injection implements Injector {
             ? null
             : targets.present(fault.targets().get(1), step).stream().map(HostInfo::name).toList();
     ProgramFaults faults = engine.inspection().programFaults();
-    ProgramFaults.Begun begun = faults.begin(step, fault, hosts, peers);
-    if (fault instanceof ProgramFault.OnConnection one
+    ProgramFaults.Begun begun =
+        fault instanceof ProgramFault.Outage outage
+            ? faults.beginOutage(
+                step, outage, hosts, engine.nowNanos() + outage.duration().toNanos(), null)
+            : faults.begin(step, fault, hosts, peers);
+    if (fault instanceof ProgramFault.Outage) {
+      engine.inspection().meetOutages();
+    } else if (fault instanceof ProgramFault.OnConnection one
         && one.moment() == ProgramFault.Moment.IDLE) {
       engine.inspection().breakIdleConnection(begun, fault instanceof ProgramFault.Drop);
     }

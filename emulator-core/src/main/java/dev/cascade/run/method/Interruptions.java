@@ -15,14 +15,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Begins faults inside turns, for the steps with {@code afterEffects}, written or drawn. At the
- * effect, a crash halts its target, a pause freezes it, a reset meets the write, and a fault of
- * links holds messages back. The step itself is done one nanosecond later, while the engine is
- * paused, like any other.
+ * effect, a crash halts its target, a pause freezes it, a reset or an outage meets the write, and a
+ * fault of links holds messages back. The step itself is done one nanosecond later, while the
+ * engine is paused, like any other.
  */
 final class Interruptions implements Cues {
   /** Effects of one instant at which a fault can be drawn; a start of 1,000 hosts has fewer. */
@@ -141,6 +142,15 @@ final class Interruptions implements Cues {
     agenda.addStep(nowNanos + 1, place, () -> performer.perform(step, effect));
     if (faultOf(step) instanceof Fault.Crash crash) {
       inspection.halt(effect.host().name(), crash.target().process());
+    } else if (faultOf(step) instanceof ProgramFault.Outage outage) {
+      List<String> servers =
+          inspection.hosts().stream()
+              .filter(host -> outage.target().matches(host, Map.of()))
+              .map(HostInfo::name)
+              .toList();
+      long untilNanos = ((MethodStep.At) step.trigger()).time().plus(outage.duration()).toNanos();
+      var unused =
+          inspection.programFaults().beginOutage(step.name(), outage, servers, untilNanos, effect);
     } else if (faultOf(step) instanceof ProgramFault fault) {
       var unused =
           inspection

@@ -49,6 +49,11 @@ final class Misses {
           "no connection between its target and another host came to that moment",
           "Maybe another `moment`, or a longer `duration`?");
 
+  private static final Miss NO_CLIENT =
+      new Miss(
+          "no other host had or tried a connection to its target with a real program at one end",
+          "Maybe check that `target` is the server, or a longer `duration`?");
+
   private static final Miss NO_LOOK_UP =
       new Miss(
           "its target looked up no other host",
@@ -108,6 +113,8 @@ final class Misses {
   private Miss unlessReached(Fault fault, Footprint footprint) {
     if (fault instanceof ProgramFault.OnConnection) {
       return NO_CONNECTION;
+    } else if (fault instanceof ProgramFault.Outage) {
+      return NO_CLIENT;
     } else if (fault instanceof ProgramFault) {
       return fault instanceof ProgramFault.Dns ? NO_LOOK_UP : NO_THREAD;
     }

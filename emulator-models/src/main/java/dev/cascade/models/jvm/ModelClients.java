@@ -169,6 +169,10 @@ final class ModelClients {
   }
 
   private void connect(TcpRequest request, @Nullable ReplyTo kept, Consumer<Link> then) {
+    if (network.meetsOutage(request.socket().client(), env.self())) {
+      env.refuse(request, "closed");
+      return;
+    }
     int port = portOf(request);
     Socket socket = network.connectFromModel(request.socket(), port);
     if (socket != null) {

@@ -113,7 +113,16 @@ final class ModelConnection {
           return request.apply(replyTo);
         },
         UNTIL_CLOSED,
-        outcome -> new Step(() -> ended(purpose, outcome, onReply)));
+        outcome -> new Step(() -> ended(purpose, afterOutage(purpose, outcome), onReply)));
+  }
+
+  /** The model knows nothing of its outage, so its consent to a connect becomes a refusal here. */
+  private Outcome afterOutage(Purpose purpose, Outcome outcome) {
+    return purpose == Purpose.CONNECTION
+            && outcome instanceof Outcome.Reply
+            && network.meetsOutage(env.self(), server)
+        ? new Outcome.Refused()
+        : outcome;
   }
 
   private void ended(Purpose purpose, Outcome outcome, Consumer<WireMessage> onReply) {

@@ -171,6 +171,8 @@ class BridgeScenarioTest {
       /broken | 3 x1                                              | error=1              |
       /       | 3 x1; 4 crash app-1/app; 5 x1                     | refused=1, success=1 |
       /slow   | 3 x1; 3.5 crash app-1/app                         | reset=1              |
+      /       | 3 x1; 4 outage app, duration: 2s; 5 x1; 7 x1      | refused=1, success=2 |
+      /slow   | 3 x1; 3.5 outage app, duration: 1s                | reset=1              |
       /slow   | 3 x1; 3.5 crash app-1; 4 x1                       | timeout=2            |
       /       | 3 x1; 4 crash app-1, duration: 1s; 9 x1           | success=2            | reset=1, success=1
       /       | 3 x1; 4 partition app-1, duration: 4s; 5 x1; 9 x1 | success=2, timeout=1 |

@@ -26,12 +26,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Resets and silent drops of one connection, and faults of look-ups. */
+/** Resets and silent drops of one connection, outages of servers, and faults of look-ups. */
 @OnLinux
 @Tag("incident")
 class ConnectionFaultsScenarioTest {
@@ -112,7 +113,10 @@ class ConnectionFaultsScenarioTest {
         "connection-reset, moment: before-reply | Connection reset",
         "connection-reset, moment: mid-reply | Connection reset",
         "connection-drop, moment: before-reply | Read timed out",
-        "connection-reset, moment: idle | HTTP/1.1 200"
+        "connection-reset, moment: idle | HTTP/1.1 200",
+        "outage, duration: 5s | Connection refused",
+        "outage, duration: 5s, afterEffects: 0 | Connection reset",
+        "outage, duration: 1s | HTTP/1.1 200"
       })
   void breaksAConnectionToAModel(String action, String expected) {
     ServiceModel model = new ServiceModel();
@@ -133,6 +137,75 @@ class ConnectionFaultsScenarioTest {
             EverydayPrograms.results(
                 run(system, "{at: 1s, target: api, action: %s}".formatted(action))))
         .containsExactly(expected);
+  }
+
+  /** The client asks a at 3 s, b at 6 s and c at 15 s; the results are those after a. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "at: 5s, duration: 100ms | Connection reset by peer; server got c; reply to c",
+        "at: 5s, duration: 20s | Connection reset by peer; Connection refused",
+        "at: 5s, duration: 20s, afterEffects: 0 | Connection reset; Connection refused",
+        "at: 5s, duration: 5s, afterEffects: 1 | server got b; Connection reset; server got c; reply to c",
+        "at: 5s, duration: 20s, afterEffects: 2 | server got b; reply to b; Connection reset"
+      })
+  void outageResetsConnectionsAndRefusesNewOnes(String keys, String expected) {
+    RunResult run =
+        run(
+            system("echo", "askThreeTimes"),
+            "{action: outage, target: server, %s}".formatted(keys));
+
+    assertThat(EverydayPrograms.results(run))
+        .containsOnlyOnce("server: Connection reset")
+        .filteredOn(line -> !line.equals("server: Connection reset"))
+        .containsExactly(("server got a; reply to a; " + expected).split("; "));
+    assertThat(run.findings().missedFaults()).isEmpty();
+  }
+
+  @Test
+  void outageResetsTheBacklog() {
+    RunResult run =
+        run(
+            system("acceptLate", "askThreeTimes"),
+            "{at: 4s, action: outage, target: server, duration: 20s}");
+
+    assertThat(EverydayPrograms.results(run))
+        .startsWith("Connection reset", "Connection refused")
+        .endsWith("Connection refused");
+  }
+
+  @Test
+  void outageSaysWhereItBegan() {
+    RunResult run =
+        run(
+            system("echo", "askThreeTimes"),
+            "{at: 0s, afterEffects: 0, action: outage, target: server, duration: 10s}");
+
+    assertThat(String.join("\n", run.recording().log()))
+        .containsPattern("outage of server-1 for [67]\\S*s, from just before app-1 sends");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"echoAndAsk, , server", "echo, app, app", "echo, story, server"})
+  void outageSparesLoopbackOwnCallsAndTheStory(
+      String server, @Nullable String client, String target) {
+    Emulation system =
+        client == null
+            ? EverydayPrograms.system(EverydayPrograms.server(server))
+            : EverydayPrograms.system(
+                EverydayPrograms.server(server),
+                EverydayPrograms.program(client, 1, "askThreeTimes"));
+
+    for (String more : List.of("", ", afterEffects: 0")) {
+      RunResult run =
+          run(
+              system,
+              "{at: 5s, action: outage, target: %s, duration: 20s%s}".formatted(target, more));
+
+      assertThat(EverydayPrograms.results(run)).contains("reply to b", "reply to c");
+      assertThat(run.findings().missedFaults()).hasSize(1);
+    }
   }
 
   @Test

@@ -478,6 +478,20 @@ final class EverydayPrograms {
     }
   }
 
+  /** Serves, and asks itself. */
+  static void echoAndAsk() throws IOException {
+    new Thread(EverydayPrograms::askThreeTimes).start();
+    echo();
+  }
+
+  /** Accepts nothing before 10 s. */
+  static void acceptLate() throws IOException {
+    try (ServerSocket port = new ServerSocket(PORT)) {
+      sleep(10_000);
+      converse(port.accept(), line -> line);
+    }
+  }
+
   static void askWithATimeout() {
     Client client = new Client(1000);
     repeat(1, () -> client.ask("a"));
