@@ -75,6 +75,7 @@ import org.jspecify.annotations.Nullable;
   @JsonSubTypes.Type(value = ProgramFault.Reset.class, name = "connection-reset"),
   @JsonSubTypes.Type(value = ProgramFault.Drop.class, name = "connection-drop"),
   @JsonSubTypes.Type(value = ProgramFault.Hold.class, name = "connection-delay"),
+  @JsonSubTypes.Type(value = ProgramFault.Unavailable.class, name = "connection-503"),
   @JsonSubTypes.Type(value = ProgramFault.Outage.class, name = "outage"),
   @JsonSubTypes.Type(value = ProgramFault.Dns.class, name = "dns-failure"),
   @JsonSubTypes.Type(value = ProgramFault.Stall.class, name = "thread-stall"),

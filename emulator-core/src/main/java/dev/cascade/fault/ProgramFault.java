@@ -47,7 +47,8 @@ public sealed interface ProgramFault extends Fault.OnHosts {
   }
 
   /**
-   * Breaks or delays one TCP connection between two hosts, of which at least one runs a program.
+   * Breaks, delays or answers one TCP connection between two hosts, of which at least one runs a
+   * program.
    */
   sealed interface OnConnection extends ProgramFault {
     /** The other end; any if absent. */
@@ -65,10 +66,14 @@ public sealed interface ProgramFault extends Fault.OnHosts {
     default String describe() {
       Target other = against();
       return "%s a connection of %s%s"
-          .formatted(
-              this instanceof Reset ? "reset" : this instanceof Drop ? "dropped" : "delayed",
-              hosts(target()),
-              other == null ? "" : " with " + hosts(other));
+          .formatted(verb(), hosts(target()), other == null ? "" : " with " + hosts(other));
+    }
+
+    private String verb() {
+      if (this instanceof Unavailable) {
+        return "answered 503 on";
+      }
+      return this instanceof Reset ? "reset" : this instanceof Drop ? "dropped" : "delayed";
     }
   }
 
@@ -117,6 +122,23 @@ public sealed interface ProgramFault extends Fault.OnHosts {
             "A delay needs a whole write. Maybe the moment before-request, or before-reply?");
       }
       requireHold(hold, "delay");
+    }
+  }
+
+  @JsonClassDescription(
+      "Answers one HTTP/1.x request of a real program with 503 and closes its connection, as a proxy does. The server never sees the request.")
+  record Unavailable(
+      @JsonPropertyDescription(FaultDocs.CONNECTION_END) Target target,
+      @JsonPropertyDescription(FaultDocs.OTHER_END) @Nullable Target against,
+      @JsonPropertyDescription(FaultDocs.WAIT) @JsonProperty(defaultValue = "5s") Duration duration)
+      implements OnConnection {
+    public Unavailable {
+      requireDuration(duration);
+    }
+
+    @Override
+    public Moment moment() {
+      return Moment.BEFORE_REQUEST;
     }
   }
 

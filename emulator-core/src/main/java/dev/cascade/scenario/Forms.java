@@ -150,7 +150,7 @@ public final class Forms {
               "Time after each run, and after the duration of its fault, in which the condition is ignored.")
           Duration cooldown,
       @JsonPropertyDescription(
-              "Lets a crash or a fault of links begin inside a turn: from the time in at, this many of the target's sends, writes and syncs pass first. For links, the messages from and to the target count. The duration still counts from at.")
+              "Lets a crash, an outage, or a fault of links or of a connection begin inside a turn: from the time in at, this many of the target's sends, writes and syncs pass first. For links, the messages from and to the target count; for an outage or a fault of a connection, the writes that it can meet. The duration still counts from at.")
           @Nullable Integer afterEffects) {
     StepExtras {
       if (afterEffects != null && afterEffects < 0) {

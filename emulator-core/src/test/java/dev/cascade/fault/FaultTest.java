@@ -85,6 +85,7 @@ class FaultTest {
         new ProgramFault.Reset(EDGE, PRICING, ProgramFault.Moment.MID_REPLY, SECOND),
         new ProgramFault.Drop(EDGE, null, ProgramFault.Moment.IDLE, SECOND),
         new ProgramFault.Hold(EDGE, PRICING, ProgramFault.Moment.BEFORE_REPLY, SECOND, SECOND),
+        new ProgramFault.Unavailable(EDGE, PRICING, SECOND),
         new ProgramFault.Outage(EDGE, SECOND),
         new ProgramFault.Dns(EDGE, ProgramFault.Answer.UNKNOWN, SECOND, null),
         new ProgramFault.Stall(EDGE, "com.acme.Shop.sell:42/put", SECOND, 2, SECOND));

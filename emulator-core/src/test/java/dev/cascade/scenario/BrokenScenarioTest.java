@@ -427,7 +427,7 @@ class BrokenScenarioTest {
         Row.of(
             "action: latency\n      target: edge\n      latency: 20ms",
             "action: scale\n      replicas: 4",
-            "39:15: The action (scale) is not a fault, and without a target it is not a model's action. Faults: bandwidth, clock, connection-delay, connection-drop, connection-reset, cpu, crash, delay, disk, disk-fill, disk-free, disk-grow, dns-failure, duplicate, error, heal, latency, loss, outage, partition, pause, restart, resume, slow, thread-stall."),
+            "39:15: The action (scale) is not a fault, and without a target it is not a model's action. Faults: bandwidth, clock, connection-503, connection-delay, connection-drop, connection-reset, cpu, crash, delay, disk, disk-fill, disk-free, disk-grow, dns-failure, duplicate, error, heal, latency, loss, outage, partition, pause, restart, resume, slow, thread-stall."),
         Row.of(
             "action: latency\n      target: edge",
             "action: latency\n      target: edgy",

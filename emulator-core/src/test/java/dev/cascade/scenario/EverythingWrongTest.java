@@ -101,7 +101,7 @@ class EverythingWrongTest {
             "f.yaml:40:23: The duration (30) has no unit. Maybe 30ms or 30s?",
             "f.yaml:40:61: The target (edgy) is not an entry of the topology or a host. Maybe \"edge\"?",
             "f.yaml:42:32: There is no event (pod-redy). Maybe \"pod-ready\"?",
-            "f.yaml:44:37: The action (boil) is not a fault, and the model (balancer) offers none of that name. Actions: configure, scale. Faults: bandwidth, clock, connection-delay, connection-drop, connection-reset, cpu, crash, delay, disk, disk-fill, disk-free, disk-grow, dns-failure, duplicate, error, heal, latency, loss, outage, partition, pause, restart, resume, slow, thread-stall.",
+            "f.yaml:44:37: The action (boil) is not a fault, and the model (balancer) offers none of that name. Actions: configure, scale. Faults: bandwidth, clock, connection-503, connection-delay, connection-drop, connection-reset, cpu, crash, delay, disk, disk-fill, disk-free, disk-grow, dns-failure, duplicate, error, heal, latency, loss, outage, partition, pause, restart, resume, slow, thread-stall.",
             "f.yaml:45:75: The direction (to) narrows the interfaces of those who send to the target, but does not say who they are. Maybe name them as against?",
             "f.yaml:48:42: Invalid CEL expression: missing ')' at '<EOF>'.",
             "f.yaml:50:15: A property is true or false; this is a number. Maybe compare it: … < 0.01.",

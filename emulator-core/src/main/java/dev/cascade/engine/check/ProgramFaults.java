@@ -202,6 +202,7 @@ public final class ProgramFaults {
     for (Begun one : inForce) {
       if (one.hits == 0
           && one.fault instanceof ProgramFault.OnConnection fault
+          && !(fault instanceof ProgramFault.Unavailable)
           && fits(fault.moment(), isFromServer)
           && (length > 1 || fault.moment() != ProgramFault.Moment.MID_REPLY)
           && one.joins(writer, reader)) {
@@ -220,7 +221,22 @@ public final class ProgramFaults {
     return null;
   }
 
-  /** The same for a connection that has become idle. */
+  /** Whether a fault answers the HTTP request that a write begins; that spends the fault. */
+  public boolean answersRequest(String client, String server, String text) {
+    for (Begun one : inForce) {
+      if (one.hits == 0
+          && one.fault instanceof ProgramFault.Unavailable
+          && one.joins(client, server)) {
+        hit(one, null, 0)
+            .describe(
+                "503 from a proxy in front of %s, as %s sends %s".formatted(server, client, text));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns the fault that meets a connection which has become idle, and spends it; or null. */
   public ProgramFault.@Nullable OnConnection atIdle(String client, String server) {
     for (Begun one : inForce) {
       if (one.hits == 0

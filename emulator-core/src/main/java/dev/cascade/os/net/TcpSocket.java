@@ -10,6 +10,7 @@ import dev.cascade.os.decode.Conversation;
 import dev.cascade.os.decode.Passage;
 import dev.cascade.os.tcp.IpPort;
 import dev.cascade.os.tcp.Keepalive;
+import dev.cascade.os.tcp.Kernel;
 import dev.cascade.os.tcp.Label;
 import dev.cascade.os.tcp.Packet;
 import dev.cascade.os.tcp.Socket;
@@ -41,6 +42,12 @@ public final class TcpSocket extends IpSocket {
   private boolean isConnecting;
   private boolean isInputShut;
   private boolean isErrorReported;
+
+  /** Of a client's HTTP requests: those that it has not ended, plus those without a status. */
+  private int httpDebts;
+
+  /** Whether its last read has ended inside a message. */
+  private boolean hasReadPart;
 
   TcpSocket(NetworkNamespace namespace, OpenSockets process) {
     super(namespace, process);
@@ -354,7 +361,11 @@ public final class TcpSocket extends IpSocket {
     }
     byte[] bytes = socket.read(length);
     noteUse(Phase.RECEIVED);
-    for (int status : conversation.next(bytes, isServer).httpStatuses()) {
+    Passage passage = conversation.next(bytes, isServer);
+    Label name = passage.name();
+    hasReadPart = name == null || name.isUnfinished();
+    for (int status : passage.httpStatuses()) {
+      httpDebts--;
       ((LowLevel) process.env).httpCalls().answered(this, status);
     }
     return bytes;
@@ -391,6 +402,7 @@ public final class TcpSocket extends IpSocket {
   }
 
   private void send(Socket socket, byte[] bytes) {
+    boolean isAtRest = lastUse != Phase.SENT && httpDebts == 0 && !hasReadPart;
     noteUse(Phase.SENT);
     if (!isServer) {
       process.caller.writesTo(socket.peer().host(), remote.port());
@@ -400,6 +412,7 @@ public final class TcpSocket extends IpSocket {
     for (int i = 0; i < passage.httpRequestsBegun(); i++) {
       ((LowLevel) process.env).httpCalls().requested(this);
     }
+    httpDebts += 2 * passage.httpRequestsBegun() - passage.httpRequestsEnded();
     Label name = passage.name();
     String thread = process.caller.threadName();
     Label whole = label(name, length, true, thread);
@@ -409,11 +422,25 @@ public final class TcpSocket extends IpSocket {
         socket.peer(),
         socket.segment(Packet.Part.DATA, payload, whole),
         passage.meaning(),
-        () ->
-            socket.send(
-                payload,
-                process.random,
-                (count, isLast) -> count == length ? whole : label(name, count, isLast, thread)));
+        () -> {
+          if (isAtRest && passage.beginsHttpRequest()) {
+            passFaultsOfRequest(whole);
+          }
+          connection()
+              .send(
+                  payload,
+                  process.random,
+                  (count, isLast) -> count == length ? whole : label(name, count, isLast, thread));
+        });
+  }
+
+  private void passFaultsOfRequest(Label request) {
+    Kernel.Pair pair = connection().divertRequest(request);
+    if (pair != null) {
+      FailingProxy.serve(network.tcp, pair.server());
+      attach(pair.client());
+      noteUse(Phase.SENT);
+    }
   }
 
   private Label label(@Nullable Label name, int length, boolean endsWrite, String thread) {

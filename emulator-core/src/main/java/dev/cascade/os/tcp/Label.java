@@ -48,7 +48,7 @@ public record Label(String type, String text, Caption.Role role, boolean isDecod
   }
 
   /** Whether later bytes complete the message, and carry its name. */
-  boolean isUnfinished() {
+  public boolean isUnfinished() {
     return isDecoded && (type.equals(PART) || role == Caption.Role.HIDDEN);
   }
 

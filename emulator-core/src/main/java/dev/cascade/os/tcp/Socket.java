@@ -270,6 +270,30 @@ public final class Socket {
     return bytes.substring(cut);
   }
 
+  /**
+   * Lets a fault answer the HTTP request that its client is about to write. It closes then, and a
+   * connected pair takes its place.
+   *
+   * @return null if no fault does
+   */
+  public Kernel.@Nullable Pair divertRequest(Label request) {
+    if (kernel.faults().isEmpty()
+        || error != null
+        || isBroken
+        || hasGotFin
+        || unread.size() > 0
+        || kernel.isDropped(end)
+        || !kernel.faults().answersRequest(ownHost(), otherHost(), request.text())) {
+      return null;
+    }
+    close();
+    limitFinWait();
+    Kernel.Pair pair = kernel.pair(peer, true);
+    pair.client().isConnected = true;
+    pair.server().write(Part.ACCEPT, "", Label.NONE);
+    return pair;
+  }
+
   /** Breaks it if its server has an outage. */
   void meetOutage() {
     if (!kernel.faults().isEmpty()

@@ -49,6 +49,11 @@ final class Misses {
           "no connection between its target and another host came to that moment",
           "Maybe another `moment`, or a longer `duration`?");
 
+  private static final Miss NO_HTTP =
+      new Miss(
+          "no real program began an HTTP/1.x request between its target and another host",
+          "Maybe a longer `duration`? It cannot read TLS or HTTP/2.");
+
   private static final Miss NO_CLIENT =
       new Miss(
           "no other host had or tried a connection to its target with a real program at one end",
@@ -112,7 +117,7 @@ final class Misses {
 
   private Miss unlessReached(Fault fault, Footprint footprint) {
     if (fault instanceof ProgramFault.OnConnection) {
-      return NO_CONNECTION;
+      return fault instanceof ProgramFault.Unavailable ? NO_HTTP : NO_CONNECTION;
     } else if (fault instanceof ProgramFault.Outage) {
       return NO_CLIENT;
     } else if (fault instanceof ProgramFault) {
