@@ -105,7 +105,7 @@ public final class Kernel {
 
   private void offer(Syn syn) {
     Consumer<Syn> listener = listeners.get(syn.to().port());
-    if (listener == null) {
+    if (faults().meetsOutage(syn.replyTo().client().host(), self().host()) || listener == null) {
       env.refuse(syn, "closed");
       return;
     }

@@ -2,6 +2,7 @@ package dev.cascade.run.method;
 
 import dev.cascade.engine.RequestFault;
 import dev.cascade.fault.Fault;
+import dev.cascade.fault.ProgramFault;
 import dev.cascade.fault.Target;
 import dev.cascade.network.HostSet;
 import dev.cascade.node.Demand;
@@ -36,8 +37,11 @@ public final class RequestRouters {
     return !fault.repairs() && isWatched(fault) && watch(fault).routers() instanceof HostSet.Within;
   }
 
+  /** An outage and a 503 stop a program's requests before these leave its host. */
   boolean isWatched(Fault fault) {
-    return !(fault instanceof Fault.OnRequests)
+    return !(fault instanceof Fault.OnRequests
+            || fault instanceof ProgramFault.Outage
+            || fault instanceof ProgramFault.Unavailable)
         && fault.targets().stream().anyMatch(side -> !reach.paths(side).isEmpty());
   }
 

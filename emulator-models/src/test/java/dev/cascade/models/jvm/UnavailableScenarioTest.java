@@ -225,10 +225,13 @@ class UnavailableScenarioTest {
             List.of(),
             new TreeMap<>());
 
-    assertThat(
-            EverydayPrograms.results(
-                run(STEP, server, program("app", Client.class, "client", "small"))))
-        .containsExactly("200", "503", "200");
+    RunResult run =
+        run(
+            "{at: 7s, action: connection-503, target: server, duration: 4s}",
+            server,
+            program("app", Client.class, "client", "small"));
+
+    assertThat(EverydayPrograms.results(run)).containsExactly("200", "503", "200");
   }
 
   private static RunResult runRaw(int readBytes, String second) {

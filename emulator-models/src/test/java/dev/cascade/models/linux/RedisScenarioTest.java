@@ -75,6 +75,28 @@ class RedisScenarioTest {
   }
 
   @Test
+  void keepsItsMemoryThroughAnOutage() {
+    String script =
+        """
+        r() { redis-cli -h cache-1 "$@" 2>&1; }
+        r incr count; r blpop never 0; r incr count
+        sleep 3; r incr count
+        """;
+
+    assertThat(
+            answersOf(
+                Scenario.named("cache").duration(ofSeconds(12)),
+                Redis.named("cache"),
+                script,
+                "{at: 5s, action: outage, target: cache, duration: 2s}"))
+        .containsExactly(
+            "1",
+            "Error: Connection reset by peer",
+            "Could not connect to Redis at cache-1:6379: Connection refused",
+            "2");
+  }
+
+  @Test
   @Tag("long")
   void sentinelsPromoteTheReplicaAndTheFormerPrimaryFollowsIt() {
     String script = "sleep 35; for n in 1 2; do redis-cli -h locks-$n role | head -1; done";
