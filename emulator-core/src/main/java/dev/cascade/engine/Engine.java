@@ -434,6 +434,7 @@ public final class Engine implements AutoCloseable {
   /** Attributes the method's subsequent actions to the named step. */
   public void beginStep(String name) {
     team.perform(new Order.BeginStep(name));
+    inspection().failingStarts().stepBegins();
     CauseLog causes = shard().causes();
     if (causes != null) {
       causes.step(name, nowNanos);
@@ -443,6 +444,7 @@ public final class Engine implements AutoCloseable {
   /** Attributes the method's subsequent actions to the end of the named step. */
   public void beginUndo(String name) {
     team.perform(new Order.BeginStep(name));
+    inspection().failingStarts().stepEnds(nowNanos);
   }
 
   /** Notes that a series changed in the current turn, if causes are being recorded. */

@@ -3,6 +3,7 @@ package dev.cascade.engine;
 import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.Activity;
 import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.check.FailingStarts;
 import dev.cascade.engine.check.Holdups;
 import dev.cascade.engine.check.Invariants;
 import dev.cascade.engine.check.Meaning;
@@ -54,6 +55,7 @@ public final class Inspection {
   private final Holdups holdups = new Holdups();
   private final ProgramFaults programFaults;
   private final StoryLog story;
+  private final FailingStarts failingStarts;
   private final VoidStates voidStates = new VoidStates();
   private final UnisolatedNodes unisolatedNodes = new UnisolatedNodes();
   private final SortedMap<Address, ProgramLife> programs = new TreeMap<>();
@@ -78,6 +80,7 @@ public final class Inspection {
             scrutiny, watch -> shard.guard().violated(watch.violation(), watch.thrown()));
     this.operations = new OperationLog(shard::nowNanos, this::frozen);
     this.programFaults = new ProgramFaults(shard::nowNanos, activity, holdups);
+    this.failingStarts = new FailingStarts(programs.values(), programFaults);
     this.story = new StoryLog(shard::nowNanos, programs, programFaults);
   }
 
@@ -158,6 +161,25 @@ public final class Inspection {
   /** The whole program of a host, which has the name of its entry. */
   public Optional<ProgramLife> programOn(HostInfo host) {
     return programAt(Address.of(host.name(), host.entry()));
+  }
+
+  /** The whole programs that have run, in the order of their addresses. */
+  public List<ProgramLife> allPrograms() {
+    return List.copyOf(programs.values());
+  }
+
+  /** The time of the present turn or pause, or of the run's failure. */
+  public long nowNanos() {
+    return shard.nowNanos();
+  }
+
+  /** Says which programs will never start, and why; see {@link FailingStarts}. */
+  public Optional<String> failingStart() {
+    return isOnlyShard ? failingStarts.describe(shard.nowNanos()) : Optional.empty();
+  }
+
+  FailingStarts failingStarts() {
+    return failingStarts;
   }
 
   public ProgramFaults programFaults() {

@@ -37,6 +37,11 @@ public final class OutputExcerpt {
     first.clear();
   }
 
+  /** Returns some of the last lines, as one text. */
+  public String lastWords(int lines) {
+    return String.join("\n", last.stream().skip(Math.max(0, last.size() - lines)).toList());
+  }
+
   /** Returns a text, followed by the lines. */
   public String after(String text) {
     return text + section("first", first) + section("last", last);

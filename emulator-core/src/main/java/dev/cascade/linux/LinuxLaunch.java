@@ -73,6 +73,7 @@ public final class LinuxLaunch {
     OnEngine host = new OnEngine();
     this.sockets = new OpenSockets(env, host);
     sockets.onListen(observer::listens);
+    ((LowLevel) env).life().connectsBy(sockets::connections);
     disk.nameRequestsWith(sockets::requestOfCaller);
     this.machine =
         new Machine(host, tracer, command, RandomStream.of(env.random("linux").nextLong()));

@@ -1,6 +1,6 @@
 package dev.cascade.testkit;
 
-import dev.cascade.engine.check.StoryLog;
+import dev.cascade.engine.check.RunsStories;
 import dev.cascade.jvm.classes.TestClassPath;
 import dev.cascade.jvm.story.Attempts;
 import dev.cascade.jvm.story.StoryProgram;
@@ -226,9 +226,9 @@ final class StoryMethod {
                 Objects.requireNonNull(ReflectionSupport.invokeMethod(factory(), null)));
     List<TopologyEntry<?>> entries = system.scenario().topology();
     refuseIf(
-        entries.stream().anyMatch(entry -> entry.name().equals(StoryLog.ENTRY)),
+        entries.stream().anyMatch(entry -> entry.name().equals(RunsStories.ENTRY)),
         "The name of an entry (%s) belongs to the test's own host. Maybe choose another?"
-            .formatted(StoryLog.ENTRY));
+            .formatted(RunsStories.ENTRY));
     List<String> names = new ArrayList<>();
     for (TopologyEntry<?> entry : entries.stream().filter(Design::runsProgram).toList()) {
       names.add(entry.name());

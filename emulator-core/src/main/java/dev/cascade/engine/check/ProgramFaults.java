@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * met. A run with such faults has one shard. Its lists hold each run of a step at most once.
  */
 public final class ProgramFaults {
-  private static final String STORY_HOST = StoryLog.ENTRY + "-1";
+  private static final String STORY_HOST = RunsStories.ENTRY + "-1";
 
   private final LongSupplier clock;
   private final Activity activity;

@@ -1,8 +1,12 @@
 package dev.cascade.engine.check;
 
+import dev.cascade.engine.dump.ConnectionState;
+import dev.cascade.engine.dump.EndedThread;
+import dev.cascade.engine.dump.ProgramDump;
 import dev.cascade.engine.dump.RunningProgram;
 import dev.cascade.node.Address;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +26,16 @@ public final class ProgramLife {
    */
   private static final long MARGIN_NANOS = 1_000_000_000;
 
+  /** A program may start its workers this long after its sign of readiness; a guess. */
+  private static final long WORKERS_NANOS = 1_000_000_000;
+
+  /** Ended threads that are kept; a guess. Later ones replace the oldest. */
+  private static final int ENDED_MAX = 3;
+
   private final Address shown;
+  private final StartStreak streak = new StartStreak();
+  private final RecentErrors errors = new RecentErrors();
+  private final Map<String, EndedThread> endedThreads = new LinkedHashMap<>();
   private final CostUse costs = new CostUse();
   private final Map<String, Mishap> mishaps = new TreeMap<>();
 
@@ -34,7 +47,15 @@ public final class ProgramLife {
   private BooleanSupplier isHalted = () -> true;
   private @Nullable Failure last;
   private @Nullable RunningProgram running;
+  private Supplier<List<ConnectionState>> connections = List::of;
   private long startNanos = -1;
+
+  /** The time at which the present start has all its workers; 0 until it is ready. */
+  private long staffedNanos;
+
+  /** Describes the restart that it has yet to recover from; null if there is none. */
+  private @Nullable String restart;
+
   private long heldBackNanos;
   private boolean isDown;
   private boolean hasRun;
@@ -81,6 +102,7 @@ public final class ProgramLife {
   public void followsOthers() {
     hasRun = true;
     wasReady = true;
+    streak.succeeded(Long.MAX_VALUE);
   }
 
   /** Names the process that runs the program now. */
@@ -95,6 +117,66 @@ public final class ProgramLife {
 
   public Optional<RunningProgram> running() {
     return isHalted.getAsBoolean() ? Optional.empty() : Optional.ofNullable(running);
+  }
+
+  /** Sets the connections of a present start whose threads cannot be read. */
+  public void connectsBy(Supplier<List<ConnectionState>> view) {
+    connections = view;
+  }
+
+  /** Reads the threads and connections of any kind of program, between two turns. */
+  public ProgramDump dump() {
+    return running()
+        .map(RunningProgram::dump)
+        .orElseGet(
+            () ->
+                new ProgramDump(
+                    shown.host(),
+                    List.of(),
+                    isHalted.getAsBoolean() ? List.of() : connections.get()));
+  }
+
+  public StartStreak streak() {
+    return streak;
+  }
+
+  public RecentErrors errors() {
+    return errors;
+  }
+
+  /** Notes an exception without a cause, whose stack the program has asked for. */
+  public void logged(long nowNanos, RecentErrors.Root root) {
+    problems.logged(root);
+    errors.logged(nowNanos, root);
+  }
+
+  /**
+   * Describes its last few distinct errors since a time, across its starts, the oldest first.
+   * Without an exception, its last lines stand for them. A text may have several lines.
+   */
+  public List<String> errorsSince(long timeNanos) {
+    return errors.since(timeNanos);
+  }
+
+  public void threadDied(long nowNanos, String name, RecentErrors.Root root) {
+    errors.died(nowNanos, name, root);
+    keep(new EndedThread(name, nowNanos, root.text()));
+  }
+
+  /** Keeps a thread's end only if it has been there since the start, unlike those of requests. */
+  public void threadEnded(long begunNanos, long nowNanos, String name) {
+    if (begunNanos < staffedNanos && nowNanos > staffedNanos && !endedThreads.containsKey(name)) {
+      keep(new EndedThread(name, nowNanos, null));
+    }
+  }
+
+  private void keep(EndedThread thread) {
+    StartProblems.keepLast(endedThreads, thread.name(), thread, ENDED_MAX);
+  }
+
+  /** The last workers of its running start that have ended, and other threads that have died. */
+  public List<EndedThread> endedThreads() {
+    return running().isPresent() ? List.copyOf(endedThreads.values()) : List.of();
   }
 
   public CostUse costs() {
@@ -127,6 +209,7 @@ public final class ProgramLife {
   /** Notes that its first start no longer waits for other programs. */
   public void mayStart(long nowNanos) {
     heldBackNanos = nowNanos;
+    streak.coming();
   }
 
   /** The time of that; 0 if it has not come. */
@@ -149,6 +232,21 @@ public final class ProgramLife {
     wasCutShort |= startNanos >= 0 && !isDown && isStartingUp();
     startNanos = nowNanos;
     isDown = false;
+    staffedNanos = 0;
+    endedThreads.clear();
+    streak.began(nowNanos);
+  }
+
+  /** Notes a stop signal, or an order to run again. It is absent until {@link #recovered}. */
+  public void restarts(String words) {
+    restart = words;
+    streak.coming();
+  }
+
+  /** Notes that it is ready, or that no further start is planned. */
+  public void recovered(long nowNanos) {
+    restart = null;
+    staffedNanos = nowNanos + WORKERS_NANOS;
   }
 
   /** Notes that the program does not serve until its next start, and why. */
@@ -206,7 +304,9 @@ public final class ProgramLife {
     Failure failure = last;
     return isDown && failure != null
         ? Optional.of(failure.words().get())
-        : Optional.ofNullable(missingSign).map(Supplier::get);
+        : Optional.ofNullable(missingSign)
+            .map(Supplier::get)
+            .or(() -> Optional.ofNullable(restart));
   }
 
   /** Whether it has yet to give its first sign of readiness. */

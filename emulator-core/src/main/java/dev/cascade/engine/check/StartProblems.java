@@ -1,9 +1,11 @@
 package dev.cascade.engine.check;
 
+import dev.cascade.engine.check.RecentErrors.Root;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -17,9 +19,6 @@ public final class StartProblems {
 
   /** A framework tries dozens of paths after the one that matters; a guess. */
   private static final int FILES_MAX = 256;
-
-  /** The root of an exception's causes, and its first frames, each after a line break. */
-  private record Root(String text, String frames) {}
 
   private final Map<String, Root> exceptions = new LinkedHashMap<>();
   private final Map<Object, Supplier<String>> addresses = new LinkedHashMap<>();
@@ -38,8 +37,13 @@ public final class StartProblems {
   }
 
   /** Notes an exception without a cause, whose stack the program has asked for. */
-  public void logged(String text, String frames) {
-    keep(exceptions, text, new Root(text, frames), SHOWN_MAX);
+  void logged(Root root) {
+    keep(exceptions, root.text(), root, SHOWN_MAX);
+  }
+
+  /** The text of the last of these. */
+  public Optional<String> lastException() {
+    return exceptions.keySet().stream().reduce((earlier, later) -> later);
   }
 
   /** Notes a name or an address that the program has not reached so far, and why. */
@@ -63,11 +67,16 @@ public final class StartProblems {
 
   private <K, V> void keep(Map<K, V> kept, K key, V value, int most) {
     if (!isOver) {
-      kept.remove(key);
-      kept.put(key, value);
-      if (kept.size() > most) {
-        kept.remove(kept.keySet().iterator().next());
-      }
+      keepLast(kept, key, value, most);
+    }
+  }
+
+  /** Makes an entry the newest of a map, and drops the oldest beyond a limit. */
+  static <K, V> void keepLast(Map<K, V> kept, K key, V value, int most) {
+    kept.remove(key);
+    kept.put(key, value);
+    if (kept.size() > most) {
+      kept.remove(kept.keySet().iterator().next());
     }
   }
 
@@ -80,7 +89,7 @@ public final class StartProblems {
     List<String> roots =
         exceptions.values().stream()
             .filter(one -> !reason.contains(one.text()))
-            .map(one -> one.text() + one.frames())
+            .map(one -> one.text() + one.frames().get())
             .toList();
     List<String> missed = new ArrayList<>(addresses.values().stream().map(Supplier::get).toList());
     missed.addAll(filesNamedIn(reason + "\n" + String.join("\n", exceptions.keySet()) + output));

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * @param activeNanos when the program last connected, wrote or read
  * @param threadId the thread that did so
  * @param retransmission null unless a segment is overdue
+ * @param unreadBytes those that have arrived, and that the program has not read
+ * @param request the client's messages since the last reply; empty if there are none, or no decoder
+ *     knows them
  */
 public record ConnectionState(
     String host,
@@ -21,7 +24,9 @@ public record ConnectionState(
     Phase phase,
     long activeNanos,
     long threadId,
-    @Nullable Retransmission retransmission) {
+    @Nullable Retransmission retransmission,
+    long unreadBytes,
+    String request) {
   /** The last thing that happened at this end. */
   public enum Phase {
     /** The handshake has not ended. */

@@ -1,6 +1,8 @@
 package dev.cascade.jvm.jdk;
 
+import dev.cascade.engine.LowLevel;
 import dev.cascade.jvm.process.Causes;
+import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Outside;
 import dev.cascade.jvm.process.Stacks;
@@ -8,6 +10,7 @@ import dev.cascade.jvm.process.Threads;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ public final class MissingLibraries {
   /** HotSpot's message for each later use of a class whose initializer has failed. */
   private static final String UNINITIALIZED = "Could not initialize class ";
 
+  private static final String REFUSAL = "Native code (%s) is not emulated.";
   private static final int FRAMES_MAX = 6;
 
   /** The latest library that each class has asked for, directly or through its calls. */
@@ -34,10 +38,38 @@ public final class MissingLibraries {
   /** Returns the error for the program. */
   UnsatisfiedLinkError refuse(String library) {
     latest = library;
-    GuestThread.current().stack().stream()
+    GuestThread thread = GuestThread.current();
+    List<StackTraceElement> stack = thread.stack();
+    stack.stream()
         .filter(frame -> frame.getModuleName() == null)
         .forEach(frame -> byClass.put(frame.getClassName(), library));
-    return new UnsatisfiedLinkError("Native code (%s) is not emulated.".formatted(library));
+    Outside.run(() -> note(thread.jvm(), library, stack));
+    return new UnsatisfiedLinkError(REFUSAL.formatted(library));
+  }
+
+  private static void note(GuestJvm jvm, String library, List<StackTraceElement> frames) {
+    Error error = new UnsatisfiedLinkError(REFUSAL.formatted(library));
+    ((LowLevel) jvm.env())
+        .life()
+        .errors()
+        .refused(jvm.nowNanos(), ExceptionHooks.rootOf(error, frames));
+  }
+
+  /** Recalls a refusal if a logged exception follows from it. Call it outside the emulation. */
+  @SuppressWarnings("ReferenceEquality") // equals would run code of the program
+  void logged(GuestJvm jvm, Throwable thrown, List<StackTraceElement> frames) {
+    if (errorIn(thrown) == thrown) {
+      libraryOf(thrown, frames).ifPresent(library -> note(jvm, library, frames));
+    }
+  }
+
+  private Optional<String> libraryOf(Throwable error, List<StackTraceElement> frames) {
+    return Stream.concat(
+            Stream.of(uninitializedClass(error)),
+            frames.stream().map(StackTraceElement::getClassName))
+        .map(byClass::get)
+        .filter(Objects::nonNull)
+        .findFirst();
   }
 
   /**
@@ -69,14 +101,7 @@ public final class MissingLibraries {
         Stream.of(Outside.callProgram(error::getStackTrace))
             .filter(frame -> frame.getModuleName() == null)
             .toList();
-    String library =
-        Stream.concat(
-                Stream.of(uninitializedClass(error)),
-                frames.stream().map(StackTraceElement::getClassName))
-            .map(byClass::get)
-            .filter(Objects::nonNull)
-            .findFirst()
-            .orElse(latest);
+    String library = libraryOf(error, frames).orElse(latest);
     return "The thread \"%s\" needs a native library (%s), and native code is not emulated. Maybe a setting selects an implementation in Java, such as a store in memory or gzip?"
             .formatted(GuestThread.current().thread().getName(), library)
         + frames.stream().limit(FRAMES_MAX).map(Stacks::line).collect(Collectors.joining());

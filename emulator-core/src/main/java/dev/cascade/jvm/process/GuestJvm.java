@@ -49,6 +49,9 @@ public final class GuestJvm {
     /** A thread ends with an exception. */
     void uncaught(GuestThread thread, Throwable thrown);
 
+    /** A thread has ended, with or without one. */
+    default void ended(GuestThread thread) {}
+
     /** A future of the JDK keeps an AssertionError, or the LinkageError of refused native code. */
     void swallowed(Throwable error);
 

@@ -70,6 +70,7 @@ public final class GuestThread {
   private final GuestJvm jvm;
   private final Thread thread;
   private final BegunOperations operations;
+  private final long begunNanos;
   private @Nullable Descriptor polled;
   private long waitsSinceNanos;
   private Thread.State state = Thread.State.RUNNABLE;
@@ -83,7 +84,8 @@ public final class GuestThread {
     this.jvm = jvm;
     this.thread = thread;
     this.operations = new BegunOperations(jvm.nowNanos());
-    this.waitsSinceNanos = jvm.nowNanos();
+    this.begunNanos = jvm.nowNanos();
+    this.waitsSinceNanos = begunNanos;
   }
 
   /** Returns the calling thread, also while it is {@link Outside}; null for a real one. */
@@ -111,6 +113,10 @@ public final class GuestThread {
 
   public String name() {
     return Threads.nameOf(thread);
+  }
+
+  public long begunNanos() {
+    return begunNanos;
   }
 
   public BegunOperations operations() {

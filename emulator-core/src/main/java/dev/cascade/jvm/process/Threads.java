@@ -199,6 +199,7 @@ public final class Threads {
   private void ended(GuestThread thread) {
     living.remove(idOf(thread.thread()));
     busyLoops.ended(thread);
+    jvm.observer().ended(thread);
     ThreadStatus.setEnded(thread.thread());
     jvm.monitors().signal(thread.thread(), true);
     if (!thread.thread().isDaemon() && --users == 0) {

@@ -225,7 +225,9 @@ public final class TcpSocket extends IpSocket {
                     phaseOf(socket),
                     lastUseNanos,
                     lastUserId,
-                    socket.retransmission()));
+                    socket.retransmission(),
+                    socket.unreadBytes(),
+                    conversation.openRequest().orElse("")));
   }
 
   /** Names the client's unanswered request, if a thread has been the last to use this socket. */

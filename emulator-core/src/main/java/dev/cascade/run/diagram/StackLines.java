@@ -54,6 +54,19 @@ final class StackLines {
     return lines;
   }
 
+  /** Lists the call that waits, and the user's innermost frames; without those, its callers. */
+  static List<String> own(List<Frame> stack, int most) {
+    int inJdk = (int) stack.stream().takeWhile(frame -> frame.origin() == Origin.JDK).count();
+    int foreign = (int) stack.stream().takeWhile(frame -> frame.origin() != Origin.OWN).count();
+    boolean hasOwn = foreign < stack.size();
+    int from = Math.max(0, (hasOwn ? foreign : inJdk) - 1);
+    return IntStream.range(from, stack.size())
+        .filter(i -> i == from || !hasOwn || stack.get(i).origin() == Origin.OWN)
+        .limit(most)
+        .mapToObj(i -> shortLine(stack.get(i).place()))
+        .toList();
+  }
+
   private static String shortLine(StackTraceElement place) {
     String type = withoutPackage(place.getClassName());
     String line = line(type, place);

@@ -1,8 +1,11 @@
 package dev.cascade.run.diagram;
 
+import dev.cascade.engine.Inspection;
 import dev.cascade.engine.Tape;
+import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.dump.Awaited;
 import dev.cascade.engine.dump.ConnectionState;
+import dev.cascade.engine.dump.EndedThread;
 import dev.cascade.engine.dump.OpenCall;
 import dev.cascade.engine.dump.ProgramDump;
 import dev.cascade.engine.dump.ThreadState;
@@ -14,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Describes the waiting threads and connections of a standstill. */
@@ -23,6 +27,12 @@ public final class WaitLines {
 
   /** Different stacks of one host on a page: about 100 kB. */
   private static final int PAGE_STACKS_MAX = 50;
+
+  /** Lines about the waits of running programs: two thirds of a screen. */
+  private static final int LINES_MAX = 16;
+
+  /** Frames of each thread in those lines; more leave room for fewer threads. */
+  private static final int FRAMES_MAX = 3;
 
   private final Waits waits;
 
@@ -36,6 +46,105 @@ public final class WaitLines {
    */
   public static List<String> of(SpaceTime seen) {
     return new WaitLines(seen.waits()).lines();
+  }
+
+  /**
+   * Returns a few lines on the threads and connections of some hosts that wait in the midst of
+   * work, and on their workers that have ended; nothing if there are none. Call it between two
+   * turns, or after a run has ended or failed and before it is closed. That changes no run.
+   */
+  public static List<String> of(Inspection inspection, Predicate<String> isShownHost) {
+    List<ProgramLife> programs = inspection.allPrograms();
+    List<ProgramDump> dumps = programs.stream().map(ProgramLife::dump).toList();
+    WaitLines text =
+        new WaitLines(new Waits(inspection.nowNanos(), dumps, List.of(), false, List.of()));
+    List<List<List<String>>> hosts = new ArrayList<>();
+    for (int i = 0; i < programs.size(); i++) {
+      if (isShownHost.test(dumps.get(i).host())) {
+        hosts.add(text.atWork(dumps.get(i), programs.get(i).endedThreads()));
+      }
+    }
+    return text.inTurns(hosts);
+  }
+
+  /** Takes the paragraphs of all hosts in turn, so that none hides another. */
+  private List<String> inTurns(List<List<List<String>>> hosts) {
+    List<String> lines = new ArrayList<>();
+    int left = hosts.stream().mapToInt(List::size).sum();
+    for (int turn = 0; turn < LINES_MAX; turn++) {
+      for (List<List<String>> paragraphs : hosts) {
+        if (turn < paragraphs.size()
+            && lines.size() + paragraphs.get(turn).size() + (left > 1 ? 1 : 0) < LINES_MAX) {
+          lines.addAll(paragraphs.get(turn));
+          left--;
+        }
+      }
+    }
+    if (left > 0) {
+      lines.add("  (not listed: %d)".formatted(left));
+    }
+    if (!lines.isEmpty()) {
+      lines.add(0, "Waiting at %s:".formatted(instant(waits.timeNanos())));
+    }
+    return lines.stream().map(WaitLines::clipped).toList();
+  }
+
+  private static String clipped(String line) {
+    return line.length() <= Wrapping.COLUMNS ? line : line.substring(0, Wrapping.COLUMNS - 1) + "…";
+  }
+
+  /** Returns the paragraphs of one program, the likeliest cause first. */
+  private List<List<String>> atWork(ProgramDump program, List<EndedThread> ended) {
+    WaitsAtWork picked = new WaitsAtWork(waits, program);
+    List<List<String>> paragraphs = new ArrayList<>();
+    ended.stream()
+        .filter(one -> program.threads().stream().noneMatch(live -> live.name().equals(one.name())))
+        .forEach(one -> paragraphs.add(paragraph(program.host() + ": " + words(one))));
+    for (List<ThreadState> alike : Story.grouped(picked.threads().stream(), WaitLines::likeness)) {
+      ThreadState first = alike.get(0);
+      List<String> lines =
+          paragraph(
+              words(first, WaitsAtWork.awaitsPermit(first) ? "a permit" : awaited(first))
+                  + picked.requestOf(first).map(WaitLines::unanswered).orElse("")
+                  + more(alike));
+      StackLines.own(first.stack(), FRAMES_MAX).forEach(line -> lines.add("      " + line));
+      paragraphs.add(lines);
+    }
+    for (List<ConnectionState> alike :
+        Story.grouped(
+            picked.connections().stream(), one -> List.of(peer(one), one.phase(), one.request()))) {
+      paragraphs.add(paragraph(words(alike.get(0)) + more(alike)));
+    }
+    for (List<ConnectionState> alike :
+        Story.grouped(picked.restingConnections().stream(), WaitLines::peer)) {
+      paragraphs.add(
+          paragraph(
+              "%s: idle connections to %s: %d, last used at %s."
+                  .formatted(
+                      program.host(),
+                      peer(alike.get(0)),
+                      alike.size(),
+                      instant(
+                          alike.stream()
+                              .mapToLong(ConnectionState::activeNanos)
+                              .max()
+                              .orElse(0)))));
+    }
+    return paragraphs;
+  }
+
+  private static List<String> paragraph(String text) {
+    return new ArrayList<>(Wrapping.of("  " + text, 4));
+  }
+
+  private static String more(List<?> alike) {
+    return alike.size() == 1 ? "" : " Likewise %d more.".formatted(alike.size() - 1);
+  }
+
+  private static String unanswered(ConnectionState one) {
+    return one.request().isEmpty()
+        ? ""
+        : " It has not answered %s of %s.".formatted(Tape.text(one.request()), one.peer());
   }
 
   /** Returns the whole stacks of all threads, for a page that has {@link MessagesSvg#STYLE}. */
@@ -84,7 +193,7 @@ public final class WaitLines {
     int left = all.size();
     for (List<ThreadState> alike :
         Story.grouped(all.stream(), WaitLines::likeness).stream().limit(stacksMax).toList()) {
-      lines.addAll(Wrapping.of("  " + words(alike.get(0)), 4));
+      lines.addAll(Wrapping.of("  " + words(alike.get(0), awaited(alike.get(0))), 4));
       stack.apply(alike.get(0).stack()).forEach(line -> lines.add("      " + line));
       if (alike.size() > 1) {
         lines.addAll(
@@ -113,13 +222,33 @@ public final class WaitLines {
         + (all.size() > SHOWN_MAX ? ", and %d more.".formatted(all.size() - SHOWN_MAX) : ".");
   }
 
-  private String words(ThreadState thread) {
+  private static String words(EndedThread thread) {
+    String exception = thread.exception();
+    return "thread %s has ended at %s%s."
+        .formatted(
+            quoted(thread.name()),
+            instant(thread.timeNanos()),
+            exception == null ? "" : ", with " + exception.split("[:\\n]", 2)[0]);
+  }
+
+  private String words(ConnectionState one) {
+    return "%s: connection %s %s.%s%s%s"
+        .formatted(
+            one.host(),
+            one.isServer() ? "from" : "to",
+            peer(one),
+            one.request().isEmpty() ? "" : " %s has no answer.".formatted(Tape.text(one.request())),
+            one.unreadBytes() == 0 ? "" : " Unread bytes: %d.".formatted(one.unreadBytes()),
+            details(one));
+  }
+
+  private String words(ThreadState thread, String awaited) {
     OpenCall call = thread.call();
     return "%s: thread %s waits for %s since %s (%s).%s%s"
         .formatted(
             thread.host(),
             quoted(thread.name()),
-            awaited(thread),
+            awaited,
             instant(thread.sinceNanos()),
             thread.untilNanos() == Long.MAX_VALUE
                 ? "untimed wait"

@@ -137,7 +137,7 @@ public final class Waits {
   }
 
   /** A server that waits for a request is idle, and so is a client that has had its answer. */
-  private boolean isStalled(ConnectionState one) {
+  boolean isStalled(ConnectionState one) {
     return isHeldUp(one)
         || (!one.isServer()
             && isLong(one.activeNanos())

@@ -14,6 +14,7 @@ import dev.cascade.jvm.driver.DriverCalls;
 import dev.cascade.jvm.driver.ProgramException;
 import dev.cascade.jvm.driver.ProgramInspector;
 import dev.cascade.jvm.driver.ThreadSampler;
+import dev.cascade.jvm.jdk.ExceptionHooks;
 import dev.cascade.jvm.jdk.MissingLibraries;
 import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.process.Causes;
@@ -316,8 +317,19 @@ final class JvmProcess implements Guest, GuestJvm.Observer {
       supervisor.gaveUp("Its main thread threw " + copy.withPlace());
     }
     Throwable root = Objects.requireNonNull(Causes.innermost(thrown, Throwable.class));
+    Throwable copiedRoot = Objects.requireNonNull(Causes.innermost(copy, Throwable.class));
+    life.threadDied(
+        jvm.nowNanos(), name, ExceptionHooks.rootOf(root, List.of(copiedRoot.getStackTrace())));
     supervisor.mishap(
         Mishap.Kind.DEAD_THREAD, root.getClass(), "\"%s\" threw %s".formatted(name, copy));
+  }
+
+  /** A pool ends and replaces its threads as it needs them. */
+  @Override
+  public void ended(GuestThread thread) {
+    if (!thread.hasWorker()) {
+      life.threadEnded(thread.begunNanos(), env.monotonicNanos(), thread.name());
+    }
   }
 
   @Override

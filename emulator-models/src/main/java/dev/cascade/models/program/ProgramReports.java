@@ -4,6 +4,7 @@ import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.OutputExcerpt;
 import dev.cascade.engine.PrintedLines;
 import dev.cascade.engine.check.Mishap;
+import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.StartProblems;
 import dev.cascade.node.Env;
 import dev.cascade.node.Metrics;
@@ -23,8 +24,12 @@ final class ProgramReports {
   /** The memory of a logged line beside its text, in bytes; a guess. */
   private static final int LINE_OVERHEAD = 100;
 
+  /** Lines by which two failures are compared; a guess at an error and a farewell. */
+  private static final int LAST_LINES = 3;
+
   private final Env<Object> env;
   private final ProgramKind kind;
+  private final ProgramLife life;
   private final @Nullable Consumer<String> consumer;
   private final Metrics.Counter starts;
   private final Metrics.Counter failures;
@@ -35,6 +40,7 @@ final class ProgramReports {
   ProgramReports(Env<Object> env, ProgramKind kind, @Nullable Consumer<String> consumer) {
     this.env = env;
     this.kind = kind;
+    this.life = ((LowLevel) env).life();
     this.consumer = consumer;
     this.starts =
         env.metrics().counter(kind.starts(), "node", ((LowLevel) env).programHost().name());
@@ -56,16 +62,25 @@ final class ProgramReports {
   void exited(int status, boolean hasFailed) {
     note("exits with status " + status);
     failures.add(hasFailed ? 1 : 0);
+    if (hasFailed) {
+      life.errors()
+          .printed(env.monotonicNanos(), PrintedLines.MARK + " exits with status " + status);
+    }
     env.event(kind.exited(), "status", String.valueOf(status));
+  }
+
+  /** Returns the present start's last exception, or else its last lines. */
+  String lastWords() {
+    return life.problems().lastException().orElseGet(() -> output.lastWords(LAST_LINES));
   }
 
   /** Counts a failure that a pass must mention. */
   void mishap(Mishap.Kind type, String words) {
-    ((LowLevel) env).life().add(mishapNow(type, words));
+    life.add(mishapNow(type, words));
   }
 
   Mishap mishapNow(Mishap.Kind type, String words) {
-    return Mishap.of(type, ((LowLevel) env).life().shown(), env.monotonicNanos(), shortened(words));
+    return Mishap.of(type, life.shown(), env.monotonicNanos(), shortened(words));
   }
 
   private static String shortened(String line) {
@@ -84,6 +99,7 @@ final class ProgramReports {
     }
     if (!isNoise) {
       output.add(shortened(line));
+      life.errors().printed(env.monotonicNanos(), shortened(line));
     }
     long now = TimeUnit.NANOSECONDS.toSeconds(env.monotonicNanos());
     logged = now == second ? logged : 0;
@@ -108,7 +124,7 @@ final class ProgramReports {
   /** The same for a start that fails or hangs, with what it has missed and thrown. */
   Supplier<String> withProblems(Supplier<String> reason) {
     OutputExcerpt present = output;
-    StartProblems problems = ((LowLevel) env).life().problems();
+    StartProblems problems = life.problems();
     return () -> present.after(problems.after(reason.get(), present.after("")));
   }
 }

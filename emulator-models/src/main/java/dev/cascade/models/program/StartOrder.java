@@ -52,6 +52,7 @@ final class StartOrder {
     }
     String host = PodControl.nameOf(env, awaited.first());
     life.down(env.monotonicNanos(), false, () -> "It waits until %s is ready.".formatted(host));
+    life.streak().heldBack();
     awaited.forEach(one -> env.send(one, new Probe(env.self(), false)));
     timers.after(POLL_NANOS, () -> await(life, start));
   }

@@ -41,6 +41,9 @@ public final class Supervisor {
   /** The default of readyAfter without a sign; a guess at an election and a short catch-up. */
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
+  /** The time until a service routes to a ready pod; a guess at three periods of a probe. */
+  private static final long ROUTING_NANOS = 30_000_000_000L;
+
   /** The status after SIGKILL, as a shell reports it. */
   private static final int KILLED = 137;
 
@@ -185,6 +188,7 @@ public final class Supervisor {
     } else if (config.lastCheck()) {
       noteLastCheck("It has not ended. Maybe it hangs, or needs a longer progressWithin?");
       env.publish(new Ready());
+      life.streak().heldBack();
       long delay = ((LowLevel) env).quietNanos() - env.monotonicNanos();
       if (delay >= 0) { // a second start would report effects again
         timers.after(delay, this::start);
@@ -210,6 +214,7 @@ public final class Supervisor {
       if (start.age() == ContainerStart.Age.OLD) {
         release();
       } else {
+        life.streak().heldBack();
         life.down(env.monotonicNanos(), false, () -> "It waits for the startupProbe of a sidecar.");
       }
       return;
@@ -288,6 +293,12 @@ public final class Supervisor {
       container.onBoot().accept(false);
     }
     life.ready();
+    long steadyNanos = env.monotonicNanos() + (container == null ? 0 : ROUTING_NANOS);
+    if (sign != null || rules.hasOwnReadiness()) {
+      life.streak().succeeded(steadyNanos);
+    } else {
+      life.streak().presumedReady(steadyNanos, !isServer && config.readyAfter() == null);
+    }
     reports.ready();
     rules.serves();
     recovered(Phase.READY);
@@ -316,6 +327,7 @@ public final class Supervisor {
 
   private void startAfter(Duration delay) {
     phase = Phase.WAITING;
+    life.streak().coming();
     timers.after(delay.toNanos() + env.random("start").nextLong(SPREAD_NANOS), this::start);
   }
 
@@ -353,6 +365,10 @@ public final class Supervisor {
 
   private void recovered(Phase next) {
     phase = next;
+    life.recovered(env.monotonicNanos());
+    if (next == Phase.DONE) {
+      life.streak().succeeded(env.monotonicNanos());
+    }
     publishReady();
     passOrderOn();
   }
@@ -434,6 +450,7 @@ public final class Supervisor {
       passOrderOn();
     } else if (phase == Phase.DONE) {
       env.withdraw();
+      life.restarts("It runs again for a rolling restart.");
       startAfter(config.restartAfter());
     } else {
       terminate();
@@ -447,6 +464,8 @@ public final class Supervisor {
     }
     phase = Phase.TERMINATING;
     reports.note("gets " + kind.stopSignal());
+    life.restarts(
+        "It got %s at %s, and has not been ready since.".formatted(kind.stopSignal(), instant()));
     timers.cancelAll();
     timers.after(
         config.grace().toNanos(),
@@ -560,9 +579,7 @@ public final class Supervisor {
     env.withdraw();
     if (hasFailed) {
       reports.mishap(Mishap.Kind.EXIT, "Its status was %d.".formatted(status));
-      down(
-          "It exited with status %d at %s."
-              .formatted(status, DurationText.instant(Duration.ofNanos(env.monotonicNanos()))));
+      failed(status);
     }
     if (container != null) {
       phase = Phase.DONE;
@@ -582,6 +599,18 @@ public final class Supervisor {
       }
       recovered(Phase.DONE);
     }
+  }
+
+  private void failed(int status) {
+    String reason = "It exited with status %d at %s.".formatted(status, instant());
+    down(reason);
+    life.streak()
+        .failed(
+            env.monotonicNanos(), status, reports.lastWords(), reports.withProblems(() -> reason));
+  }
+
+  private String instant() {
+    return DurationText.instant(Duration.ofNanos(env.monotonicNanos()));
   }
 
   private void finishSetUp(int status) {
