@@ -13,7 +13,6 @@ import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.PublishedState;
 import dev.cascade.engine.check.Scrutiny;
-import dev.cascade.engine.check.StoryLog;
 import dev.cascade.engine.check.Swallowed;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.check.Usage;
@@ -22,6 +21,7 @@ import dev.cascade.engine.copy.Copied;
 import dev.cascade.engine.copy.DeepCopy;
 import dev.cascade.engine.copy.UncopyableException;
 import dev.cascade.engine.dump.RunningProgram;
+import dev.cascade.engine.story.RunningStory;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.history.Invocation;
 import dev.cascade.history.SequentialOperation;
@@ -54,7 +54,7 @@ public final class Inspection {
   private final Activity activity = new Activity();
   private final Holdups holdups = new Holdups();
   private final ProgramFaults programFaults;
-  private final StoryLog story;
+  private final RunningStory story;
   private final FailingStarts failingStarts;
   private final VoidStates voidStates = new VoidStates();
   private final UnisolatedNodes unisolatedNodes = new UnisolatedNodes();
@@ -81,7 +81,7 @@ public final class Inspection {
     this.operations = new OperationLog(shard::nowNanos, this::frozen);
     this.programFaults = new ProgramFaults(shard::nowNanos, activity, holdups);
     this.failingStarts = new FailingStarts(programs.values(), programFaults);
-    this.story = new StoryLog(shard::nowNanos, programs, programFaults);
+    this.story = new RunningStory(shard::nowNanos, programs, programFaults);
   }
 
   /** Returns a copy that later changes do not reach; fails the run if there can be none. */
@@ -186,7 +186,7 @@ public final class Inspection {
     return programFaults;
   }
 
-  public StoryLog story() {
+  public RunningStory story() {
     return story;
   }
 

@@ -4,8 +4,8 @@ import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.HttpCalls;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
-import dev.cascade.engine.check.StoryLog;
 import dev.cascade.engine.host.HostFiles;
+import dev.cascade.engine.story.RunningStory;
 import dev.cascade.history.RecordedOperation;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
@@ -83,7 +83,7 @@ public interface LowLevel {
   HttpCalls httpCalls();
 
   /** The progress of the run's story. */
-  StoryLog story();
+  RunningStory story();
 
   /** Whether a stall may hold the threads of this host. */
   boolean mayBeStalled();

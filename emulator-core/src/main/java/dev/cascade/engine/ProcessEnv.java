@@ -8,8 +8,9 @@ import dev.cascade.engine.check.Meaning;
 import dev.cascade.engine.check.OperationLog;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
-import dev.cascade.engine.check.StoryLog;
+import dev.cascade.engine.check.RunsStories;
 import dev.cascade.engine.copy.Copied;
+import dev.cascade.engine.story.RunningStory;
 import dev.cascade.history.Invocation;
 import dev.cascade.history.RecordedOperation;
 import dev.cascade.history.SequentialOperation;
@@ -878,11 +879,11 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
 
   @Override
   public HttpCalls httpCalls() {
-    return HttpCalls.IGNORED;
+    return host.info().entry().equals(RunsStories.ENTRY) ? story().httpCalls() : HttpCalls.IGNORED;
   }
 
   @Override
-  public StoryLog story() {
+  public RunningStory story() {
     return shard.inspection().story();
   }
 

@@ -6,6 +6,7 @@ import dev.cascade.property.PropertyResult;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.Result;
 import dev.cascade.property.Severity;
+import dev.cascade.random.DurationText;
 import java.util.List;
 
 /**
@@ -45,5 +46,20 @@ public record PropertyVerdict(
   /** Whether this property affects the run's verdict; warnings do not. */
   public boolean counts() {
     return spec.severity() != Severity.WARN;
+  }
+
+  /** Its name and result, for the message of a failure. */
+  public String line() {
+    StringBuilder line = new StringBuilder(name()).append(": ").append(result().result().word());
+    if (result().firstViolation() != null) {
+      line.append(" first at ").append(DurationText.instant(result().firstViolation()));
+    }
+    if (result().measured() != null) {
+      line.append(", measured ").append(result().measured());
+    }
+    if (result().reason() != null) {
+      line.append(", ").append(result().reason());
+    }
+    return line.toString();
   }
 }

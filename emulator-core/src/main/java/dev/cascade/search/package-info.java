@@ -10,8 +10,6 @@
  *       {@code CueLottery}, {@code EffectLottery} and {@code CrashPoints}.
  *   <li>Which fault: {@code FaultChoice} and {@code ActionChoice} follow a {@code FaultMix}, which
  *       is a {@code Swarm}, {@code Outages} or a {@code Storm}.
- *   <li>A story draws nothing: {@link dev.cascade.search.StoryPoints} lists each fault at each
- *       step.
  * </ul>
  *
  * <p>{@code study.explore} makes these runs, judges them, and shrinks what they find.

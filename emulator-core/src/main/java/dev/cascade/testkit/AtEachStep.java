@@ -37,7 +37,18 @@ public @interface AtEachStep {
   String system() default "system";
 
   /** The faults for the steps of a single attempt; none if the story's own suffice. */
-  Fault[] faults() default {Fault.KILL, Fault.LOST_REQUEST, Fault.LOST_REPLY, Fault.DELAY};
+  Fault[] faults() default {
+    Fault.KILL,
+    Fault.LOST_REQUEST,
+    Fault.LOST_REPLY,
+    Fault.DELAY,
+    Fault.OUTAGE,
+    Fault.HTTP_503,
+    Fault.SIGTERM
+  };
+
+  /** Whether the first start of those programs is an attempt, which settles before the method. */
+  boolean firstStart() default false;
 
   /**
    * The one point of a regression test, as a failure prints it: {@code kill before COMMIT #2}. The
@@ -51,7 +62,16 @@ public @interface AtEachStep {
   /** The longest time for which one of two attempts is held while the other runs. */
   String holdUpTo() default "2s";
 
-  /** The time on the wall clock after which no further point begins; empty for no limit. */
+  /** The time for which a peer is away in an outage. */
+  String outageFor() default "45s";
+
+  /** The time after a settling in which late work is looked for, such as the end of a lease. */
+  String lookAhead() default "5m";
+
+  /**
+   * The time on the wall clock after which no further point begins, and the story fails as
+   * inconclusive; empty for no limit.
+   */
   String timeLimit() default "";
 
   /** The faults that a step can get. */
@@ -65,6 +85,12 @@ public @interface AtEachStep {
     /** It is reset after the request has taken effect. */
     LOST_REPLY,
     /** A message arrives only after its caller has given up. */
-    DELAY
+    DELAY,
+    /** A peer resets its connections and refuses new ones for a time, but keeps its memory. */
+    OUTAGE,
+    /** An HTTP request gets the status 503, and does not arrive. */
+    HTTP_503,
+    /** The program gets its stop signal and its grace, and starts again, as in a rollout. */
+    SIGTERM
   }
 }

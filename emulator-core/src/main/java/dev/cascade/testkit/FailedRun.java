@@ -8,7 +8,6 @@ import dev.cascade.property.TimelineFinding;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Checks;
 import dev.cascade.run.JacksonVersions;
-import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.TimelineVerdict;
 import dev.cascade.run.WriteException;
@@ -81,7 +80,7 @@ record FailedRun(RunResult result, @Nullable String test) {
     lines.addAll(
         LineLayout.ASCII.rows(
             answer.lines().stream().filter(line -> !line.episodes().isEmpty()).toList(), 2));
-    result.findings().properties().forEach(property -> lines.add("  " + line(property)));
+    result.findings().properties().forEach(property -> lines.add("  " + property.line()));
     result.findings().checks().results().stream()
         .filter(check -> check.violation() == null) // that is the failure above
         .forEach(
@@ -159,21 +158,6 @@ record FailedRun(RunResult result, @Nullable String test) {
       lines.addAll(Wrapping.ofLines("  not saved: " + problem));
     }
     return lines;
-  }
-
-  static String line(PropertyVerdict property) {
-    StringBuilder line =
-        new StringBuilder(property.name()).append(": ").append(property.result().result().word());
-    if (property.result().firstViolation() != null) {
-      line.append(" first at ").append(DurationText.instant(property.result().firstViolation()));
-    }
-    if (property.result().measured() != null) {
-      line.append(", measured ").append(property.result().measured());
-    }
-    if (property.result().reason() != null) {
-      line.append(", ").append(property.result().reason());
-    }
-    return line.toString();
   }
 
   /** Formats a timeline entry's measured and expected time. */

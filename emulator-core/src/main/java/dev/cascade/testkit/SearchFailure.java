@@ -1,14 +1,13 @@
 package dev.cascade.testkit;
 
-import dev.cascade.engine.RunFailure;
 import dev.cascade.random.DurationText;
-import dev.cascade.run.Checks;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.diagram.FaultWords;
 import dev.cascade.schedule.Schedule;
 import dev.cascade.schedule.Strategy;
 import dev.cascade.study.explore.Coverage;
 import dev.cascade.study.explore.Search;
+import dev.cascade.study.explore.SearchRun;
 import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,7 @@ final class SearchFailure {
             (headline + when).length() <= Wrapping.COLUMNS
                 ? List.of(headline + when)
                 : List.of(headline, " " + when));
-    lines.addAll(Wrapping.ofLines(evidence(run, name).indent(2)));
+    lines.addAll(Wrapping.ofLines(SearchRun.evidence(run, name).indent(2)));
     lines.add(
         !found.faults().isEmpty()
             ? "Faults:"
@@ -52,17 +51,6 @@ final class SearchFailure {
     lines.add("  " + regression(found, " "));
     lines.add("Files:");
     return new FailedRun(run).saved(lines, explanation, false);
-  }
-
-  static String evidence(RunResult run, String name) {
-    RunFailure failure = run.end().failure();
-    boolean isThrown = name.equals(Checks.ASSERTIONS) || name.equals(Checks.EXCEPTIONS);
-    String actor = isThrown && failure != null ? failure.actor() + ": " : "";
-    return run.findings()
-        .checks()
-        .named(name)
-        .map(check -> actor + check.reason())
-        .orElseGet(() -> FailedRun.line(run.property(name)));
   }
 
   /** Returns the call that repeats a run, with a separator before each fault. */

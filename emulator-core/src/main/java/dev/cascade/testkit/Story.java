@@ -1,6 +1,7 @@
 package dev.cascade.testkit;
 
-import dev.cascade.jvm.story.Attempts;
+import dev.cascade.jvm.driver.StoryCalls;
+import dev.cascade.jvm.story.AttemptCode;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -10,7 +11,7 @@ import java.util.concurrent.Callable;
  * {@link #settle}. Other code prepares or checks, and meets none.
  */
 public final class Story {
-  private final Attempts attempts;
+  private final AttemptCode attempts;
 
   /** Work without a result. It must throw if it fails; for a response, use a {@code Callable}. */
   @FunctionalInterface
@@ -26,16 +27,18 @@ public final class Story {
     }
   }
 
-  Story(Attempts attempts) {
+  Story(AttemptCode attempts) {
     this.attempts = attempts;
   }
 
   /**
    * Does what a fault may disturb. In the run without a fault it must succeed.
    *
-   * @return false if it throws an exception, or returns false, an HTTP status from 400 to 599 or a
-   *     response with one. A future is awaited. It may have taken effect all the same
-   * @throws AssertionError if the work does, also as the cause of an exception
+   * @return false if its last HTTP response is an error, if it throws an exception, or if it
+   *     returns false or a status from 400 to 599. A future is awaited. It may have taken effect
+   *     all the same
+   * @throws AssertionError if the work does, also as the cause of an exception, unless that names
+   *     the status of its HTTP error
    */
   public boolean attempt(Callable<?> work) {
     return attempts.attempt(work, false);
@@ -80,39 +83,48 @@ public final class Story {
     return attemptAtOnce(callable(first), second);
   }
 
+  /**
+   * Sends nothing, and makes the next round of each periodic job the attempt. Call {@link #settle}
+   * next.
+   */
+  public void attemptIdleRound() {
+    StoryCalls.attemptIdleRound();
+  }
+
   /** Kills the program of an entry or a host now. It starts again after a second. */
   public void kill(String program) {
-    attempts.kill(program);
+    StoryCalls.kill(program);
   }
 
   /** Stops it for a time, as SIGSTOP does. The story goes on meanwhile. */
   public void pause(String program, Duration time) {
-    attempts.pause(program, time);
+    StoryCalls.pause(program, time);
   }
 
   /** Loses all packets between two entries or hosts, until {@link #heal} or {@link #settle}. */
   public void partition(String one, String other) {
-    attempts.partition(one, other);
+    StoryCalls.partition(one, other);
   }
 
   /** Ends the story's partitions. */
   public void heal() {
-    attempts.heal();
+    StoryCalls.heal();
   }
 
   /**
-   * Waits until the fault is over and all programs are ready, and then for 60 s of emulated time.
+   * Waits until the fault is over and all programs are ready, and then for 60 s of emulated time,
+   * or for longer if the system has work after that.
    */
   public void settle() {
-    attempts.settle(Attempts.REST);
+    StoryCalls.settle(null);
   }
 
   /**
-   * The same with another time. If that is shorter, and the system still works after it, the point
-   * is inconclusive.
+   * The same with another time. One below 60 s is never lengthened: if the system still works after
+   * it, the point is inconclusive.
    */
   public void settle(Duration rest) {
-    attempts.settle(rest);
+    StoryCalls.settle(rest);
   }
 
   private static Callable<?> callable(Work work) {

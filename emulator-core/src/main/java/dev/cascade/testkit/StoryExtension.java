@@ -32,12 +32,11 @@ final class StoryExtension
   @Override
   public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(
       ExtensionContext context) {
-    AssertedStory story = new AssertedStory(new StoryMethod(context), RunningTest.name(context));
+    AssertedStory story =
+        new AssertedStory(new StoryMethod(context), RunningTest.name(context), choiceIn(context));
     try {
       return story
-          .tests(
-              StoryWorkers.setting(context, POINT).orElse(null),
-              StoryWorkers.areAskedFor(context) ? () -> StoryWorkers.of(context) : null)
+          .tests(StoryWorkers.areAskedFor(context) ? () -> StoryWorkers.of(context) : null)
           .stream()
           .map(StoryExtension::contextOf)
           .onClose(story::close);
@@ -45,6 +44,16 @@ final class StoryExtension
       story.close();
       throw failed;
     }
+  }
+
+  /** A task's system properties are among its inputs, and its environment is not. */
+  private static AssertedStory.Choice choiceIn(ExtensionContext context) {
+    String points = StoryWorkers.setting(context, POINT).orElse(null);
+    return new AssertedStory.Choice(
+        points,
+        points != null
+            && System.getProperty("org.gradle.test.worker") != null
+            && context.getConfigurationParameter(POINT).isEmpty());
   }
 
   private static TestTemplateInvocationContext contextOf(AssertedStory.Test test) {

@@ -1,19 +1,19 @@
 package dev.cascade.testkit;
 
 import dev.cascade.engine.check.RunsStories;
+import dev.cascade.engine.story.RunningStory;
 import dev.cascade.jvm.classes.TestClassPath;
-import dev.cascade.jvm.story.Attempts;
 import dev.cascade.jvm.story.StoryProgram;
 import dev.cascade.jvm.story.StoryProgram.Call;
 import dev.cascade.node.Suggestion;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Design;
-import dev.cascade.run.Emulation;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.TopologyEntry;
-import dev.cascade.search.StoryPoints.Kind;
+import dev.cascade.study.story.Point.Kind;
 import dev.cascade.study.story.StoryRecipe;
-import dev.cascade.study.story.StorySearch;
+import dev.cascade.study.story.StorySystem;
+import dev.cascade.study.story.StoryTerms;
 import dev.cascade.text.Wrapping;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -21,7 +21,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +52,9 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A method with {@link AtEachStep}, and the system that runs it as a program. */
 final class StoryMethod {
+  /** An attempt that waits for the end of its fault must still end in time. */
+  private static final Duration FAULT_MAX = RunningStory.PATIENCE.minusMinutes(1);
+
   private final Method method;
   private final AtEachStep choices;
 
@@ -75,7 +77,7 @@ final class StoryMethod {
         classes.add(0, type);
         refuseIf(
             at.get().getTestInstanceLifecycle().orElse(null) == TestInstance.Lifecycle.PER_CLASS,
-            "Each run has its own instance of %s. Maybe leave out Lifecycle.PER_CLASS?"
+            "Each run has its own instance of %s. Maybe put @TestInstance(PER_METHOD) on it, in place of Lifecycle.PER_CLASS?"
                 .formatted(type.getSimpleName()));
       }
     }
@@ -177,7 +179,7 @@ final class StoryMethod {
             Wrapping.ofLines("The story %s cannot run. %s".formatted(method.getName(), reason))));
   }
 
-  StorySearch.Terms terms() {
+  StoryTerms terms() {
     List<Kind> kinds = new ArrayList<>();
     for (AtEachStep.Fault fault : choices.faults()) {
       kinds.addAll(
@@ -186,15 +188,23 @@ final class StoryMethod {
             case POWER_CUT -> List.of(Kind.POWER_CUT, Kind.POWER_CUT_AFTER);
             case LOST_REQUEST -> List.of(Kind.LOST_REQUEST);
             case LOST_REPLY -> List.of(Kind.LOST_REPLY);
-            case DELAY -> List.of(Kind.DELAY);
+            case DELAY -> List.of(Kind.DELAY, Kind.DELAYED_REPLY);
+            case OUTAGE -> List.of(Kind.OUTAGE);
+            case HTTP_503 -> List.of(Kind.HTTP_503);
+            case SIGTERM -> List.of(Kind.SIGTERM, Kind.SIGTERM_AFTER);
           });
     }
-    return new StorySearch.Terms(
+    return new StoryTerms(
         List.of(choices.of()),
         kinds,
         choices.only(),
-        timeOf("delayUpTo", choices.delayUpTo(), Attempts.PATIENCE.minusMinutes(1)),
-        timeOf("holdUpTo", choices.holdUpTo(), Attempts.PATIENCE.minusMinutes(1)));
+        choices.firstStart(),
+        timeOf("delayUpTo", choices.delayUpTo(), FAULT_MAX),
+        timeOf("holdUpTo", choices.holdUpTo(), FAULT_MAX),
+        timeOf("outageFor", choices.outageFor(), FAULT_MAX),
+        choices.lookAhead().matches("0s?")
+            ? Duration.ZERO
+            : timeOf("lookAhead", choices.lookAhead(), Duration.ofHours(1)));
   }
 
   /** Returns null if there is none. */
@@ -219,12 +229,13 @@ final class StoryMethod {
   }
 
   /** Returns the user's system, with the program that runs the method. */
-  Emulation system(StoryProgram.Mode mode) {
-    Emulation system =
-        StoryRecipe.systemOf(
+  StorySystem system() {
+    StorySystem system =
+        StorySystem.ofMethod(
             (ScenarioBuilder)
-                Objects.requireNonNull(ReflectionSupport.invokeMethod(factory(), null)));
-    List<TopologyEntry<?>> entries = system.scenario().topology();
+                Objects.requireNonNull(ReflectionSupport.invokeMethod(factory(), null)),
+            arguments());
+    List<TopologyEntry<?>> entries = system.entries();
     refuseIf(
         entries.stream().anyMatch(entry -> entry.name().equals(RunsStories.ENTRY)),
         "The name of an entry (%s) belongs to the test's own host. Maybe choose another?"
@@ -240,7 +251,7 @@ final class StoryMethod {
           !names.contains(name),
           "Its system has no program (%s).%s".formatted(name, Suggestion.maybe(name, names)));
     }
-    return StoryRecipe.withStory(system, argumentsFor(mode));
+    return system;
   }
 
   private Method factory() {
@@ -259,8 +270,6 @@ final class StoryMethod {
 
   /** Returns the story for other JVMs. */
   StoryRecipe recipe() {
-    Map<StoryProgram.Mode, List<String>> arguments = new EnumMap<>(StoryProgram.Mode.class);
-    Stream.of(StoryProgram.Mode.values()).forEach(mode -> arguments.put(mode, argumentsFor(mode)));
     Map<String, String> properties = new TreeMap<>();
     System.getProperties()
         .stringPropertyNames()
@@ -272,11 +281,11 @@ final class StoryMethod {
         properties,
         factory().getDeclaringClass().getName(),
         choices.system(),
-        arguments,
+        arguments(),
         terms());
   }
 
-  private List<String> argumentsFor(StoryProgram.Mode mode) {
-    return StoryProgram.arguments(mode, terms().hold(), classes, before, after);
+  private List<String> arguments() {
+    return StoryProgram.arguments(terms().hold(), classes, before, after);
   }
 }

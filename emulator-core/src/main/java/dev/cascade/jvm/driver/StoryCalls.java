@@ -1,134 +1,180 @@
 package dev.cascade.jvm.driver;
 
 import dev.cascade.engine.LowLevel;
-import dev.cascade.engine.check.StoryLog;
-import dev.cascade.engine.check.StoryLog.Phase;
-import dev.cascade.fault.Direction;
-import dev.cascade.fault.Fault;
-import dev.cascade.fault.Target;
+import dev.cascade.engine.story.Attempt;
+import dev.cascade.engine.story.RunningStory;
+import dev.cascade.engine.story.RunningStory.Phase;
+import dev.cascade.engine.story.StoryPlan;
+import dev.cascade.engine.story.Wait;
 import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Outside;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls by which a story's program tells the engine of its progress. The program sees this very
- * class, so it takes only types of the JDK. No API.
+ * The verbs of {@link RunningStory} for a JVM program, whose thread does the waiting. The program
+ * sees this very class, so it takes only types of the JDK, and an attempt as an object. No API.
  */
 public final class StoryCalls {
   private StoryCalls() {}
 
-  /** The method begins. Its thread is a driver's, whose exceptions fail the run. */
-  public static void begin() {
+  /**
+   * Begins the story. Its thread is a driver's, whose exceptions fail the run.
+   *
+   * @return whether the method must run
+   */
+  public static boolean begin(String planText) {
     var unused = DriverCalls.ofCaller();
-    enter(Phase.PLAIN);
+    StoryPlan plan = Outside.get(() -> StoryPlan.parse(planText));
+    tell(story -> story.begin(plan));
+    if (plan.mode() == StoryPlan.Mode.IDLE) {
+      sleep(plan.rest());
+      return false;
+    } else if (plan.isOfFirstStart()) {
+      settle(null);
+    }
+    return true;
   }
 
-  public static void beginAttempt() {
-    enter(Phase.ACTING);
+  public static Object beginAttempt(boolean expectsRefusal) {
+    return ask(
+        story ->
+            story.beginAttempt(
+                expectsRefusal ? Attempt.Kind.REFUSED : Attempt.Kind.PLAIN, Phase.ACTING));
   }
 
-  public static void beginFirstOfTwo() {
-    enter(Phase.LEADING);
+  /** Whether the second of two attempts at once leads in this run. */
+  public static boolean isSwapped() {
+    return ask(story -> story.plan().mode() == StoryPlan.Mode.SWAPPED);
   }
 
-  public static void beginSecondOfTwo() {
-    enter(Phase.FOLLOWING);
+  public static Object beginOneOfTwo(boolean isLeader) {
+    boolean isSecond = isLeader == isSwapped();
+    return ask(
+        story ->
+            story.beginAttempt(
+                isSecond ? Attempt.Kind.SECOND : Attempt.Kind.PLAIN,
+                isLeader ? Phase.LEADING : Phase.FOLLOWING));
   }
 
-  /** Takes null as the failure of one that has succeeded. */
-  public static void attempted(boolean expectsRefusal, @Nullable String failure) {
-    tell(log -> log.add(expectsRefusal, failure));
+  /** Takes null if its client has seen no failure, and returns whether it is confirmed. */
+  public static boolean endAttempt(Object attempt, @Nullable String failure) {
+    tell(story -> story.endAttempt((Attempt) attempt, failure));
+    return ((Attempt) attempt).failure().isEmpty();
   }
 
-  public static void attemptedSecond(@Nullable String failure) {
-    tell(log -> log.addSecond(failure));
+  /** Whether the attempt has read a response whose status the engine knows. */
+  public static boolean hasStatus(Object attempt) {
+    return ((Attempt) attempt).status() != 0;
   }
 
-  public static boolean isDelaying() {
-    return ask(StoryLog::isDelaying);
+  /** See {@link Attempt#isExplainedByStatus}. */
+  public static boolean isExplainedByStatus(Object attempt, String assertion) {
+    return Outside.get(() -> ((Attempt) attempt).isExplainedByStatus(assertion));
   }
 
-  /** Whether an entry or a host of this name runs a program. */
-  public static boolean hasProgram(String name) {
-    return ask(log -> !log.programsOf(name).isEmpty());
+  public static void noteAssertion(Object attempt) {
+    ((Attempt) attempt).failsAssertion();
   }
 
-  public static void kill(String name, Duration downtime) {
-    tell(
-        log ->
-            log.programsOf(name)
-                .forEach(one -> log.inject(new Fault.Crash(Target.of(one.toString()), downtime))));
+  public static void attemptIdleRound() {
+    tell(RunningStory::attemptIdleRound);
+  }
+
+  public static void awaitHold(Object leader, Duration lead) {
+    await(story -> story.untilHeld((Attempt) leader, lead));
+  }
+
+  public static void release() {
+    await(RunningStory::release);
+  }
+
+  public static void kill(String name) {
+    await(story -> story.kill(name));
   }
 
   public static void pause(String name, Duration time) {
-    tell(log -> log.inject(new Fault.Pause(Target.of(name), time)));
+    await(story -> story.pause(name, time));
   }
 
   public static void partition(String one, String other) {
-    tell(
-        log ->
-            log.inject(
-                new Fault.Partition(
-                    Target.of(one), Target.of(other), Direction.BOTH, Fault.Cut.SWALLOW, null)));
+    await(story -> story.partition(one, other));
   }
 
   public static void heal() {
-    tell(log -> log.inject(new Fault.Heal(null)));
+    await(RunningStory::heal);
   }
 
-  /** See {@link StoryLog#settled}. */
-  public static void settled(@Nullable Duration ifShort) {
-    tell(log -> log.settled(ifShort));
+  /**
+   * Takes null for the default time. The story's clients learn of the connections that a power cut
+   * has ended.
+   */
+  public static void settle(@Nullable Duration rest) {
+    AtomicBoolean mustProbe = new AtomicBoolean();
+    Wait wait =
+        ask(
+            story ->
+                story.settle(rest == null ? RunningStory.REST : rest, () -> mustProbe.set(true)));
+    for (boolean isOver = false; !isOver; ) {
+      isOver = poll(wait);
+      if (mustProbe.getAndSet(false)) {
+        GuestThread thread = GuestThread.current();
+        thread.systemRun(thread.jvm().part(ProcessSockets.class)::probeConnections);
+      }
+    }
+  }
+
+  /** Returns when the method is overdue, with the words for that. */
+  public static String awaitDeadline() {
+    await(story -> new Wait(Duration.ofSeconds(5), story::isOverdue));
+    return "The story has not ended in %d minutes, apart from its settling."
+        .formatted(RunningStory.PATIENCE.toMinutes());
   }
 
   public static void skip(String reason) {
-    tell(log -> log.skip(reason));
+    tell(story -> story.skip(reason));
   }
 
   public static void endMethod() {
-    enter(Phase.AFTER);
+    await(RunningStory::endMethod);
   }
 
   public static void endRun() {
-    enter(Phase.OVER);
+    tell(RunningStory::end);
   }
 
-  /** Says which program does not serve now; null if all do. */
-  public static @Nullable String absence() {
-    return ask(StoryLog::absence).orElse(null);
+  public static void sleep(Duration time) {
+    try {
+      TimeUnit.MILLISECONDS.sleep(time.toMillis()); // only the JDK and programs have hooks
+    } catch (InterruptedException interrupted) {
+      throw new IllegalStateException("The story's thread was interrupted.", interrupted);
+    }
   }
 
-  /** See {@link StoryLog#undisturbedNanos}. */
-  public static long undisturbedNanos() {
-    return ask(StoryLog::undisturbedNanos);
+  private static void await(Function<RunningStory, Wait> verb) {
+    Wait wait = ask(verb);
+    for (boolean isOver = false; !isOver; ) {
+      isOver = poll(wait);
+    }
   }
 
-  /** Lets the story's clients learn of the connections that a power cut has ended. */
-  public static void probeConnections() {
-    GuestThread thread = GuestThread.current();
-    thread.systemRun(thread.jvm().part(ProcessSockets.class)::probeConnections);
+  private static boolean poll(Wait wait) {
+    sleep(wait.period());
+    return Outside.get(wait.isOver()::getAsBoolean);
   }
 
-  public static void endDelays() {
-    LowLevel env = (LowLevel) GuestJvm.current().env();
-    Outside.run(() -> env.programFaults().endDelays());
-  }
-
-  private static void enter(Phase phase) {
-    tell(log -> log.enter(phase));
-  }
-
-  private static void tell(Consumer<StoryLog> change) {
+  private static void tell(Consumer<RunningStory> change) {
     LowLevel env = (LowLevel) GuestJvm.current().env();
     Outside.run(() -> change.accept(env.story()));
   }
 
-  private static <T> T ask(Function<StoryLog, T> question) {
+  private static <T> T ask(Function<RunningStory, T> question) {
     LowLevel env = (LowLevel) GuestJvm.current().env();
     return Outside.get(() -> question.apply(env.story()));
   }

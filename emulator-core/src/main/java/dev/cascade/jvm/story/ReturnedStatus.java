@@ -11,10 +11,17 @@ import org.jspecify.annotations.Nullable;
  * Reads the HTTP status in the result of an attempt, as many clients do not throw for a refusal.
  */
 final class ReturnedStatus {
-  /** Those of OkHttp, Spring, JAX-RS, Apache's clients, Netty, Feign and Ktor. */
+  /** Those of OkHttp, Spring, JAX-RS, Apache's clients, Netty, Feign, Ktor and REST Assured. */
   private static final List<String> GETTERS =
       List.of(
-          "statusCode", "getStatusCode", "status", "getStatus", "getStatusLine", "code", "getCode");
+          "statusCode",
+          "getStatusCode",
+          "status",
+          "getStatus",
+          "getStatusLine",
+          "code",
+          "getCode",
+          "extract");
 
   /** A response has a status, which has a number. */
   private static final int DEPTH_MAX = 2;

@@ -17,9 +17,6 @@ public final class StoryProgram {
   /** The time between the programs' readiness and the method, for what is left of their start. */
   private static final Duration WARM_UP = Duration.ofSeconds(10);
 
-  /** The time for which an idle system is watched: two rounds of a job that runs each minute. */
-  private static final Duration IDLE = Duration.ofSeconds(130);
-
   /** The time in which a program may still collect an error from a future. */
   private static final Duration GRACE = Duration.ofMillis(1100);
 
@@ -27,32 +24,22 @@ public final class StoryProgram {
   private static final String SEPARATOR = ";";
 
   private final List<Object> instances = new ArrayList<>();
-  private final Attempts attempts;
+  private final AttemptCode attempts;
 
-  /** The kinds of run. */
-  public enum Mode {
-    /** The method is left out. */
-    IDLE,
-    AS_WRITTEN,
-    /** Of two attempts at once, the second leads. */
-    SWAPPED
-  }
-
-  private StoryProgram(Mode mode, Duration lead) {
-    attempts = new Attempts(mode == Mode.SWAPPED, lead);
+  private StoryProgram(Duration lead) {
+    attempts = new AttemptCode(lead);
   }
 
   /**
-   * Returns the arguments of {@link #main}.
+   * Returns the arguments of {@link #main} that follow the text of the run's plan.
    *
-   * @param lead see {@link Attempts}
+   * @param lead see {@link AttemptCode}
    * @param classes the test's class, after those in which it is nested
    * @param methods each with the index of its class: those before the test, and last the test
    */
   public static List<String> arguments(
-      Mode mode, Duration lead, List<Class<?>> classes, List<Call> methods, List<Call> after) {
+      Duration lead, List<Class<?>> classes, List<Call> methods, List<Call> after) {
     return List.of(
-        mode.name(),
         classes.stream().map(Class::getName).collect(Collectors.joining(SEPARATOR)),
         methods.stream().map(Call::text).collect(Collectors.joining(SEPARATOR)),
         after.stream().map(Call::text).collect(Collectors.joining(SEPARATOR)),
@@ -79,13 +66,9 @@ public final class StoryProgram {
   }
 
   public static void main(String[] arguments) throws Throwable {
-    Mode mode = Mode.valueOf(arguments[0]);
-    Attempts.sleep(WARM_UP);
-    StoryCalls.begin();
-    if (mode == Mode.IDLE) {
-      Attempts.sleep(IDLE);
-    } else {
-      new StoryProgram(mode, Duration.parse(arguments[4]))
+    StoryCalls.sleep(WARM_UP);
+    if (StoryCalls.begin(arguments[0])) {
+      new StoryProgram(Duration.parse(arguments[4]))
           .run(wordsOf(arguments[1]), wordsOf(arguments[2]), wordsOf(arguments[3]));
     }
     StoryCalls.endRun();
@@ -98,7 +81,7 @@ public final class StoryProgram {
   /** The first failure is thrown last, as late work may show that it came too early. */
   private void run(List<String> classes, List<String> methods, List<String> after)
       throws Throwable {
-    attempts.startWatchdog();
+    startWatchdog();
     List<Throwable> failures = new ArrayList<>();
     for (String name : classes) {
       create(initialized(name));
@@ -112,15 +95,28 @@ public final class StoryProgram {
       call(Call.of(method)).ifPresent(failures::add);
     }
     StoryCalls.endMethod();
-    attempts.stopWatchdog();
-    Attempts.sleep(attempts.missingRest());
     for (Throwable failure : failures) {
       if (!isAssumption(failure)) {
         throw failure;
       }
       StoryCalls.skip(String.valueOf(failure.getMessage()));
     }
-    Attempts.sleep(GRACE);
+    StoryCalls.sleep(GRACE);
+  }
+
+  /** Fails the run with the method's stack if that does not end. */
+  private static void startWatchdog() {
+    Thread main = Thread.currentThread();
+    Thread watchdog =
+        new Thread(
+            () -> {
+              AssertionError endless = new AssertionError(StoryCalls.awaitDeadline());
+              endless.setStackTrace(main.getStackTrace());
+              throw endless;
+            },
+            "watchdog");
+    watchdog.setDaemon(true);
+    watchdog.start();
   }
 
   private static boolean isAssumption(Throwable thrown) {
@@ -154,7 +150,7 @@ public final class StoryProgram {
   private Optional<Throwable> call(Call call) throws ReflectiveOperationException {
     List<Object> arguments = new ArrayList<>();
     for (Class<?> story : call.method.getParameterTypes()) {
-      arguments.add(opened(story.getDeclaredConstructor(Attempts.class)).newInstance(attempts));
+      arguments.add(opened(story.getDeclaredConstructor(AttemptCode.class)).newInstance(attempts));
     }
     try {
       opened(call.method).invoke(instances.get(call.instance), arguments.toArray());

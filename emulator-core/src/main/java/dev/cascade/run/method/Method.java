@@ -2,7 +2,7 @@ package dev.cascade.run.method;
 
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.check.ProgramFaults;
-import dev.cascade.engine.check.StoryLog;
+import dev.cascade.engine.check.RunsStories;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.ProgramFault;
@@ -139,7 +139,7 @@ public final class Method {
     if (draw != null) {
       interruptions.drawWith(draw);
     }
-    if (scenario.timing().schedule() != null && current.containsKey(StoryLog.ENTRY)) {
+    if (scenario.timing().schedule() != null && current.containsKey(RunsStories.ENTRY)) {
       engine.inspection().listen(interruptions); // so that the engine can pause for its faults
       engine.inspection().story().injectWith(this::injectForStory);
     }

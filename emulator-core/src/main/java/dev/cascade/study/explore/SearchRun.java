@@ -1,5 +1,6 @@
 package dev.cascade.study.explore;
 
+import dev.cascade.engine.RunFailure;
 import dev.cascade.property.Conclusion.Match;
 import dev.cascade.property.Result;
 import dev.cascade.run.Checks;
@@ -127,5 +128,17 @@ public record SearchRun(
   /** Whether the run matches the search. */
   public boolean isHit() {
     return !hits.isEmpty();
+  }
+
+  /** Says how a run violates a check or a property. */
+  public static String evidence(RunResult run, String name) {
+    RunFailure failure = run.end().failure();
+    boolean isThrown = name.equals(Checks.ASSERTIONS) || name.equals(Checks.EXCEPTIONS);
+    String actor = isThrown && failure != null ? failure.actor() + ": " : "";
+    return run.findings()
+        .checks()
+        .named(name)
+        .map(check -> actor + check.reason())
+        .orElseGet(() -> run.property(name).line());
   }
 }

@@ -27,7 +27,7 @@ record FirstRuns(
         scenario.hash(),
         code,
         search.listings().values().stream().map(StoryDigest::of).toList(),
-        search.trials().stream().map(StorySearch.Trial::name).toList());
+        search.points().stream().map(Point::name).toList());
   }
 
   /** Says how those of a worker differ; empty if they do not. */

@@ -4,10 +4,11 @@ import dev.cascade.run.remote.Admission;
 import dev.cascade.run.remote.RunPool;
 import dev.cascade.run.remote.Workers;
 import dev.cascade.study.story.StoryRun.Outcome;
-import dev.cascade.study.story.StorySearch.Trial;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * ones meanwhile, in this JVM and in others. Only a pass is taken from another JVM: any run that a
  * user will read is repeated here.
  */
-public final class PointRuns implements AutoCloseable {
+final class PointRuns implements AutoCloseable {
   private final StorySearch search;
   private final RunPool pool;
 
@@ -28,8 +29,8 @@ public final class PointRuns implements AutoCloseable {
   private final int lead;
 
   private final CompletableFuture<FirstRuns> own = new CompletableFuture<>();
-  private final Map<Trial, Future<Result>> begun = new LinkedHashMap<>();
-  private List<Trial> trials = List.of();
+  private final Map<Point, Future<Result>> begun = new LinkedHashMap<>();
+  private List<Point> points = List.of();
   private volatile boolean hasRunWithMishaps;
   private volatile boolean isClosed;
 
@@ -38,18 +39,20 @@ public final class PointRuns implements AutoCloseable {
    *
    * @param run null if it holds, and another JVM has run it
    */
-  public record Result(StoryDigest digest, @Nullable StoryRun run) {}
+  record Result(StoryDigest digest, @Nullable StoryRun run) {}
+
+  /** What a worker is asked for; see {@link StorySearch#run}. */
+  record Request(int number, @Nullable Duration rest) {}
 
   /** Uses this JVM alone. */
-  public PointRuns(StorySearch search, int threads) {
+  PointRuns(StorySearch search, int threads) {
     this.search = search;
     this.pool = RunPool.here(threads);
     this.lead = 1;
   }
 
   /** Lets workers begin with the runs without a fault, while this JVM makes them too. */
-  public PointRuns(
-      StorySearch search, StoryRecipe recipe, Workers workers, RunPool.Listener listener) {
+  PointRuns(StorySearch search, StoryRecipe recipe, Workers workers, RunPool.Listener listener) {
     this.search = search;
     this.lead = 2;
     this.pool = RunPool.forAssignment(workers, admissionFor(recipe, own), listener);
@@ -79,23 +82,27 @@ public final class PointRuns implements AutoCloseable {
    *
    * @param first the result of {@link StorySearch#list}
    */
-  public void begin(StoryRun first, List<Trial> wanted) {
-    trials = wanted;
+  void begin(StoryRun first, List<Point> wanted) {
+    points = wanted;
     if (lead > 1) {
       own.complete(FirstRuns.of(search, first));
       pool.awaitAdmissions();
     }
   }
 
-  /** Returns the result of a point, or throws what its run has thrown. */
-  public Result take(Trial trial) {
-    int index = trials.indexOf(trial);
-    trials
-        .subList(index, Math.min(trials.size(), index + lead * pool.size()))
-        .forEach(one -> begun.computeIfAbsent(one, this::submit));
+  /**
+   * Returns the result of a point, or throws what its run has thrown.
+   *
+   * @param rest as for {@link StorySearch#run}; the same for the following points of its sort
+   */
+  Result take(Point point, @Nullable Duration rest) {
+    int index = points.indexOf(point);
+    points.subList(index, Math.min(points.size(), index + lead * pool.size())).stream()
+        .takeWhile(one -> one.looksAhead() == point.looksAhead())
+        .forEach(one -> begun.computeIfAbsent(one, any -> submit(one, rest)));
     try {
-      Result result = begun.computeIfAbsent(trial, this::submit).get();
-      begun.remove(trial);
+      Result result = Objects.requireNonNull(begun.get(point)).get();
+      begun.remove(point);
       return result;
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof Error error) {
@@ -110,13 +117,14 @@ public final class PointRuns implements AutoCloseable {
     }
   }
 
-  private Future<Result> submit(Trial trial) {
+  private Future<Result> submit(Point point, @Nullable Duration rest) {
     return pool.submitAssigned(
-        trial.name(),
-        StoryMessages.write(trial.number()),
+        point.name(),
+        StoryMessages.write(new Request(point.number(), rest)),
         answer -> passIn(StoryMessages.read(answer, StoryDigest.class)),
         answer ->
-            runHere(trial, answer.map(bytes -> StoryMessages.read(bytes, StoryDigest.class))));
+            runHere(
+                point, rest, answer.map(bytes -> StoryMessages.read(bytes, StoryDigest.class))));
   }
 
   /** A pass keeps the log of one run with mishaps. */
@@ -126,11 +134,11 @@ public final class PointRuns implements AutoCloseable {
         : Optional.empty();
   }
 
-  private Result runHere(Trial trial, Optional<StoryDigest> elsewhere) {
+  private Result runHere(Point point, @Nullable Duration rest, Optional<StoryDigest> elsewhere) {
     if (isClosed) {
       throw new CancellationException("The story has ended.");
     }
-    StoryRun run = search.run(trial);
+    StoryRun run = search.run(point, rest);
     StoryDigest digest = StoryDigest.of(run);
     if (run.outcome() == Outcome.HOLDS
         && elsewhere

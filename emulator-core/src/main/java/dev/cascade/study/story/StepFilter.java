@@ -1,86 +1,156 @@
 package dev.cascade.study.story;
 
-import dev.cascade.engine.check.TurnEffect;
-import dev.cascade.search.SeenEffect;
+import dev.cascade.node.HostInfo;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Tells the steps of named programs from what an idle system does too. */
+/**
+ * Finds the steps among the rows of an attempt. What a named program sends, writes or receives is a
+ * step if it is:
+ *
+ * <ol>
+ *   <li>new: an idle system has nothing like it, or like its reply;
+ *   <li>in the first round of its job since an attempt or any new work, which that may have found;
+ *   <li>so close to such a step that it belongs to the same work.
+ * </ol>
+ */
 final class StepFilter {
   /** Steps that are kept. A story with more would take days. */
   static final int KEPT_MAX = 5000;
 
-  /**
-   * Effects this close to a step belong to its work, as a poll before it, or a commit after it on
-   * its connection; a guess at a transaction.
-   */
-  private static final long WORK_NANOS = 100_000_000;
+  /** The distance of the third rule; a guess at a transaction. */
+  static final long WORK_NANOS = 100_000_000;
 
-  private final KnownEffects idle;
-  private final KnownEffects newReplies = new KnownEffects();
+  private final Predicate<HostInfo> isNamed;
   private final Set<StoryRow> kept = new LinkedHashSet<>();
-  private final Map<Object, Long> lastSteps = new LinkedHashMap<>();
 
-  /** The last effect of each host and kind that was left out. */
-  private final Map<List<Object>, StoryRow> polls = new LinkedHashMap<>();
+  /** The jobs that have had their round since the last new work; no more than the idle run has. */
+  private final Map<Job, Met> rounds = new LinkedHashMap<>();
 
+  /** The rows that the third rule may still keep. */
+  private final Deque<StoryRow> recent = new ArrayDeque<>();
+
+  private final Map<String, Long> lastSteps = new TreeMap<>();
+  private final Set<String> busyHosts = new TreeSet<>();
+  private long lastRoundChangeNanos;
+  private int attempts;
   private int offered;
-  private int lookUps;
 
-  StepFilter(KnownEffects idle) {
-    this.idle = idle;
+  private record Job(String host, long id) {}
+
+  private record Met(long timeNanos, boolean isSecond) {}
+
+  StepFilter(Predicate<HostInfo> isNamed) {
+    this.isNamed = isNamed;
   }
 
-  /** Takes an effect of a named program, or a request of the story. */
-  void offer(StoryRow row) {
+  /** Takes a row of any program, and the round that it is like; null if it is new. */
+  void offer(StoryRow row, Rounds.@Nullable Round like) {
     SeenEffect seen = row.seen();
-    if (seen.effect().isLookUp()) { // a kill before it equals one before the next step
-      lookUps++;
+    row.isNew = like == null;
+    if (row.setting.attempts() > attempts || (row.isNew && row.isWork())) {
+      attempts = Math.max(attempts, row.setting.attempts());
+      rounds.clear();
+    }
+    if (row.isNew && row.isWork()) {
+      noteHosts(row);
+    }
+    boolean isStep = like == null || (row.isWork() && isFirstRound(row, like));
+    if (isNamed.test(seen.sender())) {
+      offered++;
+      offerSent(row, isStep);
+    } else if (row.isOwn() && !seen.isReply() && seen.effect().stream() != null) {
+      keep(row);
+    }
+    if (row.isNew && seen.isOnConnection() && isNamed.test(seen.receiver())) {
+      offerReceived(row);
+    }
+  }
+
+  /** One job may feed another, so the change of a first round gives the others a second. */
+  private boolean isFirstRound(StoryRow row, Rounds.Round like) {
+    long nowNanos = row.seen().timeNanos();
+    Job job = new Job(row.seen().sender().name(), like.job());
+    Met earlier = rounds.get(job);
+    boolean mayChange = Changes.mayChange(row);
+    if (earlier == null) {
+      lastRoundChangeNanos = mayChange ? nowNanos : lastRoundChangeNanos;
+    } else if (earlier.isSecond
+        || !mayChange
+        || lastRoundChangeNanos <= earlier.timeNanos + WORK_NANOS) {
+      return false;
+    }
+    rounds.put(job, new Met(nowNanos, earlier != null));
+    return true;
+  }
+
+  private void offerSent(StoryRow row, boolean isStep) {
+    long nowNanos = row.seen().timeNanos();
+    while (!recent.isEmpty() && nowNanos - recent.element().lastNanos() > WORK_NANOS) {
+      recent.remove();
+    }
+    Long last = lastSteps.get(row.seen().sender().name());
+    if (isStep) {
+      keepWithItsWork(row, row.seen().sender(), nowNanos);
+    } else if (row.isWork() && last != null && nowNanos - last <= WORK_NANOS) {
+      keep(row);
+    } else if (row.isWork() && recent.size() < KEPT_MAX) {
+      recent.add(row);
+    }
+  }
+
+  /** The reply to a request of this attempt is lost at that request's step. */
+  private void offerReceived(StoryRow row) {
+    StoryRow request = row.request;
+    if (!row.isWork() || (row.isOwn() && request == null && !row.seen().isReply())) {
       return;
     }
-    TurnEffect.Stream stream = seen.isRoutine() ? null : seen.effect().stream();
-    Long last = stream == null ? null : lastSteps.get(stream.connection());
-    offered++;
-    if (row.isOwn()) {
-      keep(row);
-    } else if (!idle.hasWayOf(seen)) {
-      keepPollsBefore(seen);
-      keep(row);
-      if (stream != null && !isFull()) {
-        lastSteps.put(stream.connection(), seen.timeNanos());
-      }
-    } else if (last != null && seen.timeNanos() - last <= WORK_NANOS) {
-      keep(row);
-    } else if (!seen.isRoutine()) {
-      polls.put(List.of(seen.effect().host().name(), seen.kind()), row);
+    boolean isAtRequest =
+        request != null
+            && request.isActing()
+            && request.setting.rests() == row.setting.rests()
+            && request.reply().filter(row::equals).isPresent();
+    if (request != null && isAtRequest) {
+      request.hasFoundWork = !request.isNew;
     }
+    keepWithItsWork(
+        request != null && isAtRequest ? request : row,
+        row.seen().receiver(),
+        row.seen().timeNanos());
   }
 
-  private void keepPollsBefore(SeenEffect step) {
-    polls.values().stream()
-        .filter(poll -> poll.seen().effect().host().equals(step.effect().host()))
-        .filter(poll -> step.timeNanos() - poll.lastNanos() <= WORK_NANOS)
-        .forEach(this::keep);
-  }
-
-  /** A poll has found work if its reply is new. Of those with one reply, the first is a step. */
-  void answered(StoryRow request, SeenEffect reply) {
-    if (!reply.isRoutine()
-        && !idle.hasReply(request.seen(), reply)
-        && !newReplies.hasReply(request.seen(), reply)) {
-      newReplies.addReply(request.seen(), reply);
-      keep(request);
+  private void keepWithItsWork(StoryRow step, HostInfo host, long nowNanos) {
+    keep(step);
+    if (step.isWork()) {
+      lastSteps.put(host.name(), nowNanos);
+      for (StoryRow other : recent) {
+        if (other.seen().sender().equals(host) && nowNanos - other.lastNanos() <= WORK_NANOS) {
+          keep(other);
+        }
+      }
+      recent.removeIf(kept::contains);
     }
   }
 
   private void keep(StoryRow row) {
-    if (!isFull()) {
-      kept.add(row);
+    if (!isFull() && kept.add(row) && row.isWork()) {
+      noteHosts(row);
     }
+  }
+
+  private void noteHosts(StoryRow row) {
+    busyHosts.add(row.seen().sender().name());
+    busyHosts.add(row.seen().receiver().name());
   }
 
   boolean isFull() {
@@ -93,10 +163,11 @@ final class StepFilter {
   }
 
   int leftOut() {
-    return offered - kept.size();
+    return offered - (int) kept.stream().filter(row -> isNamed.test(row.seen().sender())).count();
   }
 
-  int lookUps() {
-    return lookUps;
+  /** Whether a host has sent or received a step, or other new work. */
+  boolean hasTakenPart(String host) {
+    return busyHosts.contains(host);
   }
 }

@@ -34,12 +34,9 @@ public final class StoryAssignment implements Assignment {
 
     StorySearch made =
         new StorySearch(
-            mode ->
-                StoryRecipe.withStory(
-                    StoryRecipe.systemOf(call(factory)),
-                    Objects.requireNonNull(recipe.arguments().get(mode))),
+            StorySystem.ofMethod(call(factory), recipe.arguments()),
             recipe.terms(),
-            warning -> {},
+            StorySearch.Listener.NONE,
             () -> isStopped);
     StoryRun first = made.list();
     if (first.result().end().failure() != null) {
@@ -107,12 +104,11 @@ public final class StoryAssignment implements Assignment {
   public byte[] run(byte[] request) {
     Thread.currentThread().setContextClassLoader(loader);
     StorySearch prepared = Objects.requireNonNull(search);
-    StorySearch.Trial trial = prepared.trials().get(StoryMessages.read(request, Integer.class) - 1);
-    StoryRun run = prepared.run(trial);
+    PointRuns.Request wanted = StoryMessages.read(request, PointRuns.Request.class);
+    StoryRun run = prepared.run(prepared.points().get(wanted.number() - 1), wanted.rest());
     // The test repeats a violation itself. A refusal may make this JVM take fresh classes.
     return StoryMessages.write(
-        StoryDigest.of(
-            run.outcome() == StoryRun.Outcome.REFUSED ? prepared.checked(trial, run) : run));
+        StoryDigest.of(run.outcome() == StoryRun.Outcome.REFUSED ? prepared.checked(run) : run));
   }
 
   @Override

@@ -11,19 +11,21 @@ import java.util.List;
  * @param unused the warnings of settings that applied to nothing
  * @param hasMishaps whether a thread has died or a program has exited without a fault
  */
-public record StoryDigest(
+record StoryDigest(
     Outcome outcome,
     String traceHash,
     Checks.Contents contents,
     List<String> unused,
-    boolean hasMishaps) {
-  public static StoryDigest of(StoryRun run) {
+    boolean hasMishaps,
+    LateWork.Need need) {
+  static StoryDigest of(StoryRun run) {
     Checks checks = run.result().findings().checks();
     return new StoryDigest(
         run.outcome(),
         run.result().recording().traceHash(),
         checks.contents(),
         checks.unused(),
-        !ProgramMishaps.countsOf(run.result()).isEmpty());
+        !ProgramMishaps.countsOf(run.result()).isEmpty(),
+        run.need);
   }
 }

@@ -1,57 +1,179 @@
 package dev.cascade.study.story;
 
-import dev.cascade.engine.check.StoryLog;
-import dev.cascade.search.SeenEffect;
+import dev.cascade.engine.check.Meaning;
+import dev.cascade.engine.check.Patterns;
+import dev.cascade.engine.check.RunsStories;
+import dev.cascade.engine.check.TurnEffect;
+import dev.cascade.engine.story.RunningStory;
+import dev.cascade.node.MessageEffect;
+import dev.cascade.random.Hash64;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An effect in a run of a story, with the reply that it has got. */
-public final class StoryRow {
-  final StoryLog.Phase phase;
+/** A message with all its parts, or a write or sync of a file, in a run of a story. */
+final class StoryRow {
+  /** The bytes that are compared one by one; a hash stands for the rest. */
+  private static final int COMPARED_MAX = 4096;
 
-  /** Whether a model receives it, whose reply is no effect. */
-  final boolean isToModel;
+  final Setting setting;
 
-  private final SeenEffect seen;
-  private final boolean isOfStart;
-  private @Nullable SeenEffect reply;
+  /** The request that a server answers with it; null for a push, and for all else. */
+  final @Nullable StoryRow request;
 
-  StoryRow(SeenEffect seen, StoryLog.Phase phase, boolean isToModel, boolean isOfStart) {
-    this.seen = seen;
-    this.phase = phase;
-    this.isToModel = isToModel;
-    this.isOfStart = isOfStart;
+  /** Whether an idle system has nothing like it. */
+  boolean isNew;
+
+  /** Whether it is a poll as in an idle system, whose reply is not. */
+  boolean hasFoundWork;
+
+  private final SeenEffect first;
+  private final StringBuilder bytes = new StringBuilder();
+  private final List<MessageEffect> effects = new ArrayList<>();
+  private SeenEffect last;
+
+  /** The last two writes whose count was a power of two. */
+  private SeenEffect middle;
+
+  private SeenEffect nextMiddle;
+  private int writes;
+  private long sizeBytes;
+  private long restHash;
+  private @Nullable StoryRow reply;
+
+  /**
+   * The circumstances of its first write.
+   *
+   * @param attempts those that have begun
+   * @param rests the settlings that have ended
+   * @param isToModel whether a model receives it, whose reply is no effect
+   * @param isOfStart whether its program was not ready yet
+   */
+  record Setting(
+      RunningStory.Phase phase, int attempts, int rests, boolean isToModel, boolean isOfStart) {}
+
+  StoryRow(SeenEffect first, Setting setting, @Nullable StoryRow request) {
+    this.first = first;
+    this.setting = setting;
+    this.request = request;
+    this.last = first;
+    this.middle = first;
+    this.nextMiddle = first;
+    if (request != null && request.reply == null) {
+      request.reply = this;
+    }
+    add(first);
   }
 
-  public SeenEffect seen() {
-    return seen;
+  /** Takes its next part. */
+  void add(SeenEffect write) {
+    last = write;
+    if (Integer.bitCount(++writes) == 1) {
+      middle = nextMiddle;
+      nextMiddle = write;
+    }
+    TurnEffect.Stream stream = write.effect().stream();
+    if (stream == null) {
+      effects.add(MessageEffect.UNKNOWN);
+      return;
+    }
+    effects.addAll(stream.meaning().effects());
+    String part = stream.bytes();
+    int room = Math.min(part.length(), COMPARED_MAX - bytes.length());
+    bytes.append(part, 0, room);
+    for (int i = room; i < part.length(); i++) {
+      restHash = 31 * restHash + part.charAt(i);
+    }
+    sizeBytes += part.length();
   }
 
-  /** Whether its program was not ready yet. */
-  public boolean isOfStart() {
-    return isOfStart;
+  /** Its last write, which has its name. */
+  SeenEffect seen() {
+    return last;
   }
 
-  /** The write with which its server has begun to answer. */
-  public Optional<SeenEffect> reply() {
+  SeenEffect first() {
+    return first;
+  }
+
+  /** The writes at which a fault can cut it: the first, one in the middle, and the last. */
+  List<SeenEffect> cuts() {
+    return Stream.of(first, writes == 3 ? nextMiddle : middle, last).distinct().toList();
+  }
+
+  /** The first that answers it. */
+  Optional<StoryRow> reply() {
     return Optional.ofNullable(reply);
   }
 
-  void answer(SeenEffect write) {
-    reply = reply == null ? write : reply;
+  /** What a decoder says of its last write. */
+  Meaning meaning() {
+    TurnEffect.Stream stream = last.effect().stream();
+    return stream == null ? Meaning.UNKNOWN : stream.meaning();
+  }
+
+  /** What it does to its server's data. A piece of an endless upload may do anything. */
+  List<MessageEffect> effects() {
+    return effects.isEmpty() && isUnfinished() && meaning().isHttp()
+        ? List.of(MessageEffect.UNKNOWN)
+        : effects;
+  }
+
+  /** Whether its first write is that of an HTTP request, and not of a body that has had to wait. */
+  boolean beginsHttpRequest() {
+    return meaning().isHttp() && !last.isReply() && !first.isAmidMessage();
+  }
+
+  private boolean isUnfinished() {
+    TurnEffect.Stream stream = last.effect().stream();
+    return stream != null && stream.isPart();
+  }
+
+  /** Whether it has to do with data, unlike a login, a ping or their replies. */
+  boolean isWork() {
+    if (!last.isReply()) {
+      return !effects().isEmpty();
+    }
+    return !last.isRoutine() || (request != null && request.isWork());
+  }
+
+  /** Equal for rows of one name from the same code, and for replies of one name to those. */
+  long way() {
+    return request == null
+        ? last.kind()
+        : Hash64.combine(
+            Hash64.combine(last.kind(), request.way()),
+            Patterns.withoutDigits(request.last.effect().shown()));
+  }
+
+  /** Its first bytes, one character for each. */
+  String head() {
+    return bytes.toString();
+  }
+
+  /** Its bytes as they are compared; their number is the same for rows of one size. */
+  String content() {
+    return sizeBytes > COMPARED_MAX ? "%s %016x".formatted(bytes, restHash) : head();
+  }
+
+  long sizeBytes() {
+    return sizeBytes;
   }
 
   /** Whether the story itself has sent it. */
   boolean isOwn() {
-    return seen.effect().host().entry().equals(StoryLog.ENTRY);
+    return last.sender().entry().equals(RunsStories.ENTRY);
   }
 
   /** Whether it lies between an attempt and the end of the next settling. */
   boolean isActing() {
-    return phase != StoryLog.Phase.PLAIN && phase != StoryLog.Phase.AFTER;
+    return setting.phase().isActing();
   }
 
+  /** The end of its reply, or else its own. */
   long lastNanos() {
-    return reply().orElse(seen).timeNanos();
+    return reply().orElse(this).last.timeNanos();
   }
 }

@@ -1,7 +1,8 @@
 package dev.cascade.study.story;
 
-import dev.cascade.engine.check.StoryLog;
-import dev.cascade.jvm.story.Attempts;
+import dev.cascade.engine.story.RunningStory;
+import dev.cascade.engine.story.RunningStory.Phase;
+import dev.cascade.engine.story.StoryPlan;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.Checks;
 import dev.cascade.run.Run;
@@ -14,13 +15,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
-/**
- * One run of a story, and its verdict.
- *
- * @param reason why it is inconclusive or skipped; else empty
- */
-public record StoryRun(RunResult result, StoryWatch watch, Outcome outcome, String reason) {
+/** One run of a story, and its verdict. */
+public final class StoryRun {
+  final StoryPlan plan;
+
+  /** Null without a fault. */
+  final @Nullable Point point;
+
+  final StoryWatch watch;
+
+  /** That of the run itself, or of one at its point that has looked further. */
+  final LateWork.Need need;
+
+  private final RunResult result;
+  private final Outcome outcome;
+  private final String reason;
+
   /** The verdicts. */
   public enum Outcome {
     HOLDS,
@@ -32,36 +44,70 @@ public record StoryRun(RunResult result, StoryWatch watch, Outcome outcome, Stri
     REFUSED
   }
 
+  private StoryRun(StoryRun run, Outcome outcome, String reason, LateWork.Need need) {
+    this.plan = run.plan;
+    this.point = run.point;
+    this.watch = run.watch;
+    this.result = run.result;
+    this.outcome = outcome;
+    this.reason = reason;
+    this.need = need;
+  }
+
+  private StoryRun(StoryPlan plan, @Nullable Point point, StoryWatch watch, RunResult result) {
+    this.plan = plan;
+    this.point = point;
+    this.watch = watch;
+    this.result = result;
+    this.outcome = Outcome.HOLDS;
+    this.reason = "";
+    this.need = watch.need();
+  }
+
   /** Makes a run in this thread. */
-  static StoryRun of(Scenario scenario, StoryWatch watch, BooleanSupplier isStopped) {
+  static StoryRun of(
+      Scenario scenario,
+      StoryPlan plan,
+      @Nullable Point point,
+      StoryWatch watch,
+      BooleanSupplier isStopped) {
     RunResult result;
     try (Run run =
         new Run(scenario, RunOptions.DEFAULT, RunListener.NONE, isStopped, watch, false)) {
       result = run.execute();
+      watch.finish();
     }
-    StoryRun holds = new StoryRun(result, watch, Outcome.HOLDS, "");
-    StoryLog log = watch.log();
-    boolean isViolated = !SearchRun.hits(result, List.of()).isEmpty();
-    if (result.end().failure() != null && !isViolated) {
-      return holds.as(Outcome.REFUSED, "");
-    } else if (log.skipped().isPresent() && !isViolated) {
-      return holds.as(Outcome.SKIPPED, log.skipped().get());
+    return new StoryRun(plan, point, watch, result).judged();
+  }
+
+  private StoryRun judged() {
+    RunningStory story = story();
+    boolean isViolated = violated().isPresent();
+    if (watch.failingStart().isPresent() && !isViolated) {
+      return as(Outcome.REFUSED, watch.failingStart().get());
+    } else if (point != null
+        && plan.isOfFirstStart()
+        && story.phase() == Phase.STARTING
+        && !isViolated
+        && story.isOver(story.nowNanos())) {
+      return as(
+          Outcome.VIOLATED,
+          "The system has not started in %d minutes: %s"
+              .formatted(RunningStory.PATIENCE.toMinutes(), watch.absence()));
+    } else if (result.end().failure() != null && !isViolated) {
+      return as(Outcome.REFUSED, "");
+    } else if (story.skipped().isPresent() && !isViolated) {
+      return as(Outcome.SKIPPED, story.skipped().get());
     }
-    Optional<StoryWatch.LateWork> late = watch.lateWork();
+    Optional<String> late = workAfterShortRest();
     if (late.isPresent()) {
-      return holds.inconclusive(
-          "The story settles for %s, but %s at %s, which an idle system does not. Maybe settle() for the default of %s?"
-              .formatted(
-                  DurationText.format(late.get().settling()),
-                  late.get().seen().effect().words(),
-                  DurationText.instant(Duration.ofNanos(late.get().seen().timeNanos())),
-                  DurationText.format(Attempts.REST)));
+      return inconclusive(late.get());
     } else if (isViolated) {
-      return holds.as(Outcome.VIOLATED, "");
-    } else if (log.phase() == StoryLog.Phase.STARTING) {
-      return holds.inconclusive("The story has not begun. " + log.absence().orElse(""));
-    } else if (log.phase() != StoryLog.Phase.OVER) {
-      return holds.inconclusive(
+      return as(Outcome.VIOLATED, "");
+    } else if (story.phase() == Phase.STARTING) {
+      return inconclusive("The story has not begun. " + watch.absence());
+    } else if (story.phase() != Phase.OVER) {
+      return inconclusive(
           "The run ended before the story did. Maybe that calls System.exit, or settles for hours?");
     }
     Optional<Checks.Check> unknown =
@@ -69,7 +115,7 @@ public record StoryRun(RunResult result, StoryWatch watch, Outcome outcome, Stri
             .filter(check -> check.outcome() != Checks.Outcome.HOLDS)
             .findFirst();
     if (unknown.isPresent()) {
-      return holds.inconclusive(
+      return inconclusive(
           "The system's own check \"%s\" has no verdict. Maybe leave it out, and check in the story?"
               .formatted(unknown.get().name()));
     }
@@ -77,16 +123,61 @@ public record StoryRun(RunResult result, StoryWatch watch, Outcome outcome, Stri
         .findFirst()
         .map(
             miss ->
-                holds.inconclusive(
-                    "The %s had no effect: %s.".formatted(miss.action(), miss.reason())))
-        .orElse(holds);
+                inconclusive("The %s had no effect: %s.".formatted(miss.action(), miss.reason())))
+        .orElse(this);
+  }
+
+  /** Says which work shows that the story has settled too briefly. */
+  Optional<String> workAfterShortRest() {
+    return story().rests().stream()
+        .filter(RunningStory.Rest::isShort)
+        .reduce((earlier, later) -> later)
+        .flatMap(
+            rest ->
+                watch
+                    .late()
+                    .afterShortRest(story().nowNanos())
+                    .map(
+                        work ->
+                            "The story settles for %s, but at %s comes work that an idle system does not have:\n  %s\nMaybe settle() without a time, which waits for such work?"
+                                .formatted(
+                                    DurationText.format(rest.asked()),
+                                    DurationText.instant(
+                                        Duration.ofNanos(work.sample().timeNanos())),
+                                    work.words())));
+  }
+
+  RunningStory story() {
+    return watch.story();
+  }
+
+  public RunResult result() {
+    return result;
+  }
+
+  public Outcome outcome() {
+    return outcome;
+  }
+
+  /** Says why it does not hold; empty if its result does. */
+  public String reason() {
+    return reason;
+  }
+
+  /** The name of the check or property that it violates. */
+  public Optional<String> violated() {
+    return SearchRun.hits(result, List.of()).stream().findFirst();
   }
 
   StoryRun inconclusive(String why) {
     return as(Outcome.INCONCLUSIVE, why);
   }
 
+  StoryRun needing(LateWork.Need other) {
+    return new StoryRun(this, outcome, reason, other);
+  }
+
   private StoryRun as(Outcome other, String why) {
-    return new StoryRun(result, watch, other, why);
+    return new StoryRun(this, other, why, need);
   }
 }

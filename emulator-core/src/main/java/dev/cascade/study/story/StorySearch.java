@@ -1,17 +1,12 @@
 package dev.cascade.study.story;
 
 import dev.cascade.engine.RunFailure;
-import dev.cascade.engine.check.StoryLog;
-import dev.cascade.jvm.story.Attempts;
-import dev.cascade.jvm.story.StoryProgram.Mode;
+import dev.cascade.engine.story.RunningStory;
+import dev.cascade.engine.story.StoryPlan;
+import dev.cascade.engine.story.StoryPlan.Mode;
 import dev.cascade.node.HostInfo;
-import dev.cascade.run.Emulation;
-import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.node.RollingRestart;
 import dev.cascade.scenario.Scenario;
-import dev.cascade.schedule.Schedule;
-import dev.cascade.search.StoryPoints;
-import dev.cascade.search.StoryPoints.Kind;
-import dev.cascade.search.StoryPoints.Point;
 import dev.cascade.study.explore.ClassSharing;
 import dev.cascade.study.story.StoryRun.Outcome;
 import java.time.Duration;
@@ -23,77 +18,59 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The runs of one story. They share their classes; one repeat with fresh ones checks that, of the
  * first violation or else of the first run.
  */
-public final class StorySearch {
-  private final Function<Mode, Emulation> systems;
-  private final Terms terms;
-  private final Consumer<String> warnings;
+final class StorySearch {
+  /** The idle run outlasts the others by a fault and a restart; a guess. */
+  private static final Duration IDLE_MARGIN = Duration.ofSeconds(70);
+
+  private final StorySystem system;
+  private final StoryTerms terms;
+  private final Listener listener;
   private final BooleanSupplier isStopped;
   private final Map<Mode, StoryRun> listings = new EnumMap<>(Mode.class);
-  private final Map<Mode, Emulation> emulations = new EnumMap<>(Mode.class);
-  private final List<Trial> trials = new ArrayList<>();
-  private KnownEffects idle = new KnownEffects();
-  private Mode lastMode = Mode.IDLE;
+  private final List<Point> points = new ArrayList<>();
+  private Background background = Background.UNKNOWN;
+
+  /** The run without a fault that has looked ahead. */
+  private @Nullable StoryRun farRun;
+
   private volatile boolean sharesClasses = true;
   private volatile boolean isConfirmed;
 
-  /**
-   * The choices of a test.
-   *
-   * @param programs the names of entries or hosts
-   * @param only the lasting name of the one point to try; empty for all
-   */
-  public record Terms(
-      List<String> programs, List<Kind> kinds, String only, Duration delay, Duration hold) {
-    /** Whether the story wants no fault but its own. */
-    boolean hasNoPoints(StoryLog log) {
-      return kinds.isEmpty() && only.isEmpty() && !log.hasPair();
-    }
+  /** Hears of a search, from any of its threads. */
+  interface Listener {
+    Listener NONE = new Listener() {};
 
-    boolean names(HostInfo host) {
-      return programs.contains(host.entry()) || programs.contains(host.name());
-    }
+    default void warn(String warning) {}
+
+    /** Tells the emulated time of a run. */
+    default void onTick(String run, long timeNanos) {}
   }
 
-  /**
-   * A point with its place in the story.
-   *
-   * @param number from 1
-   * @param name unique in the story
-   */
-  public record Trial(int number, String name, String lastingName, Mode mode, Point point) {}
-
-  /** Takes a function that returns the system with the story's program. */
-  public StorySearch(
-      Function<Mode, Emulation> systems,
-      Terms terms,
-      Consumer<String> warnings,
-      BooleanSupplier isStopped) {
-    this.isStopped = isStopped;
-    this.systems = systems;
+  StorySearch(StorySystem system, StoryTerms terms, Listener listener, BooleanSupplier isStopped) {
+    this.system = system;
     this.terms = terms;
-    this.warnings = warnings;
+    this.listener = listener;
+    this.isStopped = isStopped;
   }
 
   /** Makes the runs without a fault. Returns the one that does not hold, or else the first. */
-  public StoryRun list() {
+  StoryRun list() {
     StoryRun first = listOnce();
-    Mode mode = listings.containsKey(lastMode) ? Mode.AS_WRITTEN : lastMode;
     Optional<String> difference =
-        trials.isEmpty() && first.outcome() != Outcome.SKIPPED
-            ? differenceWithFresh(first, mode, null)
+        points.isEmpty() && first.outcome() != Outcome.SKIPPED
+            ? differenceWithFresh(first)
             : Optional.empty();
     if (difference.isEmpty()) {
       return first;
     }
-    warnings.accept(
+    listener.warn(
         "The story begins again with fresh classes, which are slower. " + difference.get());
     sharesClasses = false;
     return listOnce();
@@ -101,137 +78,158 @@ public final class StorySearch {
 
   private StoryRun listOnce() {
     listings.clear();
-    trials.clear();
-    idle = new KnownEffects();
-    for (Mode mode : Mode.values()) {
-      if (mode == Mode.SWAPPED && !first().watch().log().hasPair()) {
-        break;
-      }
-      lastMode = mode;
-      StoryRun run = run(mode, null, sharesClasses);
-      if (run.outcome() == Outcome.HOLDS && mode != Mode.IDLE) {
-        run = mistakeIn(run.watch(), mode).map(run::inconclusive).orElse(run);
-      }
-      if (run.outcome() != Outcome.HOLDS) {
-        trials.clear();
-        return run;
-      } else if (mode == Mode.IDLE) {
-        idle = run.watch().plain();
-      } else {
-        listings.put(mode, run);
-        addTrials(mode, run.watch());
-      }
+    points.clear();
+    background = Background.UNKNOWN;
+    StoryRun idle =
+        run(planOf(Mode.IDLE).resting(RunningStory.REST.plus(terms.lookAhead()).plus(IDLE_MARGIN)));
+    if (idle.outcome() != Outcome.HOLDS) {
+      return idle;
     }
-    return selectOnly().map(first()::inconclusive).orElse(first());
+    background = idle.watch.background();
+
+    StoryRun far = run(planOf(Mode.AS_WRITTEN).lookingAhead(terms.lookAhead()));
+    farRun = far;
+    if (far.outcome() != Outcome.HOLDS && !hasWaitedLonger(far)) {
+      return far;
+    }
+    Optional<String> failure = StoryMistakes.inAttempts(far.story());
+    if (far.outcome() == Outcome.HOLDS && failure.isPresent()) {
+      return far.inconclusive(failure.get());
+    }
+    background = background.with(far.watch.late().lasting(far.story()));
+
+    Duration rest = restFor(far.need);
+    StoryRun first = run(planOf(Mode.AS_WRITTEN).resting(rest));
+    StoryRun last = listed(first, () -> StoryMistakes.in(first, terms));
+    if (last.outcome() == Outcome.HOLDS && first.story().hasPair()) {
+      StoryRun swapped = run(planOf(Mode.SWAPPED).resting(rest));
+      last = listed(swapped, () -> StoryMistakes.inSwapped(swapped, first));
+    }
+    if (last.outcome() != Outcome.HOLDS) {
+      points.clear();
+      return last;
+    }
+    return selectOnly().map(first::inconclusive).orElse(first);
   }
 
-  private StoryRun first() {
-    return Objects.requireNonNull(listings.get(Mode.AS_WRITTEN));
+  private StoryPlan planOf(Mode mode) {
+    return StoryPlan.of(mode, terms.firstStart() && mode != Mode.IDLE);
   }
 
-  private Optional<String> mistakeIn(StoryWatch watch, Mode mode) {
-    StoryLog log = watch.log();
-    if (watch.isFull()) {
-      return Optional.of(
-          "The story has over %d steps. Maybe make a smaller attempt, or name fewer programs?"
-              .formatted(StepFilter.KEPT_MAX));
-    } else if (mode == Mode.SWAPPED) {
-      return first()
-          .watch()
-          .log()
-          .secondFailure()
-          .flatMap(any -> log.secondFailure())
-          .map(
-              "The second of two attempts at once fails in both orders, so they never compete. %s"
-                  ::formatted);
-    } else if (log.attempts().isEmpty()) {
-      return Optional.of(
-          "The story makes no attempt. Maybe put its request into story.attempt(...)?");
-    }
-    for (StoryLog.Attempt attempt : log.attempts()) {
-      if (attempt.failure() != null && !attempt.expectsRefusal()) {
-        return Optional.of(
-            "An attempt fails even without a fault, so faults would test nothing. %s\nIf that is right, use attemptExpectingRefusal."
-                .formatted(attempt.failure()));
-      } else if (attempt.failure() == null && attempt.expectsRefusal()) {
-        return Optional.of(
-            "An attempt that expects a refusal succeeds. It counts as refused if it throws, or returns false or an HTTP status from 400 to 599.");
-      }
-    }
-    StoryLog.Attempt first = log.attempts().get(0);
-    Optional<String> refusal =
-        first.expectsRefusal() ? Optional.empty() : watch.refusalUntil(first.endNanos());
-    if (refusal.isPresent()) {
-      return Optional.of(
-          "The attempt counts as a success, but its response is %s. Maybe let it return the response, or throw?"
-              .formatted(refusal.get()));
-    } else if (!log.isSettled()) {
-      return Optional.of(
-          "The story does not settle after its last attempt, so its check could come before the system has done its work. Maybe call story.settle() before the check?");
-    }
-    return watch.steps().isEmpty() && !terms.hasNoPoints(log)
-        ? Optional.of(
-            "The story has no step: during it, %s sends and writes only what it does when idle. Maybe the attempt goes to another program?"
-                .formatted(String.join(" or ", terms.programs())))
-        : Optional.empty();
+  /** Whether a run may have another verdict than one that does not look ahead. */
+  private static boolean hasWaitedLonger(StoryRun far) {
+    return !far.plan.ahead().isZero()
+        && far.workAfterShortRest().isEmpty()
+        && far.story().hasBegunFullRest();
   }
 
-  private void addTrials(Mode mode, StoryWatch watch) {
-    for (Point point :
-        StoryPoints.of(watch.steps(), Attempts.DOWNTIME, terms.delay(), terms.hold())) {
-      boolean isHold = point.kind() == Kind.HOLD;
-      String attempt = !isHold ? "" : mode == Mode.SWAPPED ? "second attempt: " : "first attempt: ";
-      if (isHold || (mode == Mode.AS_WRITTEN && terms.kinds().contains(point.kind()))) {
-        trials.add(
-            new Trial(
-                trials.size() + 1,
-                attempt + point.name(),
-                attempt + point.lastingName(),
-                mode,
-                point));
-      }
+  /** The time for which runs settle after one that has looked ahead. */
+  static Duration restFor(LateWork.Need need) {
+    Duration seen = Duration.ofSeconds(need.had().toSeconds());
+    return Collections.max(List.of(RunningStory.REST, Collections.min(List.of(need.rest(), seen))));
+  }
+
+  /** Adds the points of a run, unless it has a mistake. */
+  private StoryRun listed(StoryRun run, Supplier<Optional<String>> mistake) {
+    StoryRun judged =
+        run.outcome() == Outcome.HOLDS ? mistake.get().map(run::inconclusive).orElse(run) : run;
+    if (judged.outcome() == Outcome.HOLDS) {
+      Mode mode = run.plan.mode();
+      listings.put(mode, run);
+      points.addAll(
+          StoryPoints.of(terms, mode, run.watch, host -> canRestart(host, run), points.size()));
     }
+    return judged;
+  }
+
+  private static boolean canRestart(HostInfo host, StoryRun run) {
+    return run.result().scenario().topology().stream()
+        .filter(entry -> entry.name().equals(host.entry()))
+        .flatMap(entry -> entry.model().actions().stream())
+        .anyMatch(RollingRestart.class::isInstance);
+  }
+
+  StoryRun first() {
+    return listingOf(Mode.AS_WRITTEN);
+  }
+
+  StoryRun listingOf(Mode mode) {
+    return Objects.requireNonNull(listings.get(mode));
+  }
+
+  StoryRun farRun() {
+    return Objects.requireNonNull(farRun);
   }
 
   /** Keeps the one point of a regression test, or says why there is none. */
   private Optional<String> selectOnly() {
-    List<String> names = trials.stream().map(Trial::lastingName).toList();
-    trials.removeIf(one -> !terms.only().isEmpty() && !one.lastingName().equals(terms.only()));
-    if (!trials.isEmpty() || terms.hasNoPoints(first().watch().log())) {
+    String only = terms.only();
+    List<String> names = points.stream().map(Point::lastingName).toList();
+    points.removeIf(one -> !only.isEmpty() && !one.lastingName().equals(only));
+    if (!points.isEmpty() || terms.hasNoPoints(first().story())) {
       return Optional.empty();
+    } else if (names.isEmpty()) {
+      return Optional.of(
+          "None of the story's faults fits any of its steps. Maybe name more faults?");
     }
+    List<String> alike = names.stream().filter(name -> StepNames.areAlike(name, only)).toList();
     return Optional.of(
-        names.isEmpty()
-            ? "None of the story's faults fits any of its steps. Maybe name more faults?"
-            : "The step of its point (%s) never comes. It has these points:\n  %s"
-                .formatted(terms.only(), String.join("\n  ", names)));
-  }
-
-  /** The kind of the last run that {@link #list} has made. */
-  public Mode lastMode() {
-    return lastMode;
+        alike.isEmpty()
+            ? "The step of its point (%s) never comes. It has these points:\n  %s"
+                .formatted(only, String.join("\n  ", names))
+            : "No point has its name (%s). Unless its step is gone, its name is now%s:\n  %s"
+                .formatted(
+                    only, alike.size() == 1 ? "" : " one of these", String.join("\n  ", alike)));
   }
 
   /** The points, in the order in which they should be tried; none unless {@link #list} holds. */
-  public List<Trial> trials() {
-    return List.copyOf(trials);
+  List<Point> points() {
+    return List.copyOf(points);
   }
 
   /** The runs that have listed the steps. */
-  public Map<Mode, StoryRun> listings() {
+  Map<Mode, StoryRun> listings() {
     return Collections.unmodifiableMap(listings);
   }
 
-  /** Makes the run of a point. Several threads may call it at once. */
-  public StoryRun run(Trial trial) {
-    return run(trial.mode(), trial.point(), sharesClasses);
+  /**
+   * Makes the runs of a point, and returns the one with its verdict. Several threads may call it at
+   * once. Only a run that has looked ahead, or has had as long as that shows, can be a violation.
+   *
+   * @param rest the time for which it settles at first; null to look ahead at once
+   */
+  StoryRun run(Point point, @Nullable Duration rest) {
+    Duration time = Duration.ofNanos(point.trigger().timeNanos());
+    StoryPlan plain = listingOf(point.mode()).plan;
+    StoryRun near = rest == null ? null : run(plain.withFault(time, rest), point, sharesClasses);
+    if (near != null
+        && (terms.lookAhead().isZero()
+            || (near.outcome() == Outcome.HOLDS && near.need.isMet())
+            || (near.outcome() != Outcome.HOLDS && near.outcome() != Outcome.VIOLATED))) {
+      return near;
+    }
+    StoryPlan ahead = plain.withFault(time, Duration.ZERO).lookingAhead(terms.lookAhead());
+    StoryRun far = run(ahead, point, sharesClasses);
+    if (far.outcome() == Outcome.HOLDS || !hasWaitedLonger(far) || !isCheckTimed()) {
+      return far;
+    }
+    Duration needed = restFor(far.need);
+    return (near != null && rest != null && needed.compareTo(rest) <= 0
+            ? near
+            : run(plain.withFault(time, needed), point, sharesClasses))
+        .needing(far.need);
+  }
+
+  /** Whether the story fails without a fault if its check comes late, as after a token's end. */
+  boolean isCheckTimed() {
+    return farRun().outcome() != Outcome.HOLDS;
   }
 
   /**
    * Returns that run, or its inconclusive form if a repeat with fresh classes differs. If only
    * shared classes are refused, it returns the repeat, and later points have fresh classes too.
    */
-  public StoryRun checked(Trial trial, StoryRun run) {
+  StoryRun checked(StoryRun run) {
     // Such a run had begun before the change to fresh classes.
     boolean isDistrusted = !sharesClasses && ClassSharing.in(run.result().scenario()).isEmpty();
     boolean mustRepeat =
@@ -240,7 +238,7 @@ public final class StorySearch {
     if (!mustRepeat || !canRepeat(run)) {
       return run;
     }
-    StoryRun fresh = run(trial.mode(), trial.point(), false);
+    StoryRun fresh = run(run.plan, run.point, false);
     String difference = differenceOf(run, fresh).orElse(null);
     if (difference == null) {
       return run;
@@ -250,15 +248,15 @@ public final class StorySearch {
       return run.inconclusive(sharingProblem(difference));
     }
     sharesClasses = false;
-    warnings.accept("The story goes on with fresh classes, which are slower. " + difference);
+    listener.warn("The story goes on with fresh classes, which are slower. " + difference);
     return fresh;
   }
 
   /** Checks the sharing of classes unless a violation has, and says what is wrong with it. */
-  public Optional<String> confirm() {
+  Optional<String> confirm() {
     return isConfirmed
         ? Optional.empty()
-        : differenceWithFresh(first(), Mode.AS_WRITTEN, null).map(StorySearch::sharingProblem);
+        : differenceWithFresh(first()).map(StorySearch::sharingProblem);
   }
 
   private static String sharingProblem(String difference) {
@@ -266,8 +264,10 @@ public final class StorySearch {
         + "\nMaybe give the programs classes(FRESH)? If that does not help, they read something from outside the emulation.";
   }
 
-  private Optional<String> differenceWithFresh(StoryRun shared, Mode mode, @Nullable Point point) {
-    return canRepeat(shared) ? differenceOf(shared, run(mode, point, false)) : Optional.empty();
+  private Optional<String> differenceWithFresh(StoryRun shared) {
+    return canRepeat(shared)
+        ? differenceOf(shared, run(shared.plan, shared.point, false))
+        : Optional.empty();
   }
 
   /** Whether a repeat would end at the same event. */
@@ -283,18 +283,22 @@ public final class StorySearch {
     return difference;
   }
 
-  private synchronized Scenario scenarioOf(Mode mode, @Nullable Point point) {
-    Emulation plain = emulations.computeIfAbsent(mode, systems);
-    return (point == null ? plain : plain.with(DrawnSteps.adding(List.of(point.fault()))))
-        .scenario()
-        .schedule(Schedule.RANDOM);
+  private StoryRun run(StoryPlan plan) {
+    return run(plan, null, sharesClasses);
   }
 
-  private StoryRun run(Mode mode, @Nullable Point point, boolean shares) {
-    Scenario scenario = scenarioOf(mode, point);
+  private StoryRun run(StoryPlan plan, @Nullable Point point, boolean shares) {
+    Scenario scenario = system.scenarioOf(plan, point);
+    boolean isIdle = plan.mode() == Mode.IDLE;
+    String name =
+        point != null
+            ? "point " + point.number()
+            : isIdle ? "the idle system" : "the story without a fault";
     return StoryRun.of(
         shares ? ClassSharing.in(scenario).orElse(scenario) : scenario,
-        new StoryWatch(terms::names, idle),
+        plan,
+        point,
+        new StoryWatch(terms, background, isIdle, time -> listener.onTick(name, time)),
         isStopped);
   }
 }

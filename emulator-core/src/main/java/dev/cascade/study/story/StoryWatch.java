@@ -4,59 +4,75 @@ import dev.cascade.engine.Engine;
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.ProgramLife;
-import dev.cascade.engine.check.StoryLog;
+import dev.cascade.engine.check.RunsStories;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.dump.RunningProgram;
-import dev.cascade.jvm.story.Attempts;
+import dev.cascade.engine.story.RunningStory;
+import dev.cascade.engine.story.RunningStory.Phase;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.MessageOutcome;
 import dev.cascade.run.Run;
-import dev.cascade.search.SeenEffect;
-import dev.cascade.search.StoryPoints;
-import java.time.Duration;
+import dev.cascade.run.diagram.WaitLines;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Follows one run of a story: its steps, and the work that comes after a short settling. */
-public final class StoryWatch implements Run.Witness, Cues {
-  /** Effects of one instant that are kept, and connections whose last write is. */
+/** Follows one run of a story: its steps, and the work that comes late. */
+final class StoryWatch implements Run.Witness, Cues {
+  /** Effects of one instant that are kept; also streams, names and kinds of writes. */
   private static final int REMEMBERED_MAX = 10_000;
+
+  /** Error replies to the story that are kept; it has a few. */
+  private static final int REFUSALS_MAX = 100;
 
   /** The time for which a request of the check may explain work; a guess at a slow query. */
   private static final long CHECK_NANOS = 1_000_000_000;
 
-  private final Predicate<HostInfo> isNamed;
-  private final KnownEffects idle;
+  private final StoryTerms terms;
+  private final Background background;
+  private final boolean isIdle;
+  private final LongConsumer ticks;
+  private final Traffic traffic = new Traffic(this::add);
   private final StepFilter steps;
+  private final LateWork late = new LateWork();
+  private final Set<Long> kinds = new TreeSet<>();
+  private final Map<Object, TurnEffect> lastWrites = new LinkedHashMap<>();
 
-  /** Takes what the programs do outside attempts: in an idle run, all that they do. */
-  private final KnownEffects plain = new KnownEffects();
+  /** The writes of each name so far; 0 once idle work has one of them too. */
+  private final Map<String, Integer> numbers = new TreeMap<>();
 
-  private final List<TurnEffect> ofInstant = new ArrayList<>();
-  private final Map<Object, String> lastLabels = new LinkedHashMap<>();
-  private final OpenRequests<StoryRow> requests = new OpenRequests<>();
+  /** The first samples of the rounds that go on after the story, and have begun. */
+  private final Set<Rounds.Sample> begunRounds = new LinkedHashSet<>();
+
+  private final List<StoryRow> refusals = new ArrayList<>();
+  private final List<String> errors = new ArrayList<>();
+  private List<TurnEffect> ofInstant = new ArrayList<>();
   private @Nullable Inspection inspection;
   private @Nullable Cues faults;
   private @Nullable StoryRow lastOwn;
-  private @Nullable LateWork late;
+  private @Nullable String failingStart;
   private long instantNanos = -1;
+  private int lookUps;
+  private String absence = "";
+  private List<String> waits = List.of();
 
-  /**
-   * The first effect after a short settling that neither an idle system has nor the check causes.
-   */
-  record LateWork(Duration settling, SeenEffect seen) {}
-
-  /** Takes the effects that are no steps. */
-  StoryWatch(Predicate<HostInfo> isNamed, KnownEffects idle) {
-    this.isNamed = isNamed;
-    this.idle = idle;
-    this.steps = new StepFilter(idle);
+  /** Takes a listener for the emulated time. */
+  StoryWatch(StoryTerms terms, Background background, boolean isIdle, LongConsumer ticks) {
+    this.terms = terms;
+    this.background = background;
+    this.isIdle = isIdle;
+    this.ticks = ticks;
+    this.steps = new StepFilter(terms::names);
   }
 
   @Override
@@ -64,31 +80,63 @@ public final class StoryWatch implements Run.Witness, Cues {
     inspection = engine.inspection();
     faults = inspection.cues();
     inspection.listen(this);
-    inspection.story().mustBeginBy(Attempts.PATIENCE.toNanos());
+    story().mustBeginBy(RunningStory.PATIENCE.toNanos());
   }
 
   /** A story that has exited would never end the run. */
   @Override
   public boolean onTick(Engine engine, long timeNanos) {
-    StoryLog.Phase phase = log().phase();
-    return phase == StoryLog.Phase.STARTING
-        || phase == StoryLog.Phase.OVER
-        || engine
-            .inspection()
-            .programAt(Address.of(StoryLog.ENTRY + "-1", StoryLog.ENTRY))
-            .flatMap(ProgramLife::running)
-            .isPresent();
+    ticks.accept(timeNanos);
+    Phase phase = story().phase();
+    if (isIdle) {
+      failingStart = inspection().failingStart().orElse(null);
+    }
+    return failingStart == null
+        && (phase == Phase.STARTING
+            || phase == Phase.OVER
+            || inspection()
+                .programAt(Address.of(RunsStories.ENTRY + "-1", RunsStories.ENTRY))
+                .flatMap(ProgramLife::running)
+                .isPresent());
+  }
+
+  /** Takes the last writes and looks at the programs, before the run is closed. */
+  void finish() {
+    traffic.passOn(Long.MAX_VALUE);
+    absence = story().absence().orElse("");
+    if (story().phase() != Phase.OVER) {
+      waits = WaitLines.of(inspection(), this::isService);
+    }
+    for (ProgramLife one : inspection().allPrograms()) {
+      List<String> last = one.errorsSince(story().begunNanos());
+      if (!last.isEmpty() && isService(one.shown().host())) {
+        errors.add(
+            "The last errors of %s:\n%s"
+                .formatted(one.shown().host(), String.join("\n", last).indent(2).stripTrailing()));
+      }
+    }
+  }
+
+  /** Whether a host runs a program of the user's, other than the story. */
+  private boolean isService(String host) {
+    return inspection().allPrograms().stream()
+        .filter(one -> one.shown().host().equals(host))
+        .filter(one -> !one.shown().process().equals(RunsStories.ENTRY))
+        .anyMatch(one -> !one.isInfrastructure() || terms.names(one.shown().process(), host));
   }
 
   @Override
   public void before(long nowNanos, TurnEffect effect) {
     if (instantNanos != nowNanos) {
       instantNanos = nowNanos;
-      ofInstant.clear();
+      ofInstant = new ArrayList<>();
     }
-    StoryLog.Phase phase = log().phase();
-    if (phase != StoryLog.Phase.STARTING && phase != StoryLog.Phase.OVER) {
-      note(nowNanos, effect, phase);
+    Phase phase = story().phase();
+    if (phase != Phase.OVER) {
+      note(
+          nowNanos,
+          effect,
+          phase == Phase.STARTING && terms.firstStart() && !isIdle ? Phase.ACTING : phase);
     }
     if (ofInstant.size() < REMEMBERED_MAX) {
       ofInstant.add(effect);
@@ -98,87 +146,113 @@ public final class StoryWatch implements Run.Witness, Cues {
     }
   }
 
-  private void note(long nowNanos, TurnEffect effect, StoryLog.Phase phase) {
-    Inspection all = Objects.requireNonNull(inspection);
-    ProgramLife program = all.programAt(effect.process()).orElse(null);
-    TurnEffect.Stream stream = effect.stream();
-    StoryRow request = stream != null && stream.isFromServer() ? requests.answeredBy(stream) : null;
+  /** A request from the time of the start may still wait for its reply, so it is followed too. */
+  private void note(long nowNanos, TurnEffect effect, Phase phase) {
+    ProgramLife program = inspection().programAt(effect.process()).orElse(null);
+    HostInfo receiver = effect.receiver();
     boolean isWatched = isWatched(effect.host());
-    if (program == null || !(isWatched || request != null)) {
+    if (program == null || !(isWatched || (receiver != null && isWatched(receiver)))) {
+      return;
+    }
+    boolean isOfStep = phase.isActing() && terms.names(effect.host());
+    if (effect.isLookUp()) { // a kill before it equals one before the next step
+      lookUps += isOfStep ? 1 : 0;
+      return;
+    } else if (phase == Phase.STARTING && effect.stream() == null) {
       return;
     }
     SeenEffect seen = seen(nowNanos, effect, isWatched ? program.running() : Optional.empty());
-    if (request != null) {
-      noteReply(request, seen);
+    if (isIdle && phase != Phase.STARTING && kinds.size() < REMEMBERED_MAX) {
+      kinds.add(seen.kind());
     }
-    if (isWatched) {
-      boolean isToModel = effect.receiver() != null && all.programOn(effect.receiver()).isEmpty();
-      add(new StoryRow(seen, phase, isToModel, program.isUnready()));
+    if (isOfStep && phase != Phase.FOLLOWING) {
+      number(seen);
+    }
+    traffic.add(
+        seen,
+        new StoryRow.Setting(
+            phase,
+            story().attemptsBegun(),
+            story().restsEnded(),
+            receiver != null && inspection().programOn(receiver).isEmpty(),
+            program.isUnready()));
+  }
+
+  /** A longer settling moves the steps of later attempts, so their numbers are doubtful too. */
+  private void number(SeenEffect seen) {
+    String name = seen.lastingName();
+    Integer before = numbers.get(name);
+    boolean isDoubtful =
+        Objects.equals(before, 0)
+            || background.kinds().contains(seen.kind())
+            || (story().restsEnded() > 0 && !story().plan().rest().equals(RunningStory.REST));
+    if (before != null || numbers.size() < REMEMBERED_MAX) {
+      seen.number = isDoubtful ? 0 : Objects.requireNonNullElse(before, 0) + 1;
+      numbers.put(name, seen.number);
     }
   }
 
   /** A ready-made server has background work of its own, such as checkpoints. */
   private boolean isWatched(HostInfo host) {
-    return isNamed.test(host)
-        || Objects.requireNonNull(inspection)
-            .programOn(host)
-            .filter(program -> !program.isInfrastructure())
-            .isPresent();
+    return terms.names(host)
+        || inspection().programOn(host).filter(one -> !one.isInfrastructure()).isPresent();
   }
 
   private SeenEffect seen(long nowNanos, TurnEffect effect, Optional<RunningProgram> program) {
-    if (lastLabels.size() == REMEMBERED_MAX) {
-      lastLabels.clear();
+    if (lastWrites.size() == REMEMBERED_MAX) {
+      lastWrites.clear();
     }
-    String previous =
-        effect.stream() == null ? null : lastLabels.put(effect.stream().id(), effect.label());
+    TurnEffect previous =
+        effect.stream() == null ? null : lastWrites.put(effect.stream().id(), effect);
     return new SeenEffect(
         nowNanos,
         effect,
-        List.copyOf(ofInstant),
+        ofInstant,
         program.map(RunningProgram::callSite).orElse(0L),
         program.map(RunningProgram::caller).orElse(""),
-        Objects.requireNonNullElse(previous, ""));
-  }
-
-  private void noteReply(StoryRow request, SeenEffect reply) {
-    request.answer(reply);
-    if (!request.isActing()) {
-      plain.addReply(request.seen(), reply);
-    } else if (isNamed.test(request.seen().effect().host())) {
-      steps.answered(request, reply);
-    }
+        previous);
   }
 
   private void add(StoryRow row) {
-    TurnEffect effect = row.seen().effect();
-    if (effect.stream() != null && !effect.stream().isFromServer()) {
-      requests.add(effect.stream(), row);
+    if (row.setting.phase() == Phase.STARTING) {
+      return;
+    }
+    Rounds.Sample sample = Rounds.Sample.of(row);
+    Optional<Rounds.Round> like = background.idle().like(sample);
+    if (row.isOwn() && !row.seen().isReply()) {
+      lastOwn = isWatched(row.seen().receiver()) && row.seen().isOnConnection() ? row : lastOwn;
+    } else if (like.isEmpty()) {
+      late.add(new LateWork.Seen(sample, isIdle ? "" : row.seen().words(), isUnexplained(row)));
+    }
+    if (row.request != null
+        && row.request.isOwn()
+        && row.meaning().outcome() == MessageOutcome.REFUSED
+        && refusals.size() < REFUSALS_MAX) {
+      refusals.add(row);
     }
     if (row.isActing()) {
-      if (row.isOwn() ? effect.stream() != null : isNamed.test(effect.host())) {
-        steps.offer(row);
-      }
-    } else if (!row.isOwn()) {
-      plain.add(row.seen());
-      if (late == null
-          && !row.seen().isRoutine()
-          && !idle.hasWayOf(row.seen())
-          && !isOfCheck(row.seen())) {
-        late = log().shortSettling().map(time -> new LateWork(time, row.seen())).orElse(null);
-      }
-    } else if (effect.receiver() != null && isWatched(effect.receiver())) {
-      lastOwn = row;
+      steps.offer(
+          row,
+          like.or(
+                  () ->
+                      background
+                          .afterwards()
+                          .like(sample)
+                          .filter(round -> !begunRounds.add(round.first())))
+              .orElse(null));
     }
   }
 
-  /** Whether it answers the story, or a program has yet to do that. */
-  private boolean isOfCheck(SeenEffect seen) {
-    HostInfo receiver = seen.effect().receiver();
-    return (receiver != null && receiver.entry().equals(StoryLog.ENTRY))
-        || (lastOwn != null
-            && lastOwn.reply().isEmpty()
-            && seen.timeNanos() - lastOwn.lastNanos() < CHECK_NANOS);
+  /** The check explains the replies that it gets, and all until a program has answered it. */
+  private boolean isUnexplained(StoryRow row) {
+    long nowNanos = row.first().timeNanos();
+    return !row.isActing()
+        && story().shortRest().filter(rest -> rest.endNanos() < nowNanos).isPresent()
+        && !row.seen().isReply()
+        && !row.seen().receiver().entry().equals(RunsStories.ENTRY)
+        && (lastOwn == null
+            || nowNanos - lastOwn.seen().timeNanos() >= CHECK_NANOS
+            || lastOwn.reply().filter(reply -> reply.first().timeNanos() < nowNanos).isPresent());
   }
 
   @Override
@@ -201,69 +275,59 @@ public final class StoryWatch implements Run.Witness, Cues {
     return faults == null ? Long.MAX_VALUE : faults.pauseAtNanos();
   }
 
-  public StoryLog log() {
-    return Objects.requireNonNull(inspection).story();
+  Inspection inspection() {
+    return Objects.requireNonNull(inspection);
   }
 
-  /** The effects outside attempts. */
-  KnownEffects plain() {
-    return plain;
+  RunningStory story() {
+    return inspection().story();
   }
 
-  /** The steps and the story's own requests, in their order. */
-  public List<StoryRow> rows() {
-    return steps.rows();
+  /** What an idle run has shown. */
+  Background background() {
+    return Background.of(late.rounds(), kinds, story().begunNanos());
   }
 
-  List<StoryPoints.Step> steps() {
-    return rows().stream()
-        .filter(row -> !row.isOwn() && row.phase != StoryLog.Phase.FOLLOWING)
-        .map(
-            row ->
-                new StoryPoints.Step(
-                    row.seen(),
-                    row.reply().orElse(null),
-                    row.isToModel,
-                    row.phase == StoryLog.Phase.LEADING,
-                    log().settledAfter(row.seen().timeNanos())))
-        .toList();
+  StepFilter steps() {
+    return steps;
   }
 
-  /** Returns the status line if the story's requests until a time have had only HTTP's refusals. */
-  Optional<String> refusalUntil(long timeNanos) {
-    List<String> replies =
-        rows().stream()
-            .filter(row -> row.isOwn() && row.lastNanos() <= timeNanos)
-            .flatMap(row -> row.reply().stream())
-            .map(
-                reply ->
-                    Objects.requireNonNull(reply.effect().stream())
-                        .bytes()
-                        .lines()
-                        .findFirst()
-                        .orElse("")
-                        .strip())
-            .toList();
-    return replies.stream().allMatch(line -> line.matches("HTTP/1\\.\\d [45]\\d\\d.{0,60}"))
-        ? replies.stream().findFirst()
-        : Optional.empty();
+  LateWork late() {
+    return late;
   }
 
-  Optional<LateWork> lateWork() {
-    return Optional.ofNullable(late);
+  LateWork.Need need() {
+    return late.need(
+        story(), story().hasIdleAttempt() ? background.periodOfAll() : background.period());
   }
 
-  /** The effects of named programs that are no steps, as an idle system has them too. */
-  public int leftOut() {
-    return steps.leftOut();
+  /** Says which program fails each of its starts, and why; only in an idle run. */
+  Optional<String> failingStart() {
+    return Optional.ofNullable(failingStart);
   }
 
-  /** The queries and answers of named programs' look-ups, which are no steps either. */
-  public int lookUps() {
-    return steps.lookUps();
+  /** Says which program did not serve at the run's end, and why. */
+  String absence() {
+    return absence;
   }
 
-  boolean isFull() {
-    return steps.isFull();
+  /** The lines that show who waited at the run's end, unless the story was over. */
+  List<String> waits() {
+    return waits;
+  }
+
+  /** A text for each service that has had errors during the story. */
+  List<String> errors() {
+    return errors;
+  }
+
+  /** The errors with which servers have answered the story. */
+  List<StoryRow> refusals() {
+    return refusals;
+  }
+
+  /** The queries and answers of named programs' look-ups, which are no steps. */
+  int lookUps() {
+    return lookUps;
   }
 }

@@ -1,6 +1,14 @@
 /**
- * Makes and judges the runs of a story: the idle system, a first run that lists the steps, and one
- * run for each point of {@code search.StoryPoints}.
+ * Makes and judges the runs of a story, whatever program tells it.
+ *
+ * <ul>
+ *   <li>In one run, {@code StoryWatch} joins writes to messages ({@code Traffic}), compares them
+ *       with an idle system's {@code Rounds}, and gives them to {@code StepFilter} and {@code
+ *       LateWork}.
+ *   <li>{@code StorySearch} makes the runs without a fault, has {@code StoryPoints} list each fault
+ *       at each step, and makes the run of a point.
+ *   <li>{@code StoryLoop} goes through the points, and ends with a {@code StoryVerdict}.
+ * </ul>
  */
 @NullMarked
 package dev.cascade.study.story;

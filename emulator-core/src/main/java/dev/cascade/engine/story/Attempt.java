@@ -1,0 +1,79 @@
+package dev.cascade.engine.story;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Work of a story that a fault may disturb, and how it has ended. */
+public final class Attempt {
+  private final Kind kind;
+  private int status;
+  private boolean hasFailedAssertion;
+  private @Nullable String failure;
+  private long endNanos = Long.MAX_VALUE;
+
+  /** What a run without a fault demands of it. */
+  public enum Kind {
+    /** It must succeed. */
+    PLAIN,
+    /** It must fail. */
+    REFUSED,
+    /** The second of two at once, which must succeed in one of the two orders. */
+    SECOND
+  }
+
+  Attempt(Kind kind) {
+    this.kind = kind;
+  }
+
+  public Kind kind() {
+    return kind;
+  }
+
+  void answered(int httpStatus) {
+    status = httpStatus;
+  }
+
+  /** The status of the last HTTP response that it has read; 0 if none could be read. */
+  public int status() {
+    return status;
+  }
+
+  public boolean hasHttpError() {
+    return status >= 400 && status < 600;
+  }
+
+  /** Whether the message of a failed assertion names its HTTP error. */
+  public boolean isExplainedByStatus(String assertion) {
+    return hasHttpError()
+        && Pattern.compile("(?<!\\d)" + status + "(?!\\d)").matcher(assertion).find();
+  }
+
+  /** The bytes overrule a client that has not noticed an error. */
+  void end(@Nullable String reported, long nowNanos) {
+    failure =
+        reported == null && hasHttpError()
+            ? "Its response has the status %d.".formatted(status)
+            : reported;
+    endNanos = nowNanos;
+  }
+
+  /** Says why it is not confirmed; empty if it is. */
+  public Optional<String> failure() {
+    return Optional.ofNullable(failure);
+  }
+
+  /** Notes that an assertion in it fails the story. */
+  public void failsAssertion() {
+    hasFailedAssertion = true;
+  }
+
+  public boolean hasFailedAssertion() {
+    return hasFailedAssertion;
+  }
+
+  /** The largest long while it runs. */
+  public long endNanos() {
+    return endNanos;
+  }
+}

@@ -1,0 +1,67 @@
+package dev.cascade.engine.story;
+
+import dev.cascade.engine.check.HttpCalls;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The attempts of a story. A request belongs to the latest one that has not ended. */
+final class Attempts implements HttpCalls {
+  /** Attempts that are kept; a story has a few. */
+  private static final int KEPT_MAX = 1000;
+
+  /** Beyond this many connections that await a response, all are forgotten. */
+  private static final int CONNECTIONS_MAX = 10_000;
+
+  private final List<Attempt> all = new ArrayList<>();
+  private final Deque<Attempt> open = new ArrayDeque<>();
+  private final Map<Object, Attempt> byConnection = new LinkedHashMap<>();
+  private int begun;
+
+  Attempt begin(Attempt.Kind kind) {
+    Attempt attempt = new Attempt(kind);
+    begun++;
+    if (all.size() < KEPT_MAX) {
+      all.add(attempt);
+    }
+    if (open.size() == KEPT_MAX) {
+      open.removeFirst();
+    }
+    open.add(attempt);
+    return attempt;
+  }
+
+  void end(Attempt attempt, @Nullable String failure, long nowNanos) {
+    attempt.end(failure, nowNanos);
+    open.remove(attempt);
+    byConnection.values().removeIf(attempt::equals);
+  }
+
+  @Override
+  public void requested(Object connection) {
+    if (byConnection.size() == CONNECTIONS_MAX) {
+      byConnection.clear();
+    }
+    byConnection.compute(connection, (any, earlier) -> open.peekLast());
+  }
+
+  @Override
+  public void answered(Object connection, int status) {
+    Attempt attempt = byConnection.get(connection);
+    if (attempt != null) {
+      attempt.answered(status);
+    }
+  }
+
+  List<Attempt> all() {
+    return List.copyOf(all);
+  }
+
+  int begun() {
+    return begun;
+  }
+}

@@ -1,0 +1,78 @@
+package dev.cascade.engine.story;
+
+import dev.cascade.random.DurationText;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The way in which one run tells a story. It is an argument of the story's program, so that a saved
+ * run is a scenario like any other.
+ *
+ * @param isOfFirstStart whether the programs' start is an attempt, which settles before the method
+ * @param rest the least time of each full settling; in an idle run, its length
+ * @param faultTime the time of the run's fault; zero without one
+ * @param restAfterFault the least time of the settling that follows the fault
+ * @param ahead is added to that settling, or to each one of a run without a fault
+ */
+public record StoryPlan(
+    Mode mode,
+    boolean isOfFirstStart,
+    Duration rest,
+    Duration faultTime,
+    Duration restAfterFault,
+    Duration ahead) {
+  /** The kinds of run. */
+  public enum Mode {
+    /** The method is left out. */
+    IDLE,
+    AS_WRITTEN,
+    /** Of two attempts at once, the second leads. */
+    SWAPPED
+  }
+
+  /** A run without a fault, which settles as the story asks. */
+  public static StoryPlan of(Mode mode, boolean isOfFirstStart) {
+    return new StoryPlan(
+        mode, isOfFirstStart, RunningStory.REST, Duration.ZERO, Duration.ZERO, Duration.ZERO);
+  }
+
+  public StoryPlan resting(Duration time) {
+    return new StoryPlan(mode, isOfFirstStart, time, faultTime, restAfterFault, ahead);
+  }
+
+  public StoryPlan withFault(Duration time, Duration restAfter) {
+    return new StoryPlan(mode, isOfFirstStart, rest, time, restAfter, ahead);
+  }
+
+  public StoryPlan lookingAhead(Duration time) {
+    return new StoryPlan(mode, isOfFirstStart, rest, faultTime, restAfterFault, time);
+  }
+
+  /** Returns the text that {@link #parse} reads. */
+  public String text() {
+    return "%s %s %s"
+        .formatted(
+            mode,
+            isOfFirstStart,
+            String.join(
+                " ",
+                List.of(rest, faultTime, restAfterFault, ahead).stream()
+                    .map(DurationText::format)
+                    .toList()));
+  }
+
+  /** Takes a whole text, or a mode alone. */
+  public static StoryPlan parse(String text) {
+    String[] words = text.split(" ", -1);
+    Mode mode = Mode.valueOf(words[0]);
+    return words.length == 1
+        ? of(mode, false)
+        : new StoryPlan(
+            mode,
+            Boolean.parseBoolean(words[1]),
+            DurationText.parse(words[2]),
+            DurationText.parse(words[3]),
+            DurationText.parse(words[4]),
+            DurationText.parse(words[5]));
+  }
+}

@@ -1,0 +1,182 @@
+package dev.cascade.study.story;
+
+import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.check.Cues;
+import dev.cascade.engine.story.Attempt;
+import dev.cascade.engine.story.RunningStory;
+import dev.cascade.os.decode.Decoders;
+import dev.cascade.random.DurationText;
+import dev.cascade.study.explore.SearchRun;
+import dev.cascade.study.story.StoryRun.Outcome;
+import dev.cascade.text.Wrapping;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * The message of a story's run that does not hold.
+ *
+ * @param listing the run that has listed its point; the same one if it has no fault
+ */
+record StoryFailure(StoryRun run, StoryRun listing) {
+  /** Lines of steps: about a screen. */
+  private static final int ROWS_MAX = 24;
+
+  /** Characters of a response's body: five lines. */
+  private static final int BODY_MAX = 400;
+
+  private static final int HANG = 15;
+
+  /** The words of clients, of Awaitility and of the story itself for something that never came. */
+  private static final Pattern TIMEOUT =
+      Pattern.compile("(?i)time[d ]*out|deadline|has not (ended|settled|started) in ");
+
+  List<String> lines() {
+    Point point = run.point;
+    String where =
+        point == null
+            ? withoutFault()
+            : "At point %d, \"%s\", the story".formatted(point.number(), point.name());
+    String verb =
+        switch (run.outcome()) {
+          case VIOLATED -> " fails.";
+          case REFUSED -> " cannot run.";
+          default -> " is inconclusive.";
+        };
+    String cause = cause();
+    List<String> lines = new ArrayList<>(Wrapping.ofLines(where + verb));
+    lines.addAll(Wrapping.ofLines(cause.indent(2)));
+    lines.addAll(attempts());
+    if (run.outcome() != Outcome.REFUSED) {
+      boolean isTimeout = TIMEOUT.matcher(cause).find();
+      if (isTimeout) {
+        lines.addAll(run.watch.waits());
+      }
+      if (isTimeout
+          || (point == null && (run.outcome() == Outcome.VIOLATED || failed().isPresent()))) {
+        run.watch.errors().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
+      }
+    }
+    lines.addAll(steps());
+    return lines;
+  }
+
+  private String withoutFault() {
+    return switch (run.plan.mode()) {
+      case IDLE -> "Even before its method runs, the story";
+      case AS_WRITTEN -> "Without a fault, the story";
+      case SWAPPED -> "With its second attempt before the first, and no fault, the story";
+    };
+  }
+
+  private String cause() {
+    if (!run.reason().isEmpty()) {
+      return run.reason();
+    } else if (run.outcome() == Outcome.VIOLATED) {
+      return SearchRun.evidence(run.result(), run.violated().orElseThrow());
+    }
+    RunFailure failure = Objects.requireNonNull(run.result().end().failure());
+    return failure.actor() + ": " + failure.message();
+  }
+
+  /** The first attempt that has failed, although it should not. */
+  private Optional<Attempt> failed() {
+    return run.story().attempts().stream()
+        .filter(one -> one.kind() == Attempt.Kind.PLAIN)
+        .filter(one -> one.hasFailedAssertion() || (run.point == null && one.failure().isPresent()))
+        .findFirst();
+  }
+
+  private List<String> attempts() {
+    List<String> lines = new ArrayList<>();
+    Attempt attempt = failed().filter(Attempt::hasHttpError).orElse(null);
+    if (attempt != null) {
+      lines.addAll(responseTo(attempt));
+      if (attempt.hasFailedAssertion()) {
+        lines.addAll(
+            Wrapping.ofLines(
+                "An assertion inside an attempt means \"not confirmed\" only if its message names that status. Maybe assert on the number, or return the response?"));
+      }
+    }
+    if (run.outcome() == Outcome.VIOLATED && run.need.last().compareTo(RunningStory.REST) > 0) {
+      lines.addAll(
+          Wrapping.ofLines(
+              "The last work came %s after the system was back, and the check after that."
+                  .formatted(DurationText.brief(run.need.last()))));
+    }
+    return lines;
+  }
+
+  private List<String> responseTo(Attempt attempt) {
+    String body =
+        run.watch.refusals().stream()
+            .filter(reply -> reply.first().timeNanos() <= attempt.endNanos())
+            .filter(reply -> reply.meaning().httpStatus() == attempt.status())
+            .reduce((earlier, later) -> later)
+            .map(reply -> Decoders.httpBodyOf(reply.head()))
+            .orElse("")
+            .replaceAll("[\\p{Cc}\\s]+", " ")
+            .strip();
+    String start = "The attempt's response has the status %d".formatted(attempt.status());
+    return Wrapping.ofLines(
+        body.isEmpty()
+            ? start + "."
+            : start
+                + ", and this body:\n  "
+                + (body.length() > BODY_MAX ? body.substring(0, BODY_MAX) + "..." : body));
+  }
+
+  /** The steps around the fault, without routine messages and those of a restart. */
+  private List<String> steps() {
+    List<Long> known = listing.watch.steps().rows().stream().map(row -> row.seen().kind()).toList();
+    List<SeenEffect> shown =
+        run.watch.steps().rows().stream()
+            .filter(StoryRow::isWork)
+            .filter(row -> !row.setting.isOfStart() || known.contains(row.seen().kind()))
+            .map(StoryRow::seen)
+            .toList();
+    if (shown.size() > ROWS_MAX) { // the page has the lines of a log
+      shown = shown.stream().filter(one -> one.effect().kind() != Cues.Kind.WRITE).toList();
+    }
+    List<String> rows =
+        new ArrayList<>(shown.stream().map(one -> line(one.timeNanos(), one.words())).toList());
+    int fault = 0;
+    Point point = run.point;
+    if (point != null) {
+      long faultNanos = point.trigger().timeNanos();
+      fault = (int) shown.stream().filter(point.trigger()::follows).count();
+      long endNanos = run.story().faultEndNanos();
+      if (endNanos > faultNanos && point.kind().lasts()) {
+        rows.add(
+            (int) shown.stream().filter(one -> one.timeNanos() <= endNanos).count(),
+            line(
+                endNanos,
+                point.kind() == Point.Kind.OUTAGE
+                    ? "The outage ends."
+                    : "Only now does that message go on."));
+      } else if (point.kind().preventsStep()) { // what it would have sent in that instant
+        long lost =
+            shown.stream().skip(fault).takeWhile(one -> one.timeNanos() == faultNanos).count();
+        rows.subList(fault, fault + (int) lost).clear();
+      }
+      rows.add(fault, line(faultNanos, "FAULT: " + point.name()));
+    }
+    int from = Math.max(0, Math.min(fault - ROWS_MAX / 2, rows.size() - ROWS_MAX));
+    List<String> lines = new ArrayList<>(rows.isEmpty() ? List.of() : List.of("Steps:"));
+    if (from > 0) {
+      lines.add("  (earlier steps: %d)".formatted(from));
+    }
+    rows.stream().skip(from).limit(ROWS_MAX).forEach(row -> lines.addAll(Wrapping.of(row, HANG)));
+    if (rows.size() > from + ROWS_MAX) {
+      lines.add("  (later steps: %d)".formatted(rows.size() - from - ROWS_MAX));
+    }
+    return lines;
+  }
+
+  private static String line(long timeNanos, String words) {
+    return String.format(Locale.ROOT, "  %8.4fs  %s", timeNanos / 1e9, words);
+  }
+}

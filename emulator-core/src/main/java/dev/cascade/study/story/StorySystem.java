@@ -1,0 +1,77 @@
+package dev.cascade.study.story;
+
+import dev.cascade.engine.check.RunsStories;
+import dev.cascade.engine.story.StoryPlan;
+import dev.cascade.jvm.story.StoryProgram;
+import dev.cascade.node.Model;
+import dev.cascade.run.Emulation;
+import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioBuilder;
+import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.schedule.Schedule;
+import java.time.Duration;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A user's system, with the program that tells its story. */
+public final class StorySystem {
+  /** The longest run: an hour of settling, an hour of looking ahead, and the waits around them. */
+  private static final Duration RUN_MAX = Duration.ofHours(3);
+
+  private final Emulation system;
+  private final Function<StoryPlan, TopologyEntry<?>> teller;
+
+  /** Takes a function that returns the story's entry for each run. */
+  private StorySystem(ScenarioBuilder built, Function<StoryPlan, TopologyEntry<?>> teller) {
+    this.system = Emulation.of(built.duration(RUN_MAX));
+    this.teller = teller;
+  }
+
+  /** A Java method tells it. Takes those arguments of {@link StoryProgram} that follow the plan. */
+  @SuppressWarnings("rawtypes") // of the class literal
+  public static StorySystem ofMethod(ScenarioBuilder built, List<String> arguments) {
+    RunsStories<?> model =
+        ServiceLoader.load(Model.class).stream()
+            .filter(one -> RunsStories.class.isAssignableFrom(one.type()))
+            .map(one -> (RunsStories<?>) one.get())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new IllegalStateException(
+                        "A story needs the dependency dev.cascade:emulator-models."));
+    return new StorySystem(built, tellerOf(model, arguments));
+  }
+
+  /** The model is made at once, as it takes the class path of the calling thread. */
+  private static <C> Function<StoryPlan, TopologyEntry<?>> tellerOf(
+      RunsStories<C> runner, List<String> arguments) {
+    Model<C> model = runner.program(RunsStories.ENTRY, StoryProgram.class, arguments).model();
+    return plan -> {
+      List<String> all = Stream.concat(Stream.of(plan.text()), arguments.stream()).toList();
+      C config = runner.program(RunsStories.ENTRY, StoryProgram.class, all).config();
+      return new TopologyEntry<>(RunsStories.ENTRY, model, config, 1, List.of(), new TreeMap<>());
+    };
+  }
+
+  /** The user's own entries. */
+  public List<TopologyEntry<?>> entries() {
+    return system.scenario().topology();
+  }
+
+  /** The scenario of a run without a fault. */
+  public Scenario plain() {
+    return scenarioOf(StoryPlan.of(StoryPlan.Mode.AS_WRITTEN, false), null);
+  }
+
+  synchronized Scenario scenarioOf(StoryPlan plan, @Nullable Point point) {
+    Emulation plain = system.with(teller.apply(plan));
+    return (point == null ? plain : plain.with(DrawnSteps.adding(List.of(point.trigger().yaml()))))
+        .scenario()
+        .schedule(Schedule.RANDOM);
+  }
+}

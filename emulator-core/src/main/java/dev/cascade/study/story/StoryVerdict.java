@@ -1,0 +1,273 @@
+package dev.cascade.study.story;
+
+import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.check.RunsStories;
+import dev.cascade.engine.story.RunningStory;
+import dev.cascade.node.Address;
+import dev.cascade.random.DurationText;
+import dev.cascade.study.story.StoryRun.Outcome;
+import dev.cascade.text.Wrapping;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What the points of a story have shown so far, and what they have left out. */
+public final class StoryVerdict {
+  private static final int LABEL_WIDTH = 15;
+
+  /** Whether other JVMs take part. */
+  boolean isShared;
+
+  private final StorySearch search;
+  private final StoryTerms terms;
+  private final Map<Point, Result> results = new LinkedHashMap<>();
+  private List<Point> wanted = List.of();
+  private int elsewhere;
+  private @Nullable String doubt;
+
+  /** The ways in which a story ends. */
+  public enum Kind {
+    HOLDS,
+    /** All that were tried hold, but points were chosen, or an assumption has skipped some. */
+    PARTIAL,
+    /** A point does not hold, and has said why. */
+    FAILED,
+    /** Points were wanted and not tried, or the runs cannot be trusted. */
+    INCONCLUSIVE
+  }
+
+  /**
+   * The verdict of a point.
+   *
+   * @param message empty if it holds
+   */
+  record Result(Outcome outcome, LateWork.Need need, String message) {}
+
+  /** A fact about the story, with a short label. */
+  record Line(String label, String text) {}
+
+  StoryVerdict(StorySearch search, StoryTerms terms) {
+    this.search = search;
+    this.terms = terms;
+  }
+
+  void want(List<Point> points) {
+    wanted = points;
+  }
+
+  void add(Point point, Outcome outcome, LateWork.Need need) {
+    results.put(point, new Result(outcome, need, ""));
+  }
+
+  void addFromElsewhere(Point point, LateWork.Need need) {
+    elsewhere++;
+    add(point, Outcome.HOLDS, need);
+  }
+
+  void describe(Point point, String message) {
+    results.computeIfPresent(point, (any, old) -> new Result(old.outcome, old.need, message));
+  }
+
+  void doubt(String reason) {
+    doubt = reason;
+  }
+
+  Map<Point, Result> results() {
+    return Collections.unmodifiableMap(results);
+  }
+
+  /** The time for which a point settles at first; empty if it must find that out itself. */
+  Optional<Duration> restFor(Point point) {
+    List<Point> scouts = search.points().stream().filter(Point::looksAhead).toList();
+    if (point.looksAhead() || scouts.isEmpty() || !results.keySet().containsAll(scouts)) {
+      return Optional.empty();
+    }
+    LateWork.Need need = needOfScouts();
+    return need.isMet() ? Optional.of(StorySearch.restFor(need)) : Optional.empty();
+  }
+
+  private LateWork.Need needOfScouts() {
+    return results.entrySet().stream()
+        .filter(one -> one.getKey().looksAhead() || !isWhole())
+        .map(one -> one.getValue().need)
+        .reduce(search.farRun().need, LateWork.Need::max);
+  }
+
+  private boolean isWhole() {
+    return wanted.size() == search.points().size();
+  }
+
+  long count(Outcome outcome) {
+    return results.values().stream().filter(one -> one.outcome == outcome).count();
+  }
+
+  private List<Point> untried() {
+    return wanted.stream().filter(one -> !results.containsKey(one)).toList();
+  }
+
+  public Kind kind() {
+    if (doubt != null || !untried().isEmpty()) {
+      return Kind.INCONCLUSIVE;
+    } else if (count(Outcome.HOLDS) + count(Outcome.SKIPPED) < results.size()) {
+      return Kind.FAILED;
+    }
+    return count(Outcome.HOLDS) == search.points().size() ? Kind.HOLDS : Kind.PARTIAL;
+  }
+
+  /** Says why the runs cannot be trusted, if that is so. */
+  public Optional<String> doubt() {
+    return Optional.ofNullable(doubt);
+  }
+
+  /** The numbers of the wanted points without a verdict, as in 2-2,5-9; empty if there is none. */
+  public String untriedRanges() {
+    BitSet numbers = new BitSet();
+    untried().forEach(one -> numbers.set(one.number()));
+    return numbers.stream()
+        .filter(number -> !numbers.get(number - 1))
+        .mapToObj(first -> first + "-" + (numbers.nextClearBit(first) - 1))
+        .collect(Collectors.joining(","));
+  }
+
+  /** As in "7 of 9 points hold, 2 violated". */
+  public String headline() {
+    int all = search.points().size();
+    List<String> parts =
+        new ArrayList<>(List.of("%d of %d points hold".formatted(count(Outcome.HOLDS), all)));
+    for (Outcome outcome :
+        List.of(Outcome.VIOLATED, Outcome.INCONCLUSIVE, Outcome.REFUSED, Outcome.SKIPPED)) {
+      if (count(outcome) > 0) {
+        parts.add(count(outcome) + " " + outcome.name().toLowerCase(Locale.ROOT));
+      }
+    }
+    if (results.size() < all) {
+      parts.add((all - results.size()) + " not tried");
+    }
+    return String.join(", ", parts);
+  }
+
+  /** The facts under the headline, for a terminal. */
+  public List<String> text() {
+    return lines().stream()
+        .flatMap(
+            line ->
+                Wrapping.of("  %-12s %s".formatted(line.label, line.text), LABEL_WIDTH).stream())
+        .toList();
+  }
+
+  List<Line> lines() {
+    List<Line> lines = new ArrayList<>();
+    List<StoryWatch> watches = search.listings().values().stream().map(run -> run.watch).toList();
+    lines.add(new Line("steps", "" + search.points().stream().map(Point::step).distinct().count()));
+    lines.add(
+        new Line(
+            "left out",
+            "%d, as an idle system sends and writes them too"
+                .formatted(watches.stream().mapToInt(one -> one.steps().leftOut()).sum())));
+    int lookUps = watches.stream().mapToInt(StoryWatch::lookUps).sum();
+    if (lookUps > 0) {
+      lines.add(new Line("", "%d, as they only look up names".formatted(lookUps)));
+    }
+    addUnreadable(lines);
+    addOtherPrograms(lines, watches);
+    addSettling(lines);
+    if (isShared) {
+      lines.add(new Line("other JVMs", "%d of the points that hold".formatted(elsewhere)));
+    }
+    return lines;
+  }
+
+  private void addUnreadable(List<Line> lines) {
+    List<String> peers =
+        StoryPoints.stepsOf(search.first().watch, terms).stream()
+            .filter(row -> row.setting.phase() == RunningStory.Phase.ACTING)
+            .map(StoryRow::seen)
+            .filter(one -> one.isOnConnection() && !one.isReply() && one.isUnreadable())
+            .filter(one -> terms.names(one.sender()))
+            .map(one -> one.receiver().name())
+            .distinct()
+            .toList();
+    if (!peers.isEmpty() && terms.kinds().contains(Point.Kind.HTTP_503) && terms.only().isEmpty()) {
+      lines.add(
+          new Line(
+              "",
+              "each 503 from %s, as its bytes cannot be read (TLS, HTTP/2 or an unknown protocol)"
+                  .formatted(String.join(", ", peers))));
+    }
+  }
+
+  private void addOtherPrograms(List<Line> lines, List<StoryWatch> watches) {
+    List<String> spared = new ArrayList<>();
+    List<String> uncalled = new ArrayList<>();
+    for (ProgramLife life : search.first().watch.inspection().allPrograms()) {
+      Address program = life.shown();
+      String host = program.host();
+      if (watches.stream().noneMatch(watch -> watch.steps().hasTakenPart(host))) {
+        uncalled.add(host);
+      } else if (!terms.names(program.process(), host)) {
+        spared.add(host);
+      }
+    }
+    List.of(spared, uncalled).forEach(hosts -> hosts.remove(RunsStories.ENTRY + "-1"));
+    if (!spared.isEmpty()) {
+      lines.add(
+          new Line(
+              "no faults",
+              "at the steps of %s, which took part; \"of\" names only %s"
+                  .formatted(namesOf(spared), String.join(", ", terms.programs()))));
+    }
+    if (!uncalled.isEmpty()) {
+      lines.add(new Line("not called", namesOf(uncalled)));
+    }
+  }
+
+  private static String namesOf(List<String> hosts) {
+    return hosts.stream().distinct().collect(Collectors.joining(", "));
+  }
+
+  private void addSettling(List<Line> lines) {
+    LateWork.Need need = needOfScouts();
+    Duration asked =
+        Collections.max(
+            search.first().story().rests().stream().map(RunningStory.Rest::asked).toList());
+    Duration rest =
+        asked.compareTo(RunningStory.REST) < 0
+            ? asked
+            : Collections.max(List.of(asked, StorySearch.restFor(need)));
+    String cause =
+        need.last().compareTo(RunningStory.REST.dividedBy(2)) > 0
+            ? ", as work came after %s: %s"
+                .formatted(DurationText.brief(need.last()), need.words().replace("  ", " "))
+            : ", for the next round of each periodic job";
+    lines.add(new Line("settled", DurationText.format(rest) + (rest.equals(asked) ? "" : cause)));
+    long scouts = results.keySet().stream().filter(one -> one.looksAhead() || !isWhole()).count();
+    Duration far = Collections.max(List.of(asked, RunningStory.REST)).plus(terms.lookAhead());
+    lines.add(
+        new Line(
+            "looked",
+            "%s ahead, without a fault and at %d point%s%s"
+                .formatted(
+                    DurationText.format(far),
+                    scouts,
+                    scouts == 1 ? "" : "s",
+                    need.isOpen()
+                        ? "; work still came after %s, so maybe raise lookAhead"
+                            .formatted(DurationText.brief(need.last()))
+                        : "; later work is not seen")));
+    if (search.isCheckTimed()) {
+      lines.add(
+          new Line(
+              "warning",
+              "Without a fault, the story fails if it settles for %s. Unless a token or a key just expires, that is a bug: settle for that long to see it."
+                  .formatted(DurationText.format(far))));
+    }
+  }
+}
