@@ -16,8 +16,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.web.client.RestTemplate;
 
-/** These tests find the service's bugs and fail. Run them with: mvn test -Dtest=OrderStories */
-class OrderStories {
+/** These tests find the service's bugs and fail. Run them with: mvn test -Dtest=OrderStoriesTest */
+class OrderStoriesTest {
   static final Postgres DB = Postgres.named("db");
 
   RestTemplate http = new RestTemplateBuilder().rootUri("http://orders:8080").build();
