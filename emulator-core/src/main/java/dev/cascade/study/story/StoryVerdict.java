@@ -261,7 +261,7 @@ public final class StoryVerdict {
                     need.isOpen()
                         ? "; work still came after %s, so maybe raise lookAhead"
                             .formatted(DurationText.brief(need.last()))
-                        : "; later work is not seen")));
+                        : "")));
     if (search.isCheckTimed()) {
       lines.add(
           new Line(

@@ -161,7 +161,8 @@ final class StoryWatch implements Run.Witness, Cues {
     } else if (phase == Phase.STARTING && effect.stream() == null) {
       return;
     }
-    SeenEffect seen = seen(nowNanos, effect, isWatched ? program.running() : Optional.empty());
+    boolean hasPlace = isWatched && !effect.host().entry().equals(RunsStories.ENTRY);
+    SeenEffect seen = seen(nowNanos, effect, hasPlace ? program.running() : Optional.empty());
     if (isIdle && phase != Phase.STARTING && kinds.size() < REMEMBERED_MAX) {
       kinds.add(seen.kind());
     }

@@ -1,4 +1,4 @@
-package dev.cascade.search;
+package dev.cascade.study.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +32,7 @@ class SeenEffectTest {
             false,
             false);
 
-    assertThat(new SeenEffect(0, write, List.of(), 0, "", "").lastingName())
+    assertThat(new SeenEffect(0, write, List.of(), 0, "", null).lastingName())
         .isEqualTo("write of " + lasting);
   }
 }

@@ -52,11 +52,11 @@ final class StoryPrograms {
     return Integer.parseInt(call("ledger/get?" + name));
   }
 
-  private interface Handler {
+  interface Handler {
     Object handle(String path, String query) throws Exception;
   }
 
-  private static void serve(Handler handler) throws IOException {
+  static void serve(Handler handler) throws IOException {
     HttpServer server = HttpServer.create(new InetSocketAddress(80), 0);
     server.createContext("/", exchange -> answer(exchange, handler));
     server.setExecutor(Executors.newCachedThreadPool());

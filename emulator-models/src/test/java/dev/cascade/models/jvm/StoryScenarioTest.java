@@ -2,12 +2,8 @@ package dev.cascade.models.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -16,76 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.platform.engine.DiscoverySelector;
-import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestExecutionResult.Status;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
-import org.junit.platform.launcher.TestExecutionListener;
-import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import org.junit.platform.launcher.core.LauncherFactory;
 
 /** Runs {@link Stories} through JUnit's launcher. */
 @OnLinux
 @Tag("incident")
-class StoryScenarioTest {
-  /** The results by the names of their tests, without the callers. */
-  private final Map<String, TestExecutionResult> results = new LinkedHashMap<>();
-
-  private void launch(DiscoverySelector selector, String... point) {
-    var request = LauncherDiscoveryRequestBuilder.request().selectors(selector);
-    Stream.of(point).forEach(one -> request.configurationParameter("cascade.point", one));
-    LauncherFactory.create()
-        .execute(
-            request.build(),
-            new TestExecutionListener() {
-              @Override
-              public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-                if (test.isTest() || result.getStatus() != Status.SUCCESSFUL) {
-                  results.put(test.getDisplayName().replaceAll(" \\(.*\\)", ""), result);
-                }
-              }
-            });
-  }
-
-  private void launch(Class<?> type, String method, String... point) {
-    launch(
-        Stream.of(type.getDeclaredMethods())
-            .filter(one -> one.getName().equals(method))
-            .map(one -> DiscoverySelectors.selectMethod(type, one))
-            .findFirst()
-            .orElseThrow(),
-        point);
-  }
-
-  private String outputOf(String story) {
-    PrintStream out = System.out;
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
-    try {
-      launch(Stories.Bugs.class, story);
-    } finally {
-      System.setOut(out);
-    }
-    return printed.toString(StandardCharsets.UTF_8);
-  }
-
-  private List<String> namesWith(Status status) {
-    return results.keySet().stream()
-        .filter(name -> results.get(name).getStatus() == status)
-        .toList();
-  }
-
-  private String messageOf(String name) {
-    return results.get(name).getThrowable().orElseThrow().getMessage().replaceAll("\\s+", " ");
-  }
-
-  private String onlyFailure() {
-    assertThat(results).hasSize(1);
-    assertThat(namesWith(Status.FAILED)).hasSize(1);
-    return messageOf(namesWith(Status.FAILED).get(0));
-  }
-
+class StoryScenarioTest extends StoryLaunches {
   @Test
   void violatedPointLeavesNoThreadOfAnotherProgram() {
     List<Thread> earlier = threadsOfLedgers();
@@ -126,7 +59,7 @@ class StoryScenarioTest {
 
   @Test
   void localDatagramIsAStepAndALookUpIsCounted() {
-    String printed = outputOf("datagrams");
+    String printed = outputOf(Stories.Bugs.class, "datagrams");
 
     assertThat(namesWith(Status.SUCCESSFUL))
         .anyMatch(name -> name.startsWith("kill before 2 B to :8125"))
@@ -243,7 +176,8 @@ class StoryScenarioTest {
 
   @Test
   void storyThatItsTimeLimitCutsShortIsNoPass() {
-    assertThat(outputOf("withoutTime")).contains("to go on     -Dcascade.point=1-8");
+    assertThat(outputOf(Stories.Bugs.class, "withoutTime"))
+        .contains("to go on     -Dcascade.point=1-8");
 
     assertThat(namesWith(Status.SUCCESSFUL)).containsExactly("without a fault");
     assertThat(messageOf("all 8 points")).contains("0 of 8 points hold, 8 not tried");

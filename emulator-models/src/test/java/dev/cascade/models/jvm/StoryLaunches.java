@@ -1,0 +1,79 @@
+package dev.cascade.models.jvm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestExecutionResult.Status;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+/** Runs stories through JUnit's launcher, and keeps their results. */
+abstract class StoryLaunches {
+  /** The results by the names of their tests, without the callers. */
+  final Map<String, TestExecutionResult> results = new LinkedHashMap<>();
+
+  void launch(DiscoverySelector selector, String... point) {
+    var request = LauncherDiscoveryRequestBuilder.request().selectors(selector);
+    Stream.of(point).forEach(one -> request.configurationParameter("cascade.point", one));
+    LauncherFactory.create()
+        .execute(
+            request.build(),
+            new TestExecutionListener() {
+              @Override
+              public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+                if (test.isTest() || result.getStatus() != Status.SUCCESSFUL) {
+                  results.put(test.getDisplayName().replaceAll(" \\(.*\\)", ""), result);
+                }
+              }
+            });
+  }
+
+  void launch(Class<?> type, String method, String... point) {
+    launch(
+        Stream.of(type.getDeclaredMethods())
+            .filter(one -> one.getName().equals(method))
+            .map(one -> DiscoverySelectors.selectMethod(type, one))
+            .findFirst()
+            .orElseThrow(),
+        point);
+  }
+
+  String outputOf(Class<?> type, String story) {
+    PrintStream out = System.out;
+    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
+    try {
+      launch(type, story);
+    } finally {
+      System.setOut(out);
+    }
+    return printed.toString(StandardCharsets.UTF_8);
+  }
+
+  List<String> namesWith(Status status) {
+    return results.keySet().stream()
+        .filter(name -> results.get(name).getStatus() == status)
+        .toList();
+  }
+
+  String messageOf(String name) {
+    return results.get(name).getThrowable().orElseThrow().getMessage().replaceAll("\\s+", " ");
+  }
+
+  String onlyFailure() {
+    assertThat(results).hasSize(1);
+    assertThat(namesWith(Status.FAILED)).hasSize(1);
+    return messageOf(namesWith(Status.FAILED).get(0));
+  }
+}
