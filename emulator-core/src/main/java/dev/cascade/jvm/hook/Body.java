@@ -1,7 +1,5 @@
 package dev.cascade.jvm.hook;
 
-import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
-import static org.objectweb.asm.Opcodes.ACC_SUPER;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.ASM9;
 import static org.objectweb.asm.Opcodes.ATHROW;
@@ -80,8 +78,7 @@ final class Body {
     ClassNode type = new ClassNode();
     reader.accept(type, isOld ? ClassReader.SKIP_FRAMES : ClassReader.EXPAND_FRAMES);
     if (isOld) {
-      type.version = V1_5; // the first with class constants
-      type.access &= (type.access & ACC_INTERFACE) == 0 ? ~0 : ~ACC_SUPER;
+      OldClasses.raise(type);
     }
     return type;
   }
@@ -207,7 +204,7 @@ final class Body {
 
   /** Writes a class with these bodies in place of its methods. */
   static byte[] write(ClassReader original, ClassNode type, List<Body> bodies) {
-    ClassWriter writer = new ClassWriter(original, 0);
+    ClassWriter writer = OldClasses.writerFor(original);
     type.methods.clear();
     type.accept(writer);
     for (Body body : bodies) {
