@@ -107,13 +107,15 @@ public final class ClassPath {
     }
 
     /** Rewrites it for a fresh loader; another agent may have changed it first. */
-    synchronized byte[] rewrite(byte[] file, @Nullable StallPoints points) {
+    synchronized byte[] rewrite(
+        byte[] file, byte @Nullable [] original, @Nullable StallPoints points) {
       Rewritten known = rewritten.get(points != null);
       if (known == null || !Arrays.equals(file, known.given)) {
         known =
             new Rewritten(
                 Arrays.equals(file, bytes) ? bytes : file,
-                ProgramRewriter.rewrite(file, null, false, List.of(), mayHoldInvocation(), points));
+                ProgramRewriter.rewrite(
+                    file, original, null, false, List.of(), mayHoldInvocation(), points));
         rewritten.put(points != null, known);
       }
       return known.result;

@@ -146,14 +146,17 @@ public final class Loaders {
     boolean isInspected = stored != null && stored.mayHoldInvocation();
     StallPoints points =
         program.adapter != null && program.adapter.isInside(name) ? null : program.points;
+    byte[] original = stored == null ? null : program.bytesOf(name, stored);
     if (program.shared != null) {
-      program.shared.add(name, file);
+      // Other classes may have needed its outline before an agent added fields.
+      program.shared.add(name, original == null ? file : original);
       return ProgramRewriter.rewrite(
-          file, program.shared, true, program.costed, isInspected, points);
+          file, original, program.shared, true, program.costed, isInspected, points);
     } else if (CostedMethods.areIn(name, program.costed)) { // the cache serves all programs
-      return ProgramRewriter.rewrite(file, null, false, program.costed, isInspected, points);
+      return ProgramRewriter.rewrite(
+          file, original, null, false, program.costed, isInspected, points);
     }
-    return stored == null ? rewriteOwn(file) : stored.rewrite(file, points);
+    return stored == null ? rewriteOwn(file) : stored.rewrite(file, original, points);
   }
 
   /** Rewrites a class that only the calling process has. */
@@ -162,6 +165,7 @@ public final class Loaders {
     ProgramLoader system = loaders.system;
     return ProgramRewriter.rewrite(
         GeneratedClasses.withVariantsOf(loaders.generated, file),
+        null,
         system.shared,
         false,
         system.costed,

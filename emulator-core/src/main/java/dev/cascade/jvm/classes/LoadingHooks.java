@@ -6,6 +6,7 @@ import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
 import static dev.cascade.jvm.hook.Hook.At.OUTSIDE;
 
+import dev.cascade.jvm.hook.CoverageProbes;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
 import dev.cascade.jvm.hook.JdkClasses;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
@@ -158,12 +160,27 @@ public final class LoadingHooks {
   public static Executable[] inOrder(Executable[] members) {
     int count = 0;
     for (Executable one : members) {
-      if (!one.getName().equals(StaticLayout.INITIALIZER)) {
+      if (!one.getName().equals(StaticLayout.INITIALIZER)
+          && !CoverageProbes.isMember(one.getName())) {
         members[count++] = one;
       }
     }
     Arrays.sort(members, 0, count, ORDER);
     return count == members.length ? members : Arrays.copyOf(members, count);
+  }
+
+  /** A program must do the same with and without a coverage agent. */
+  @Hook(
+      at = AFTER,
+      of = {CLASS + "getDeclaredFields", CLASS + "getFields"})
+  public static Field[] withoutProbes(Field[] fields) {
+    int count = 0;
+    for (Field one : fields) {
+      if (!CoverageProbes.isMember(one.getName())) {
+        fields[count++] = one;
+      }
+    }
+    return count == fields.length ? fields : Arrays.copyOf(fields, count);
   }
 
   /** The default depends on modifiers and members that rewriting changes. */

@@ -106,12 +106,14 @@ final class ProgramLoader extends SecureClassLoader implements Origins.Isolated 
     if (file.source.jar() == null) { // the user's own classes, as in a test
       setClassAssertionStatus(name, true);
     }
-    byte[] bytes =
-        adapter == null || adapter.isInside(name.replace('.', '/'))
-            ? file.bytes
-            : file.withHooksOf(adapter);
+    byte[] bytes = bytesOf(name.replace('.', '/'), file);
     return defineClass(
         name, bytes, 0, bytes.length, new CodeSource(file.source.url(), (CodeSigner[]) null));
+  }
+
+  /** The class file that it defines, before any agent changes it. Takes a name with slashes. */
+  byte[] bytesOf(String name, ClassPath.ClassFile file) {
+    return adapter == null || adapter.isInside(name) ? file.bytes : file.withHooksOf(adapter);
   }
 
   private synchronized void describePackage(String name, Attributes manifest) {

@@ -47,6 +47,7 @@ final class SharedClasses implements ProgramRewriter.Sharing {
    */
   private record Outline(
       boolean isPublic,
+      boolean hasInitializer,
       List<String> above,
       List<String> fields,
       @Nullable StaticLayout layout,
@@ -131,6 +132,7 @@ final class SharedClasses implements ProgramRewriter.Sharing {
         name,
         new Outline(
             (type.access & ACC_PUBLIC) != 0,
+            hasInitializer,
             Stream.concat(type.interfaces.stream(), Stream.of(type.superName)).toList(),
             type.fields.stream().map(field -> field.name).toList(),
             layout,
@@ -151,6 +153,12 @@ final class SharedClasses implements ProgramRewriter.Sharing {
   public @Nullable StaticLayout layout(String type) {
     Outline outline = outline(type);
     return outline == null ? null : outline.layout();
+  }
+
+  @Override
+  public boolean hasInitializer(String type) {
+    Outline outline = outline(type);
+    return outline != null && outline.hasInitializer();
   }
 
   @Override

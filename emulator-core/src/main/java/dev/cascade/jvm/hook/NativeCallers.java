@@ -59,7 +59,8 @@ public final class NativeCallers {
         owner,
         target.getName(),
         descriptor);
-    byte[] file = ProgramRewriter.rewrite(type.toByteArray(), null, false, List.of(), false, null);
+    byte[] file =
+        ProgramRewriter.rewrite(type.toByteArray(), null, null, false, List.of(), false, null);
     try {
       return MethodHandles.lookup()
           .defineHiddenClass(file, true)

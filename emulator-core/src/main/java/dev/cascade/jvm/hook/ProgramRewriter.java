@@ -56,6 +56,9 @@ public final class ProgramRewriter {
     /** Returns null for a class that needs no initialization. */
     @Nullable StaticLayout layout(String type);
 
+    /** Whether a class has a static initializer, apart from one that an agent has added. */
+    boolean hasInitializer(String type);
+
     /** Finds a field, also an inherited one; null if it stays in its class. */
     @Nullable Integer slot(String owner, String field);
 
@@ -82,6 +85,7 @@ public final class ProgramRewriter {
   /**
    * Returns the new class file.
    *
+   * @param stored the file before any other agent has changed it; null if that is unknown
    * @param sharing null if the process has loaded all its classes anew
    * @param isShared false for a class of one of the program's own loaders
    * @param costed the names of the methods that have a cost
@@ -90,6 +94,7 @@ public final class ProgramRewriter {
    */
   public static byte[] rewrite(
       byte[] file,
+      byte @Nullable [] stored,
       @Nullable Sharing sharing,
       boolean isShared,
       List<String> costed,
@@ -99,6 +104,7 @@ public final class ProgramRewriter {
     Set<String> tooLarge = new LinkedHashSet<>();
     while (true) {
       ClassNode type = Body.read(reader);
+      CoverageProbes probes = new CoverageProbes(type, stored);
       LibraryFutures.addCalls(type);
       VertxFutures.addCalls(type);
       ScalaFutures.addCalls(type);
@@ -114,6 +120,7 @@ public final class ProgramRewriter {
       for (int i = 0; i < type.methods.size(); i++) { // it may add some
         bodies.add(rewriter.rewrite(type.methods.get(i)));
       }
+      probes.restore();
       try {
         byte[] written = Body.write(reader, type, bodies);
         return rewriter.needsJava8
@@ -258,9 +265,16 @@ public final class ProgramRewriter {
       return;
     }
     if (method.name.equals(Code.INITIALIZER)) {
+      if (!sharing.hasInitializer(type.name)) {
+        return; // an agent's fields stay in the class, and the real JVM sets them once
+      }
       method.name = StaticLayout.INITIALIZER;
       method.access = ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC;
-      needsJava8 = (type.access & ACC_INTERFACE) != 0 && (type.version & 0xffff) < V1_8;
+      int version = type.version & 0xffff;
+      needsJava8 = (type.access & ACC_INTERFACE) != 0 && version < V1_8;
+      if (version == Opcodes.V9 || version == Opcodes.V10) {
+        type.version = V1_8; // the same code, but it may set a final field that JaCoCo has added
+      }
     } else if (method.name.equals("<init>")
         || (Code.isStatic(method.access)
             && ((method.access & ACC_PRIVATE) == 0
