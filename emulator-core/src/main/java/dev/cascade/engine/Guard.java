@@ -353,12 +353,16 @@ public final class Guard {
     } else if (cause instanceof OutOfMemoryError full) {
       fail(RunFailure.Kind.MEMORY, actor, RunFailure.fullMemory(full), cause);
     } else {
-      fail(
-          otherwise,
-          actor,
-          String.valueOf(cause instanceof CannotEmulateException ? cause.getMessage() : cause),
-          cause);
+      fail(otherwise, actor, messageOf(cause), cause);
     }
+  }
+
+  private static String messageOf(Throwable cause) {
+    Throwable inner = cause instanceof ActorInitializationException ? cause.getCause() : cause;
+    if (inner instanceof LinkageError) {
+      return LibraryClash.in(inner).orElseGet(cause::toString);
+    }
+    return String.valueOf(cause instanceof CannotEmulateException ? cause.getMessage() : cause);
   }
 
   private static void releaseMemoryFor(Throwable cause) {

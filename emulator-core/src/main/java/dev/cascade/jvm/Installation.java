@@ -3,6 +3,7 @@ package dev.cascade.jvm;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import dev.cascade.engine.LibraryClash;
 import dev.cascade.jvm.classes.AgentHooks;
 import dev.cascade.jvm.classes.CallSiteHooks;
 import dev.cascade.jvm.classes.GeneratedClasses;
@@ -212,8 +213,12 @@ public final class Installation implements ClassFileTransformer {
             .formatted(String.join(", ", LATE.subList(known, LATE.size()))));
   }
 
-  /** Returns the refusal of this JVM. */
+  /** Returns the refusal of this JVM, or of a library that has caused the failure. */
   public static IllegalStateException unfit(Throwable cause) {
+    Optional<String> clash = LibraryClash.in(cause);
+    if (clash.isPresent()) {
+      return new IllegalStateException(clash.get(), cause);
+    }
     return new IllegalStateException(
         String.join(
             "\n",

@@ -2,6 +2,7 @@ package dev.cascade.run;
 
 import dev.cascade.engine.EngineSettings;
 import dev.cascade.engine.Entry;
+import dev.cascade.engine.LibraryClash;
 import dev.cascade.engine.UsedBinaries;
 import dev.cascade.engine.agent.Origins;
 import dev.cascade.engine.census.CensusPlan;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +104,21 @@ public record Design(EngineSettings settings, List<Entry> entries) {
         }
       }
     }
+  }
+
+  /** Makes a part of a run, which may be the first use of a library. */
+  static <T> T linked(Supplier<T> part) {
+    try {
+      return part.get();
+    } catch (LinkageError unfit) {
+      throw refusal(unfit);
+    }
+  }
+
+  /** Names the library that has caused an error; throws the error itself if none has. */
+  static UnsupportedScenarioException refusal(LinkageError unfit) {
+    String clash = LibraryClash.in(unfit).orElseThrow(() -> unfit);
+    return (UnsupportedScenarioException) new UnsupportedScenarioException(clash).initCause(unfit);
   }
 
   /** Whether an entry runs a user's whole programs. */

@@ -177,10 +177,11 @@ public final class Run implements AutoCloseable {
     this.readings = new Readings(series, timing.warmup().toNanos());
     this.journal = new RunJournal(listener);
     this.judges = new Judges(scenario, readings, journal);
-    Blueprint blueprint = Blueprint.of(scenario);
+    Blueprint blueprint = Design.linked(() -> Blueprint.of(scenario));
     this.metrics = new ShardMetrics(witness::watching, timing.sampling()).timingGaugesOf(scenario);
-    Design design = Design.of(scenario, blueprint, options);
-    this.engine = new Engine(design.settings(), design.entries(), metrics, workforce);
+    Design design = Design.linked(() -> Design.of(scenario, blueprint, options));
+    this.engine =
+        Design.linked(() -> new Engine(design.settings(), design.entries(), metrics, workforce));
     boolean mayChoose =
         scenario.timing().schedule() == null && !options.isRealTime() && serial == null;
     this.shardChoice = new ShardChoice(mayChoose ? options.shardsMax() : 1, engine::prospect);
@@ -209,7 +210,11 @@ public final class Run implements AutoCloseable {
   /** Prepares the run; must be called first. */
   void start() {
     witness.onStart(engine);
-    engine.boot();
+    try {
+      engine.boot();
+    } catch (LinkageError unfit) {
+      throw Design.refusal(unfit);
+    }
     failure = engine.failure();
   }
 
@@ -229,6 +234,8 @@ public final class Run implements AutoCloseable {
   synchronized void advanceTo(long timeNanos) {
     try {
       step(timeNanos);
+    } catch (LinkageError unfit) {
+      throw Design.refusal(unfit);
     } catch (OutOfMemoryError full) {
       FullMemory.release();
       if (!Design.runsPrograms(scenario)) {

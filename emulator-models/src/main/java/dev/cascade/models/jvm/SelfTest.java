@@ -1,5 +1,6 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.engine.RunFailure;
 import dev.cascade.jvm.Installation;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
@@ -12,11 +13,12 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Checks by a tiny program that the hooks work in this JVM. */
+@SuppressWarnings("StaticAssignmentOfThrowable") // the cause of each later refusal
 final class SelfTest {
   /** Also while it runs, as its own runs ask for it too. */
   private static boolean isTried;
 
-  private static @Nullable String problem;
+  private static @Nullable LinkageError problem;
 
   private SelfTest() {}
 
@@ -42,26 +44,30 @@ final class SelfTest {
       }
     }
     if (problem != null) {
-
-      throw Installation.unfit(new LinkageError("It fails the self-test (%s)".formatted(problem)));
+      throw Installation.unfit(problem);
     }
   }
 
-  private static @Nullable String findProblem() {
+  private static LinkageError failure(String reason, @Nullable Throwable cause) {
+    return new LinkageError("It fails the self-test (%s)".formatted(reason), cause);
+  }
+
+  private static @Nullable LinkageError findProblem() {
     List<List<String>> logs = new ArrayList<>();
     while (logs.size() < 2) {
       RunResult run = run(logs.isEmpty() ? JvmConfig.Classes.FRESH : JvmConfig.Classes.SHARED);
-      if (run.end().failure() != null) {
-        return run.end().failure().message().lines().findFirst().orElse("");
+      RunFailure failed = run.end().failure();
+      if (failed != null) {
+        return failure(failed.message().lines().findFirst().orElse(""), failed.cause());
       }
       logs.add(run.recording().log());
       if (run.recording().log().stream().noneMatch(line -> line.endsWith(SelfTestProgram.DONE))) {
-        return "its program does not end";
+        return failure("its program does not end", null);
       }
     }
     return logs.get(0).equals(logs.get(1))
         ? null
-        : "clocks, identity hashes or ports differ between two runs";
+        : failure("clocks, identity hashes or ports differ between two runs", null);
   }
 
   private static RunResult run(JvmConfig.Classes classes) {
