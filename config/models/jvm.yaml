@@ -115,3 +115,11 @@ grace: 30s
 # Entries of programs whose hosts must all be ready before this program's first start. (a list, each
 # a text)
 dependsOn: []
+
+# File names of jars or folders that are left out of the class path; * stands for any text. (a list,
+# each a text)
+withoutJars: []
+
+# Folder of a distribution, of which each new host has a copy at the same path. {app} stands for
+# that path wherever {host} is allowed. (a text)
+# app:

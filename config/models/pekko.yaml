@@ -199,6 +199,14 @@ allow: []
 #   each a text)
 #   dependsOn: []
 
+#   File names of jars or folders that are left out of the class path; * stands for any text. (a
+#   list, each a text)
+#   withoutJars: []
+
+#   Folder of a distribution, of which each new host has a copy at the same path. {app} stands for
+#   that path wherever {host} is allowed. (a text)
+#   app:
+
 # Whether each node is a JVM program, with its own static fields, sockets and files. If absent, it
 # is one wherever JVM programs run. The value false is deprecated. (true or false)
 # isolated:

@@ -30,11 +30,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Does for an emulated JVM what the command {@code java} does for a real one. */
 public final class Launcher {
@@ -55,14 +57,30 @@ public final class Launcher {
 
   /**
    * Prepares a JVM, whose main thread begins in a later turn. It needs the {@link Installation}.
+   *
+   * @param app a real folder of which its host has a copy
    */
-  public Launcher(Env<Object> env, Launch launch, Loaders loaders, GuestJvm.Observer observer) {
+  public Launcher(
+      Env<Object> env,
+      Launch launch,
+      Loaders loaders,
+      @Nullable Path app,
+      GuestJvm.Observer observer) {
     this.loaders = loaders;
-    this.jvm = new GuestJvm(env, launch, loaders::layout, loaders.areShared(), observer);
+    List<Path> classPath = loaders.path().paths();
+    List<Path> shown = loaders.path().filesOf(launch.mainClass());
+    boolean mayLoadMoreJars = app != null || shown.size() > classPath.size();
+    this.jvm =
+        new GuestJvm(
+            env, launch, loaders::layout, loaders.areShared() && !mayLoadMoreJars, observer);
+    List<Path> mounted = // the copy takes writes, except those that no class loader would see
+        shown.stream()
+            .filter(one -> app == null || !one.startsWith(app) || classPath.contains(one))
+            .toList();
     jvm.add(new CollectorHooks(jvm));
     jvm.add(loaders);
     jvm.add(new ProcessSockets(jvm));
-    jvm.add(new ProcessFiles(jvm, loaders.path().filesOf(launch.mainClass())));
+    jvm.add(new ProcessFiles(jvm, mounted));
     jvm.add(new ThreadHooks());
     jvm.add(new ProcessHooks());
     jvm.add(new FutureHooks());

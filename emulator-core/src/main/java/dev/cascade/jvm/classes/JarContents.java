@@ -1,6 +1,7 @@
 package dev.cascade.jvm.classes;
 
 import dev.cascade.node.Suggestion;
+import dev.cascade.os.fs.FolderListing;
 import dev.cascade.random.Hash64;
 import java.io.IOException;
 import java.io.InputStream;
@@ -94,6 +95,13 @@ public final class JarContents {
       }
     }
     return HexFormat.of().toHexDigits(hash);
+  }
+
+  /** The same for a folder that a program sees whole, with its empty folders. */
+  public static String fingerprintOfWhole(Path folder) throws IOException {
+    long hash = Hash64.of(String.join("\0", new FolderListing(folder).folders));
+    return HexFormat.of()
+        .toHexDigits(Hash64.combine(hash, Hash64.of(fingerprint(List.of(folder)))));
   }
 
   private static synchronized long checksumOf(Path file) throws IOException {

@@ -15,6 +15,7 @@ import dev.cascade.os.fs.HostDisk;
 import dev.cascade.os.fs.Mappings;
 import dev.cascade.os.fs.OpenFile;
 import dev.cascade.os.fs.OpenFile.Flag;
+import dev.cascade.os.fs.RealFolder;
 import dev.cascade.os.fs.Volume;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Joins one process, the files of its host, and the engine's disk. */
 public final class ProcessFiles {
@@ -82,10 +84,14 @@ public final class ProcessFiles {
    * Writes and syncs some files with their folders, if this is the host's first process. Then adds
    * those of the operating system that are still missing.
    *
+   * @param app a real folder that is copied first; a text replaces its file with the same path
    * @throws IllegalArgumentException if a path cannot be written
    */
-  public void install(Map<String, String> texts) {
+  public void install(@Nullable Path app, Map<String, String> texts) {
     if (disk.isNew()) {
+      if (app != null) {
+        RealFolder.install(app, installer, texts.keySet().stream().map(FileTree::normal).toList());
+      }
       texts.forEach((path, text) -> install(FileTree.normal(path), text));
       volume.withoutCharge(this::installSystem);
       volume.sync();

@@ -55,7 +55,7 @@ abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler 
     long stackBytes = ThreadStatus.stackBytes(guest.thread());
     Carrier carrier =
         VIRTUAL != null
-                && guest.jvm().hasSharedClasses()
+                && guest.jvm().sharesAllClasses()
                 && stackBytes <= PlatformCarrier.STACK_BYTES
             ? new VirtualCarrier()
             : PlatformCarrier.take(stackBytes);

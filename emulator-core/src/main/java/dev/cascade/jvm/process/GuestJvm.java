@@ -19,7 +19,7 @@ public final class GuestJvm {
   private final Env<Object> env;
   private final Launch launch;
   private final Observer observer;
-  private final boolean hasSharedClasses;
+  private final boolean sharesAllClasses;
   private final long seed;
   private final long startNanos;
   private final Threads threads;
@@ -73,16 +73,17 @@ public final class GuestJvm {
    * Creates a JVM without threads.
    *
    * @param layouts finds the static fields of a class by its id
+   * @param sharesAllClasses whether it has shared classes, and no sign of a class loader of its own
    */
   public GuestJvm(
       Env<Object> env,
       Launch launch,
       IntFunction<StaticLayout> layouts,
-      boolean hasSharedClasses,
+      boolean sharesAllClasses,
       Observer observer) {
     FullMemory.reserve();
     endIfOutOfMemory(new OutOfMemoryError()); // links that method while there is memory
-    this.hasSharedClasses = hasSharedClasses;
+    this.sharesAllClasses = sharesAllClasses;
     this.env = env;
     this.launch = launch;
     this.observer = observer;
@@ -272,8 +273,8 @@ public final class GuestJvm {
     }
   }
 
-  boolean hasSharedClasses() {
-    return hasSharedClasses;
+  boolean sharesAllClasses() {
+    return sharesAllClasses;
   }
 
   boolean isHalted() {

@@ -300,6 +300,10 @@ public final class FileTree {
     }
     requireRights(
         node, (OpenFile.writes(flags) ? WRITE : 0) | (flags.contains(Flag.WRONLY) ? 0 : READ));
+    if ((OpenFile.writes(flags) || flags.contains(Flag.TRUNC))
+        && node instanceof RegularFile file) {
+      file.load();
+    }
     if (flags.contains(Flag.TRUNC) && node instanceof RegularFile file) {
       host.change(place.path(), () -> file.resize(0));
     }

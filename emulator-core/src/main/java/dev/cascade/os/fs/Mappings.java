@@ -77,6 +77,7 @@ public final class Mappings {
     require(at + length <= END_MAX, file, "the mapping ends beyond 4 GiB");
     Mirror mirror = file.mirror;
     if (mirror == null) {
+      file.load();
       mirror =
           new Mirror(volume, file, reserve(file, Math.min(END_MAX, file.size() + RESERVED_BYTES)));
       file.mirror = mirror;

@@ -3,6 +3,7 @@ package dev.cascade.os.fs;
 import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
 
 import dev.cascade.engine.host.FileTable.LostWrites;
+import dev.cascade.os.Errno;
 import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayDeque;
@@ -64,6 +65,9 @@ final class RegularFile extends Inode {
   /** The other unsynced pieces, in their order. */
   private Deque<Piece> newer = new ArrayDeque<>(1);
 
+  /** The real file that has its content, until {@link #load}. */
+  private @Nullable RealFile original;
+
   private long lastResize;
   private long firstLostResize = Long.MAX_VALUE;
   private boolean wasEmptied;
@@ -74,9 +78,38 @@ final class RegularFile extends Inode {
     this.lastResize = number;
   }
 
+  /** Creates a safe copy of a real file, which takes no memory until it is loaded. */
+  RegularFile(Volume volume, RealFile original) {
+    this(volume, original.attributes.mode());
+    this.original = original;
+    this.attributes = original.attributes;
+  }
+
+  /** Must precede a change and a shared mapping. The content takes none of the program's space. */
+  void load() {
+    RealFile real = original;
+    if (real == null) {
+      return;
+    } else if (real.size() > Volume.MEMORY_BYTES_MAX) {
+      volume.refuse(
+          "The program changes or maps a given file (%s) of more than %d MiB. Maybe give it a smaller one?"
+              .formatted(path(), Volume.MEMORY_BYTES_MAX >> 20));
+      throw Errno.EIO.failure();
+    }
+    for (long at = 0; at < real.size(); at += BLOCK_BYTES) {
+      byte[] block = new byte[(int) Math.min(BLOCK_BYTES, real.size() - at)];
+      var unused = real.read(at, block);
+      cached.write(at, block, stored);
+    }
+    stored.resetTo(cached);
+    real.closed();
+    original = null;
+    volume.withoutCharge(() -> volume.count(this));
+  }
+
   @Override
   public long size() {
-    return cached.size();
+    return original == null ? cached.size() : original.size();
   }
 
   @Override
@@ -92,7 +125,9 @@ final class RegularFile extends Inode {
   @Override
   public int read(long at, byte[] into) {
     accessed(volume.wallNanos);
-    if (at < size()) {
+    if (original != null) {
+      return original.read(at, into);
+    } else if (at < size()) {
       collect(at, at + into.length);
     }
     return cached.read(at, into);
@@ -219,7 +254,9 @@ final class RegularFile extends Inode {
   /** ext4's auto_da_alloc for a file that was replaced by truncating it. */
   @Override
   protected void closed() {
-    if (wasEmptied) {
+    if (original != null) {
+      original.closed();
+    } else if (wasEmptied) {
       wasEmptied = false;
       storeWithJournal();
     }

@@ -4,11 +4,14 @@ import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.JarContents;
 import dev.cascade.jvm.classes.TestClassPath;
+import dev.cascade.node.Suggestion;
+import dev.cascade.os.fs.RealFolder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.ArrayList;
@@ -16,6 +19,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -85,15 +90,45 @@ final class Jars {
 
   /** Opens the jars of an entry, before or after its upgrade. */
   ClassPath open(JvmConfig config, boolean isUpgraded) {
-    List<String> named = isUpgraded ? config.upgradeTo() : config.jars();
-    List<Path> paths = new ArrayList<>(named.isEmpty() ? standard : List.of());
-    named.forEach(one -> paths.addAll(allowed(one, config.relativeTo())));
+    if (strictCommand != null && config.extras().app() != null) {
+      throw new IllegalArgumentException(
+          "The command %s runs only code of --models, so a JVM program can have no app (%s). Maybe use files?"
+              .formatted(strictCommand, config.extras().app()));
+    }
+    List<Path> paths = pathsOf(config, isUpgraded);
+    config.extras().withoutJars().forEach(name -> paths.removeIf(named(name)));
     for (Class<?> main : mains) {
       if (!hasClass(paths, main.getName())) {
         paths.addAll(0, locationOf(main));
       }
     }
     return ClassPath.of(paths);
+  }
+
+  private List<Path> pathsOf(JvmConfig config, boolean isUpgraded) {
+    List<String> named = isUpgraded ? config.upgradeTo() : config.jars();
+    List<Path> paths = new ArrayList<>(named.isEmpty() ? standard : List.of());
+    named.forEach(one -> paths.addAll(allowed(one, config.relativeTo())));
+    return paths;
+  }
+
+  /** Takes a file name in which * stands for any text. */
+  private static Predicate<Path> named(String name) {
+    Pattern pattern = Pattern.compile(Pattern.quote(name).replace("*", "\\E.*\\Q"));
+    return path -> pattern.matcher(String.valueOf(path.getFileName())).matches();
+  }
+
+  /** Returns the absolute path of the folder that hosts get a copy of; null if there is none. */
+  static @Nullable Path appOf(JvmConfig config) {
+    String app = config.extras().app();
+    return app == null ? null : resolve(app, config.relativeTo());
+  }
+
+  private static Path resolve(String named, @Nullable String folder) {
+    return Path.of(Objects.requireNonNullElse(folder, ""))
+        .resolve(named)
+        .toAbsolutePath()
+        .normalize();
   }
 
   /** Makes no {@link ClassPath}, of which only a few are kept. */
@@ -124,11 +159,7 @@ final class Jars {
 
   private static List<Path> expand(String named, @Nullable String folder) {
     boolean isAll = named.matches("(.*[/\\\\])?\\*");
-    Path path =
-        Path.of(Objects.requireNonNullElse(folder, ""))
-            .resolve(named.substring(0, named.length() - (isAll ? 1 : 0)))
-            .toAbsolutePath()
-            .normalize();
+    Path path = resolve(named.substring(0, named.length() - (isAll ? 1 : 0)), folder);
     if (!Files.exists(path)) {
       throw new IllegalArgumentException(
           "The jar or folder (%s) does not exist. Maybe %s?"
@@ -169,6 +200,7 @@ final class Jars {
           "The program has no jars. Maybe jars: [app.jar, lib/*], or --models? In a JUnit test, use JvmProgram.");
       return;
     }
+    checkApp(config, problems);
     check(config, false, problems);
     if (!config.upgradeTo().isEmpty()) {
       check(config, true, problems);
@@ -188,6 +220,46 @@ final class Jars {
     }
   }
 
+  private void checkApp(JvmConfig config, BiConsumer<String, String> problems) {
+    String named = config.extras().app();
+    if (named == null || strictCommand != null) { // open refuses it
+      return;
+    }
+    try {
+      Path app = resolve(named, config.relativeTo());
+      if (Files.isDirectory(app)) {
+        var unused = RealFolder.list(app);
+      } else {
+        problems.accept(
+            named, "The app (%s) is no folder. Maybe build or unpack it first?".formatted(app));
+      }
+    } catch (IOException | InvalidPathException unreadable) {
+      problems.accept(
+          named,
+          "The app (%s) cannot be copied: %s. Maybe name a folder inside it?"
+              .formatted(named, unreadable.getMessage()));
+    }
+  }
+
+  private void checkLeftOut(String name, ClassPath rest, JvmConfig config) {
+    Optional<Path> kept = rest.paths().stream().filter(named(name)).findFirst();
+    if (kept.isPresent()) {
+      throw new IllegalArgumentException(
+          "The jar or folder (%s) cannot be left out: it has a main class of the program, or another jar's manifest names it. Maybe list the others in jars?"
+              .formatted(kept.get()));
+    }
+    List<Path> all = pathsOf(config, false);
+    all.addAll(config.upgradeTo().isEmpty() ? List.of() : pathsOf(config, true));
+    if (all.stream().noneMatch(named(name))) {
+      throw new IllegalArgumentException(
+          "The withoutJars (%s) matches no file name on the class path.%s"
+              .formatted(
+                  name,
+                  Suggestion.maybe(
+                      name, all.stream().map(one -> String.valueOf(one.getFileName())).toList())));
+    }
+  }
+
   private void check(JvmConfig config, boolean isUpgraded, BiConsumer<String, String> problems) {
     String key = isUpgraded ? "upgradeTo" : "jars";
     String where = config.main();
@@ -197,6 +269,10 @@ final class Jars {
         var unused = allowed(named, config.relativeTo());
       }
       ClassPath path = open(config, isUpgraded);
+      for (String name : config.extras().withoutJars()) {
+        where = name;
+        checkLeftOut(name, path, config);
+      }
       Optional<String> missing = Recipes.missingJars(config.main(), path::hasClass);
       if (missing.isPresent()) {
         problems.accept(config.main(), missing.get());

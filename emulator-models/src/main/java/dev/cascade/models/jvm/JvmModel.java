@@ -213,8 +213,10 @@ public final class JvmModel implements Containerized<JvmConfig>, RunsStories<Jvm
 
   @Override
   public String fingerprint(JvmConfig config) {
+    Path app = Jars.appOf(config);
     try {
       return JarContents.fingerprint(codeOf(config, false))
+          + (app == null ? "" : JarContents.fingerprintOfWhole(app))
           + (config.upgradeTo().isEmpty() ? "" : JarContents.fingerprint(codeOf(config, true)));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);

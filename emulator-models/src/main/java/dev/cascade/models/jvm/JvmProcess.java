@@ -141,6 +141,7 @@ final class JvmProcess implements Guest, GuestJvm.Observer {
                 JvmCosts.methodsOf(config),
                 mayStall,
                 isSetUp ? null : adapter.classes()),
+            Jars.appOf(config),
             this);
 
     GuestJvm jvm = launcher.jvm();
@@ -165,7 +166,7 @@ final class JvmProcess implements Guest, GuestJvm.Observer {
       adapter.launched(jvm, model.test());
     }
     try {
-      jvm.part(ProcessFiles.class).install(filled(config.files()));
+      jvm.part(ProcessFiles.class).install(Jars.appOf(config), filled(config.files()));
     } catch (IllegalArgumentException wrong) {
       throw supervisor.refusal(String.valueOf(wrong.getMessage()));
     }
@@ -178,6 +179,7 @@ final class JvmProcess implements Guest, GuestJvm.Observer {
   private String filled(String text) {
     String host = supervisor.hostName();
     return text.replace("{host}", host)
+        .replace("{app}", Objects.toString(Jars.appOf(config), "{app}"))
         .replace("{number}", String.valueOf(numberOf(host)))
         .replace("{ip}", Objects.requireNonNullElse(supervisor.podAddress(), "{ip}"));
   }

@@ -78,6 +78,33 @@ public final class JvmProgram {
     return jars(paths.stream().map(Path::toString).toArray(String[]::new));
   }
 
+  /**
+   * Replaces the class path by the project's main classes and their runtime dependencies. The build
+   * must name them in the system property {@code cascade.runtimeClassPath}.
+   *
+   * @throws IllegalStateException if it does not; the message has the lines to add
+   */
+  public JvmProgram runtimeJars() {
+    return jars(RuntimeClassPath.parse(System.getProperty(RuntimeClassPath.PROPERTY)));
+  }
+
+  /**
+   * Leaves jars or folders out of the class path.
+   *
+   * @param names file names in which * stands for any text, such as {@code xercesImpl-*}
+   */
+  public JvmProgram withoutJars(String... names) {
+    return with(extras().withoutJars(plus(config.extras().withoutJars(), List.of(names))));
+  }
+
+  /**
+   * Gives each new host a copy of a real folder, such as a server's distribution. It has the same
+   * absolute path, for which {@code {app}} stands wherever {@code {host}} is allowed.
+   */
+  public JvmProgram app(String folder) {
+    return with(extras().app(Objects.requireNonNull(folder)));
+  }
+
   /** Makes a rolling restart an upgrade: it moves each host to this class path, for good. */
   public JvmProgram upgradeTo(String... paths) {
     return with(copy().upgradeTo(FatJar.classPathFor(config.main(), atLeastOne(paths))));
@@ -218,7 +245,7 @@ public final class JvmProgram {
 
   /** The same for the names of entries. */
   public JvmProgram dependsOn(String... entries) {
-    return with(copy().extras(new JvmExtras(plus(config.extras().dependsOn(), List.of(entries)))));
+    return with(extras().dependsOn(plus(config.extras().dependsOn(), List.of(entries))));
   }
 
   JvmProgram waitingFor(JvmConfig.ReadyWhen sign) {
@@ -294,6 +321,14 @@ public final class JvmProgram {
 
   private JvmConfigCopy copy() {
     return JvmConfigCopy.of(config);
+  }
+
+  private JvmExtrasCopy extras() {
+    return JvmExtrasCopy.of(config.extras());
+  }
+
+  private JvmProgram with(JvmExtrasCopy changed) {
+    return with(copy().extras(changed.build()));
   }
 
   private JvmProgram with(JvmConfigCopy changed) {
