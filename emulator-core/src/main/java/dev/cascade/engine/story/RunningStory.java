@@ -64,7 +64,6 @@ public final class RunningStory {
   private boolean hasIdleAttempt;
   private boolean isPartitioned;
   private boolean isFaultSettled;
-  private boolean hasBegunFullRest;
   private @Nullable Rest shortRest;
   private @Nullable String skipped;
 
@@ -251,7 +250,6 @@ public final class RunningStory {
           "The time to settle (%s) must be above zero, and at most an hour.".formatted(asked));
     }
     var unused = heal();
-    hasBegunFullRest |= asked.compareTo(REST) >= 0;
     return new Wait(REST_POLL, new Settling(asked, onReady));
   }
 
@@ -400,11 +398,6 @@ public final class RunningStory {
 
   public int restsEnded() {
     return rests.size();
-  }
-
-  /** Whether it has begun a settling that a plan can lengthen. */
-  public boolean hasBegunFullRest() {
-    return hasBegunFullRest;
   }
 
   /** Whether a settling has followed its last attempt. */

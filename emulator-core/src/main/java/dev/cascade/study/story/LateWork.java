@@ -44,9 +44,10 @@ final class LateWork {
    * @param had the time for which it has
    * @param last the time of its last work since the system was back
    * @param words that work; empty if there is none
+   * @param failsLate whether its check fails if it comes much later
    */
-  record Need(Duration rest, Duration had, Duration last, String words) {
-    static final Need NONE = new Need(Duration.ZERO, Duration.ZERO, Duration.ZERO, "");
+  record Need(Duration rest, Duration had, Duration last, String words, boolean failsLate) {
+    static final Need NONE = new Need(Duration.ZERO, Duration.ZERO, Duration.ZERO, "", false);
 
     boolean isMet() {
       return rest.compareTo(had) <= 0;
@@ -55,6 +56,10 @@ final class LateWork {
     /** Whether work came so near the end of the settling that more may follow. */
     boolean isOpen() {
       return last.toNanos() * MARGIN > had.toNanos();
+    }
+
+    Need failingLate() {
+      return new Need(rest, had, last, words, true);
     }
 
     Need max(Need other) {
@@ -113,7 +118,7 @@ final class LateWork {
                     Duration.ofSeconds((seconds / ROUNDING_SECONDS + 1) * ROUNDING_SECONDS),
                     Duration.ofNanos(rest.endNanos() - rest.quietFromNanos()),
                     Duration.ofNanos(lastNanos),
-                    last == null ? "" : last.words));
+                    last == null ? "" : last.words, false));
       }
       fromNanos = rest.endNanos();
     }

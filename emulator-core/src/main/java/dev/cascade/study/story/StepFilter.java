@@ -42,13 +42,12 @@ final class StepFilter {
 
   private final Map<String, Long> lastSteps = new TreeMap<>();
   private final Set<String> busyHosts = new TreeSet<>();
-  private long lastRoundChangeNanos;
   private int attempts;
   private int offered;
 
   private record Job(String host, long id) {}
 
-  private record Met(long timeNanos, boolean isSecond) {}
+  private record Met(long timeNanos, boolean isSecond, boolean mayChange) {}
 
   StepFilter(Predicate<HostInfo> isNamed) {
     this.isNamed = isNamed;
@@ -83,15 +82,20 @@ final class StepFilter {
     Job job = new Job(row.seen().sender().name(), like.job());
     Met earlier = rounds.get(job);
     boolean mayChange = Changes.mayChange(row);
-    if (earlier == null) {
-      lastRoundChangeNanos = mayChange ? nowNanos : lastRoundChangeNanos;
-    } else if (earlier.isSecond
-        || !mayChange
-        || lastRoundChangeNanos <= earlier.timeNanos + WORK_NANOS) {
+    if (earlier != null && (earlier.isSecond || !mayChange || !isFedSince(job, earlier))) {
       return false;
     }
-    rounds.put(job, new Met(nowNanos, earlier != null));
+    rounds.put(job, new Met(nowNanos, earlier != null, mayChange));
     return true;
+  }
+
+  private boolean isFedSince(Job job, Met earlier) {
+    return rounds.entrySet().stream()
+        .filter(other -> other.getKey().id != job.id)
+        .map(Map.Entry::getValue)
+        .anyMatch(
+            met ->
+                met.mayChange && !met.isSecond && met.timeNanos > earlier.timeNanos + WORK_NANOS);
   }
 
   private void offerSent(StoryRow row, boolean isStep) {

@@ -6,6 +6,8 @@ import dev.cascade.engine.story.StoryPlan;
 import dev.cascade.engine.story.StoryPlan.Mode;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.RollingRestart;
+import dev.cascade.random.DurationText;
+import dev.cascade.study.explore.SearchRun;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.explore.ClassSharing;
 import dev.cascade.study.story.StoryRun.Outcome;
@@ -116,11 +118,11 @@ final class StorySearch {
     return StoryPlan.of(mode, terms.firstStart() && mode != Mode.IDLE);
   }
 
-  /** Whether a run may have another verdict than one that does not look ahead. */
+  /** Whether its check has come later than in a run that does not look ahead. */
   private static boolean hasWaitedLonger(StoryRun far) {
     return !far.plan.ahead().isZero()
         && far.workAfterShortRest().isEmpty()
-        && far.story().hasBegunFullRest();
+        && !far.need.had().isZero();
   }
 
   /** The time for which runs settle after one that has looked ahead. */
@@ -194,7 +196,7 @@ final class StorySearch {
 
   /**
    * Makes the runs of a point, and returns the one with its verdict. Several threads may call it at
-   * once. Only a run that has looked ahead, or has had as long as that shows, can be a violation.
+   * once. A violation must show both after the work is over, and after looking ahead.
    *
    * @param rest the time for which it settles at first; null to look ahead at once
    */
@@ -210,19 +212,38 @@ final class StorySearch {
     }
     StoryPlan ahead = plain.withFault(time, Duration.ZERO).lookingAhead(terms.lookAhead());
     StoryRun far = run(ahead, point, sharesClasses);
-    if (far.outcome() == Outcome.HOLDS || !hasWaitedLonger(far) || !isCheckTimed()) {
+    if (far.outcome() == Outcome.HOLDS || !hasWaitedLonger(far) || !far.need.isMet()) {
       return far;
     }
     Duration needed = restFor(far.need);
-    return (near != null && rest != null && needed.compareTo(rest) <= 0
+    StoryRun early =
+        near != null && rest != null && needed.compareTo(rest) <= 0
             ? near
-            : run(plain.withFault(time, needed), point, sharesClasses))
-        .needing(far.need);
+            : run(plain.withFault(time, needed), point, sharesClasses);
+    return early.outcome() == Outcome.HOLDS ? failingLate(early, far) : early.needing(far.need);
   }
 
-  /** Whether the story fails without a fault if its check comes late, as after a token's end. */
-  boolean isCheckTimed() {
-    return farRun().outcome() != Outcome.HOLDS;
+  /**
+   * Judges a point that fails only if its check comes long after the last work. Either something
+   * has expired, such as a token, or a job has done harm in a round that looks idle.
+   */
+  private StoryRun failingLate(StoryRun early, StoryRun far) {
+    if (farRun().outcome() != Outcome.HOLDS
+        || background.period().isZero()
+        || far.outcome() != Outcome.VIOLATED) {
+      return early.needing(far.need.failingLate());
+    }
+    return far.inconclusive(
+        """
+        It holds after settling for %s, but fails after %s:
+        %s
+        A periodic job may have done that, in a round that looks idle. If only a token or a key has expired, maybe let it last longer, or lower lookAhead?"""
+            .formatted(
+                DurationText.format(restFor(far.need)),
+                DurationText.format(Duration.ofSeconds(far.need.had().toSeconds())),
+                SearchRun.evidence(far.result(), far.violated().orElseThrow())
+                    .indent(2)
+                    .stripTrailing()));
   }
 
   /**

@@ -10,12 +10,16 @@ import dev.cascade.text.Wrapping;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +33,10 @@ public final class StoryVerdict {
   private final StorySearch search;
   private final StoryTerms terms;
   private final Map<Point, Result> results = new LinkedHashMap<>();
+
+  /** The points that have settled for the longer time at once. */
+  private final Set<Point> farPoints = new LinkedHashSet<>();
+
   private List<Point> wanted = List.of();
   private int elsewhere;
   private @Nullable String doubt;
@@ -64,6 +72,9 @@ public final class StoryVerdict {
   }
 
   void add(Point point, Outcome outcome, LateWork.Need need) {
+    if (restFor(point).isEmpty()) {
+      farPoints.add(point);
+    }
     results.put(point, new Result(outcome, need, ""));
   }
 
@@ -90,19 +101,14 @@ public final class StoryVerdict {
     if (point.looksAhead() || scouts.isEmpty() || !results.keySet().containsAll(scouts)) {
       return Optional.empty();
     }
-    LateWork.Need need = needOfScouts();
+    LateWork.Need need = needOf(scouts);
     return need.isMet() ? Optional.of(StorySearch.restFor(need)) : Optional.empty();
   }
 
-  private LateWork.Need needOfScouts() {
-    return results.entrySet().stream()
-        .filter(one -> one.getKey().looksAhead() || !isWhole())
-        .map(one -> one.getValue().need)
+  private LateWork.Need needOf(Collection<Point> points) {
+    return points.stream()
+        .map(one -> Objects.requireNonNull(results.get(one)).need)
         .reduce(search.farRun().need, LateWork.Need::max);
-  }
-
-  private boolean isWhole() {
-    return wanted.size() == search.points().size();
   }
 
   long count(Outcome outcome) {
@@ -166,7 +172,13 @@ public final class StoryVerdict {
   List<Line> lines() {
     List<Line> lines = new ArrayList<>();
     List<StoryWatch> watches = search.listings().values().stream().map(run -> run.watch).toList();
-    lines.add(new Line("steps", "" + search.points().stream().map(Point::step).distinct().count()));
+    List<StoryRow> steps = search.points().stream().map(Point::step).distinct().toList();
+    long rounds = steps.stream().filter(one -> !one.isNew && !one.hasFoundWork).count();
+    lines.add(
+        new Line(
+            "steps",
+            steps.size()
+                + (rounds == 0 ? "" : ", of which %d look like idle work".formatted(rounds))));
     lines.add(
         new Line(
             "left out",
@@ -234,7 +246,7 @@ public final class StoryVerdict {
   }
 
   private void addSettling(List<Line> lines) {
-    LateWork.Need need = needOfScouts();
+    LateWork.Need need = needOf(farPoints);
     Duration asked =
         Collections.max(
             search.first().story().rests().stream().map(RunningStory.Rest::asked).toList());
@@ -248,7 +260,7 @@ public final class StoryVerdict {
                 .formatted(DurationText.brief(need.last()), need.words().replace("  ", " "))
             : ", for the next round of each periodic job";
     lines.add(new Line("settled", DurationText.format(rest) + (rest.equals(asked) ? "" : cause)));
-    long scouts = results.keySet().stream().filter(one -> one.looksAhead() || !isWhole()).count();
+    int scouts = farPoints.size();
     Duration far = Collections.max(List.of(asked, RunningStory.REST)).plus(terms.lookAhead());
     lines.add(
         new Line(
@@ -262,11 +274,12 @@ public final class StoryVerdict {
                         ? "; work still came after %s, so maybe raise lookAhead"
                             .formatted(DurationText.brief(need.last()))
                         : "")));
-    if (search.isCheckTimed()) {
+    if (search.farRun().outcome() != Outcome.HOLDS
+        || results.values().stream().anyMatch(one -> one.need.failsLate())) {
       lines.add(
           new Line(
               "warning",
-              "Without a fault, the story fails if it settles for %s. Unless a token or a key just expires, that is a bug: settle for that long to see it."
+              "The story fails if it settles for %s, although no work comes that late. Unless a token or a key expires, that is a bug: settle for that long to see it."
                   .formatted(DurationText.format(far))));
     }
   }

@@ -174,6 +174,8 @@ final class FaultyServices {
   static int statusOf(String url) throws IOException {
     var http = (HttpURLConnection) URI.create("http://" + url).toURL().openConnection();
     http.setRequestMethod("POST");
+    http.setDoOutput(true);
+    http.setFixedLengthStreamingMode(0);
     return http.getResponseCode();
   }
 

@@ -163,7 +163,11 @@ final class StoryPrograms {
       serve(Shop::handle);
       while (true) {
         Thread.sleep(7000);
-        call("ledger/get?health");
+        try {
+          URI.create("http://ledger/health").toURL().openStream().close();
+        } catch (IOException failed) {
+          System.out.println("failed: " + failed);
+        }
       }
     }
 

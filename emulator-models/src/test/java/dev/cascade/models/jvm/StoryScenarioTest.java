@@ -40,21 +40,26 @@ class StoryScenarioTest extends StoryLaunches {
   }
 
   @Test
-  void eachFaultAtEachStepIsATestAndPollsAreLeftOut() {
+  void eachFaultAtEachStepIsATestAndHealthChecksAreLeftOut() {
     launch(Stories.Bugs.class, "retryWithKey");
 
     assertThat(namesWith(Status.SUCCESSFUL))
         .containsExactly(
             "without a fault",
             "kill before 200 to POST /retryWithKey",
+            "kill before POST /addOnce",
             "loss of POST /addOnce",
             "loss of the reply to POST /addOnce",
-            "delay of POST /addOnce",
             "kill after 200 to POST /retryWithKey",
             "loss of 200 to POST /retryWithKey",
+            "SIGTERM before POST /addOnce",
+            "SIGTERM after POST /addOnce",
+            "delay of POST /addOnce",
+            "503 in place of POST /addOnce",
+            "outage from POST /addOnce",
+            "SIGTERM after 200 to POST /retryWithKey",
             "delay of 200 to POST /retryWithKey",
-            "kill before POST /addOnce",
-            "all 8 points");
+            "all 13 points");
   }
 
   @Test
@@ -72,7 +77,7 @@ class StoryScenarioTest extends StoryLaunches {
     "retry, loss of the reply to POST /add; delay of POST /add",
     "withoutDecoder, loss of the reply to 1 B to :7 by pool-1-thread-1",
     "cancelAtTimeout, delay of POST /add",
-    "likeAHeartbeat, loss of 1 B to :7 by main",
+    "likeAHeartbeat, loss of 1st 1 B to :7 by main",
     "laterWork, kill before POST /add; kill after 200 to POST /later",
     "lastSeat, first attempt: hold at POST /add; second attempt: hold at POST /add"
   })
@@ -127,7 +132,7 @@ class StoryScenarioTest extends StoryLaunches {
       delimiter = '|',
       value = {
         "settlesByDefault | Expecting actual: 2",
-        "settlesBriefly | is inconclusive. The story settles for 10s, but shop-1 sends"
+        "settlesBriefly | is inconclusive. The story settles for 10s, but at"
       })
   void secondDeliveryOfKafkaIsNeverMissed(String story, String words) {
     launch(Stories.WithKafka.class, story, "kill before OffsetCommit");
@@ -164,23 +169,24 @@ class StoryScenarioTest extends StoryLaunches {
   void pollThatFindsWorkIsAStep() {
     launch(Stories.Bugs.class, "claims");
 
-    assertThat(namesWith(Status.FAILED)).containsExactly("loss of the reply to POST /clear");
+    assertThat(namesWith(Status.FAILED)).containsExactly("loss of the reply to 1st POST /clear");
   }
 
   @Test
   void unknownPointGetsTheListOfPoints() {
     launch(Stories.Bugs.class, "twoWrites", "COMMIT");
 
-    assertThat(onlyFailure()).contains("no point (COMMIT)", "3 kill after 200");
+    assertThat(onlyFailure()).contains("no point (COMMIT)", "4 kill after 200");
   }
 
   @Test
-  void storyThatItsTimeLimitCutsShortIsNoPass() {
-    assertThat(outputOf(Stories.Bugs.class, "withoutTime"))
-        .contains("to go on     -Dcascade.point=1-8");
+  void storyThatItsTimeLimitCutsShortFails() {
+    launch(Stories.Bugs.class, "withoutTime");
 
     assertThat(namesWith(Status.SUCCESSFUL)).containsExactly("without a fault");
-    assertThat(messageOf("all 8 points")).contains("0 of 8 points hold, 8 not tried");
+    assertThat(namesWith(Status.FAILED)).containsExactly("all 13 points");
+    assertThat(messageOf("all 13 points"))
+        .contains("inconclusive. 0 of 13 points hold, 13 not tried", "-Dcascade.point=1-13");
   }
 
   @Test
@@ -213,15 +219,15 @@ class StoryScenarioTest extends StoryLaunches {
         "noAttempt | makes no attempt",
         "noSettling | does not settle after its last attempt",
         "noStep | has no step",
-        "shortSettling | is inconclusive. The story settles for 5s, but shop-1 sends POST /add",
+        "shortSettling | is inconclusive. The story settles for 5s, but at 32.074s comes work that an idle system does not have: shop-1 -> ledger-1 POST /add",
         "assertionInAttempt | Expecting empty but was",
         "endless | apart from its settling. at Stories$Mistakes.endless(",
         "lastCheck | \"the last check\" has no verdict",
         "needsItsOrder | With its second attempt before the first",
-        "droppedResponse | its response is HTTP/1.1 404",
+        "droppedResponse | Its response has the status 404.",
         "secondNeverWorks | fails in both orders",
-        "lateWorkDuringTheCheck | The story settles for 1s, but shop-1 sends POST /add",
-        "goneStep | (kill before POST /add #3) never comes. It has these points: kill before POST /add",
+        "lateWorkDuringTheCheck | The story settles for 1s, but at 32.074s comes work",
+        "goneStep | (kill before POST /add #3). Unless its step is gone, its name is now one of these: kill before POST /add",
         "killsAStranger | no program (shpo)",
         "exits | System.exit",
         "unknownProgram | no program (shpo). Maybe \"shop\"?",

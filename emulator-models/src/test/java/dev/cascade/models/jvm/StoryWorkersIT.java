@@ -1,5 +1,9 @@
 package dev.cascade.models.jvm;
 
+import static dev.cascade.testkit.AtEachStep.Fault.DELAY;
+import static dev.cascade.testkit.AtEachStep.Fault.KILL;
+import static dev.cascade.testkit.AtEachStep.Fault.LOST_REPLY;
+import static dev.cascade.testkit.AtEachStep.Fault.LOST_REQUEST;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.cluster.Cluster;
@@ -142,7 +146,7 @@ class StoryWorkersIT {
             });
 
     assertThat(results.values()).containsOnly("SUCCESSFUL");
-    assertThat(output()).contains("The others run its points.", "8 of 8 points hold");
+    assertThat(output()).contains("The others run its points.", "13 of 13 points hold");
   }
 
   @Test
@@ -161,7 +165,7 @@ class StoryWorkersIT {
       launch(Stories.Bugs.class, "retryWithKey", Map.of("cascade.cluster", node.address()));
     }
 
-    assertThat(output()).containsPattern("8 of 8 points hold.* other JVMs [1-8] ");
+    assertThat(output()).containsPattern("13 of 13 points hold.* other JVMs [1-9]");
   }
 
   @Test
@@ -196,7 +200,9 @@ class StoryWorkersIT {
                   .entry());
     }
 
-    @AtEachStep(of = "shop")
+    @AtEachStep(
+        of = "shop",
+        faults = {KILL, LOST_REQUEST, LOST_REPLY, DELAY})
     void story(Story story) throws Exception {
       Stories.OfShop.chargesOnce(story, "/retry");
     }

@@ -86,11 +86,21 @@ class TrustedStories {
     chargesOnce(story);
   }
 
-  @AtEachStep(of = "shop", faults = KILL)
+  @AtEachStep(of = "shop", only = "kill after 200 to POST /orders")
   void withAToken(Story story) throws Exception {
     long issuedNanos = System.nanoTime();
     chargesOnce(story);
     assertThat(Duration.ofNanos(System.nanoTime() - issuedNanos)).isLessThan(Duration.ofMinutes(2));
+  }
+
+  @AtEachStep(of = "shop", only = "loss of 200 to POST /orders")
+  void repeatsWithAToken(Story story) {
+    long issuedNanos = System.nanoTime();
+    boolean confirmed = story.attempt(() -> call("shop/orders"));
+    story.settle();
+    if (!confirmed) {
+      assertThat(Duration.ofNanos(System.nanoTime() - issuedNanos)).isLessThan(Duration.ofMinutes(5));
+    }
   }
 
   @AtEachStep(of = "shop", faults = HTTP_503)

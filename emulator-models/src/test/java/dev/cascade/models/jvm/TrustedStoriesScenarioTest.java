@@ -78,11 +78,20 @@ class TrustedStoriesScenarioTest extends StoryLaunches {
     assertAllHold();
   }
 
-  @Test
-  void checkThatCannotWaitIsNoFalseAlarm() {
-    assertThat(run("status cured", "withAToken")).contains("fails if it settles for 6m");
+  @ParameterizedTest
+  @CsvSource({"report cured, withAToken", "givesUp cured, repeatsWithAToken"})
+  void checkThatCannotWaitIsNoFalseAlarm(String service, String story) {
+    assertThat(run(service, story)).contains("fails if it settles for 6m");
 
     assertAllHold();
+  }
+
+  @Test
+  void lateFailureThatAnIdleRoundMayHaveCausedIsInconclusive() {
+    run("report cured", "repeatsWithAToken");
+
+    assertThat(messageOf("loss of 200 to POST /orders"))
+        .contains("is inconclusive. It holds after settling for 1m, but fails after 6m");
   }
 
   @ParameterizedTest
