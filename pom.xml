@@ -6,7 +6,7 @@
 
   <groupId>dev.cascade</groupId>
   <artifactId>cascade</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Cascade</name>
   <description>Emulates distributed systems with actors, so that outages happen in it instead of being drawn.</description>

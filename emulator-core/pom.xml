@@ -7,7 +7,7 @@
   <parent>
     <groupId>dev.cascade</groupId>
     <artifactId>cascade</artifactId>
-    <version>0.7.0-SNAPSHOT</version>
+    <version>0.8.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>emulator-core</artifactId>

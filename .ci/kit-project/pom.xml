@@ -14,7 +14,7 @@
 
   <dependencies>
     <!-- The kit comes first, so that it would win each tie. -->
-    <dependency><groupId>dev.cascade</groupId><artifactId>emulator-models</artifactId><version>0.7.0-SNAPSHOT</version><scope>test</scope></dependency>
+    <dependency><groupId>dev.cascade</groupId><artifactId>emulator-models</artifactId><version>0.8.0-SNAPSHOT</version><scope>test</scope></dependency>
     <!-- Netty 4.1 and Guava, six levels down. -->
     <dependency>
       <groupId>org.apache.curator</groupId>

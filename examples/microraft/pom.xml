@@ -33,7 +33,7 @@
     <dependency>
       <groupId>dev.cascade</groupId>
       <artifactId>emulator-core</artifactId>
-      <version>0.7.0-SNAPSHOT</version>
+      <version>0.8.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -51,7 +51,7 @@
     <dependency>
       <groupId>dev.cascade</groupId>
       <artifactId>emulator-models</artifactId>
-      <version>0.7.0-SNAPSHOT</version>
+      <version>0.8.0-SNAPSHOT</version>
       <scope>test</scope>
     </dependency>
     <dependency>

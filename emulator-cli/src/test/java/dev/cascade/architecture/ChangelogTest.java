@@ -57,6 +57,13 @@ class ChangelogTest {
           "for a metric with more than 200 series",
           "a histogram's mean and sum",
           // other commands, and the test kit
+          "a story has more faults by default",
+          "a story has steps where",
+          "a story settles for longer",
+          "an attempt whose last HTTP response",
+          "a story that its `timeLimit`",
+          "under Gradle, a pass of the points",
+          "JaCoCo's agent no longer",
           "since 0.4, `audit --baseline` runs nothing",
           "an audit's comment, page and terminal",
           "`audit` no longer crashes a load",

@@ -118,7 +118,8 @@ final class LateWork {
                     Duration.ofSeconds((seconds / ROUNDING_SECONDS + 1) * ROUNDING_SECONDS),
                     Duration.ofNanos(rest.endNanos() - rest.quietFromNanos()),
                     Duration.ofNanos(lastNanos),
-                    last == null ? "" : last.words, false));
+                    last == null ? "" : last.words,
+                    false));
       }
       fromNanos = rest.endNanos();
     }

@@ -99,7 +99,8 @@ class TrustedStories {
     boolean confirmed = story.attempt(() -> call("shop/orders"));
     story.settle();
     if (!confirmed) {
-      assertThat(Duration.ofNanos(System.nanoTime() - issuedNanos)).isLessThan(Duration.ofMinutes(5));
+      assertThat(Duration.ofNanos(System.nanoTime() - issuedNanos))
+          .isLessThan(Duration.ofMinutes(5));
     }
   }
 

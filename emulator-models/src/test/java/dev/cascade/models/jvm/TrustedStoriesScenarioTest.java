@@ -146,7 +146,7 @@ class TrustedStoriesScenarioTest extends StoryLaunches {
   void nameThatIdleWorkMakesDoubtfulFailsWithItsNewForm() {
     run("report broken", "namedAsWithoutIdleWork");
 
-    assertThat(onlyFailure()).contains("its name is now: loss of 1st POST /addOnce");
+    assertThat(onlyFailure()).contains("its name is now one of these: loss of 1st POST /addOnce");
   }
 
   @Test
