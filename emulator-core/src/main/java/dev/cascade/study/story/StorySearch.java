@@ -212,7 +212,9 @@ final class StorySearch {
     }
     StoryPlan ahead = plain.withFault(time, Duration.ZERO).lookingAhead(terms.lookAhead());
     StoryRun far = run(ahead, point, sharesClasses);
-    if (far.outcome() == Outcome.HOLDS || !hasWaitedLonger(far) || !far.need.isMet()) {
+    // What has expired by the time of a late check may also hide a violation.
+    boolean isTrusted = far.outcome() == Outcome.HOLDS && farRun().outcome() == Outcome.HOLDS;
+    if (isTrusted || !hasWaitedLonger(far) || !far.need.isMet()) {
       return far;
     }
     Duration needed = restFor(far.need);
@@ -220,7 +222,9 @@ final class StorySearch {
         near != null && rest != null && needed.compareTo(rest) <= 0
             ? near
             : run(plain.withFault(time, needed), point, sharesClasses);
-    return early.outcome() == Outcome.HOLDS ? failingLate(early, far) : early.needing(far.need);
+    return early.outcome() == Outcome.HOLDS && far.outcome() != Outcome.HOLDS
+        ? failingLate(early, far)
+        : early.needing(far.need);
   }
 
   /**

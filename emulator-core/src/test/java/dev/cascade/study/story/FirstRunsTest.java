@@ -12,7 +12,12 @@ class FirstRunsTest {
   private static FirstRuns sent(String system, String code, long bytesHash) {
     StoryDigest run =
         new StoryDigest(
-            StoryRun.Outcome.HOLDS, "trace", new Checks.Contents(1, bytesHash), List.of(), false);
+            StoryRun.Outcome.HOLDS,
+            "trace",
+            new Checks.Contents(1, bytesHash),
+            List.of(),
+            false,
+            LateWork.Need.NONE);
     FirstRuns runs = new FirstRuns(system, Map.of("shop", code), List.of(run), List.of("kill"));
     return StoryMessages.read(StoryMessages.write(runs), FirstRuns.class);
   }

@@ -79,6 +79,13 @@ final class Stories {
       assertThat(count("charges") + count("cancellations")).isOne();
     }
 
+    @AtEachStep(
+        of = "shop",
+        faults = {LOST_REQUEST, AtEachStep.Fault.HTTP_503})
+    void unreadable(Story story) throws Exception {
+      chargesOnce(story, "/raw");
+    }
+
     @AtEachStep(of = "shop", faults = KILL)
     void laterWork(Story story) throws Exception {
       chargesOnce(story, "/later");

@@ -63,6 +63,12 @@ class StoryScenarioTest extends StoryLaunches {
   }
 
   @Test
+  void resultNamesThePeersWhoseBytesCannotBeRead() {
+    assertThat(outputOf(Stories.Bugs.class, "unreadable").replaceAll("\\s+", " "))
+        .contains("each 503 from ledger-1, as its bytes cannot be read");
+  }
+
+  @Test
   void localDatagramIsAStepAndALookUpIsCounted() {
     String printed = outputOf(Stories.Bugs.class, "datagrams");
 
