@@ -159,7 +159,10 @@ final class AssertedStory implements AutoCloseable {
 
   private void requireWithoutPoints(StoryRun run) {
     require(run, null);
-    loop.finish().doubt().ifPresent(AssertedStory::failAsInconclusive);
+    StoryVerdict verdict = loop.finish();
+    verdict.doubt().ifPresent(AssertedStory::failAsInconclusive);
+    Wrapping.ofLines(test + " holds without a fault.").forEach(System.out::println);
+    verdict.text().forEach(System.out::println);
   }
 
   private static void failAsInconclusive(String reason) {

@@ -3,6 +3,7 @@ package dev.cascade.engine.check;
 import dev.cascade.node.MessageEffect;
 import dev.cascade.node.MessageOutcome;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a decoder says of the bytes of one write. No packet carries it.
@@ -12,12 +13,18 @@ import java.util.List;
  * @param isHttp whether the connection speaks HTTP/1.x
  * @param httpStatus of the final response to which the bytes belong, from the end of its head on;
  *     the highest of several, and 0 without one
+ * @param gist what it asks for, free of the handles that depend on a session's past; null if its
+ *     bytes are that already
  */
 public record Meaning(
-    List<MessageEffect> effects, MessageOutcome outcome, boolean isHttp, int httpStatus) {
+    List<MessageEffect> effects,
+    MessageOutcome outcome,
+    boolean isHttp,
+    int httpStatus,
+    @Nullable String gist) {
   /** That of bytes which no decoder knows. */
   public static final Meaning UNKNOWN =
-      new Meaning(List.of(MessageEffect.UNKNOWN), MessageOutcome.NONE, false, 0);
+      new Meaning(List.of(MessageEffect.UNKNOWN), MessageOutcome.NONE, false, 0, null);
 
   public Meaning {
     effects = List.copyOf(effects);

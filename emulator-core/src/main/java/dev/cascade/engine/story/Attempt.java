@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 /** Work of a story that a fault may disturb, and how it has ended. */
 public final class Attempt {
   private final Kind kind;
+  private final boolean isOneOfTwo;
   private int status;
+  private boolean awaitsResponse;
   private boolean hasFailedAssertion;
   private @Nullable String failure;
   private long endNanos = Long.MAX_VALUE;
@@ -22,16 +24,31 @@ public final class Attempt {
     SECOND
   }
 
-  Attempt(Kind kind) {
+  Attempt(Kind kind, boolean isOneOfTwo) {
     this.kind = kind;
+    this.isOneOfTwo = isOneOfTwo;
   }
 
   public Kind kind() {
     return kind;
   }
 
+  /** Whether it is one of two attempts at once. */
+  public boolean isOneOfTwo() {
+    return isOneOfTwo;
+  }
+
+  void requested() {
+    awaitsResponse = true;
+  }
+
   void answered(int httpStatus) {
     status = httpStatus;
+    awaitsResponse = false;
+  }
+
+  boolean awaitsResponse() {
+    return awaitsResponse;
   }
 
   /** The status of the last HTTP response that it has read; 0 if none could be read. */
@@ -44,7 +61,7 @@ public final class Attempt {
   }
 
   /** Whether the message of a failed assertion names its HTTP error. */
-  public boolean isExplainedByStatus(String assertion) {
+  boolean isStatusIn(String assertion) {
     return hasHttpError()
         && Pattern.compile("(?<!\\d)" + status + "(?!\\d)").matcher(assertion).find();
   }

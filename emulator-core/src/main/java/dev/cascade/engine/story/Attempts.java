@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The attempts of a story. A request belongs to the latest one that has not ended. */
+/**
+ * The attempts of a story. A request belongs to one that has not ended and awaits no response, and
+ * among these to the last that has begun or been answered.
+ */
 final class Attempts implements HttpCalls {
   /** Attempts that are kept; a story has a few. */
   private static final int KEPT_MAX = 1000;
@@ -22,8 +25,8 @@ final class Attempts implements HttpCalls {
   private final Map<Object, Attempt> byConnection = new LinkedHashMap<>();
   private int begun;
 
-  Attempt begin(Attempt.Kind kind) {
-    Attempt attempt = new Attempt(kind);
+  Attempt begin(Attempt.Kind kind, boolean isOneOfTwo) {
+    Attempt attempt = new Attempt(kind, isOneOfTwo);
     begun++;
     if (all.size() < KEPT_MAX) {
       all.add(attempt);
@@ -46,7 +49,15 @@ final class Attempts implements HttpCalls {
     if (byConnection.size() == CONNECTIONS_MAX) {
       byConnection.clear();
     }
-    byConnection.compute(connection, (any, earlier) -> open.peekLast());
+    Attempt sender =
+        open.stream()
+            .filter(one -> !one.awaitsResponse())
+            .reduce((older, newer) -> newer)
+            .orElse(open.peekLast());
+    byConnection.compute(connection, (any, earlier) -> sender);
+    if (sender != null) {
+      sender.requested();
+    }
   }
 
   @Override
@@ -54,6 +65,8 @@ final class Attempts implements HttpCalls {
     Attempt attempt = byConnection.get(connection);
     if (attempt != null) {
       attempt.answered(status);
+      open.remove(attempt);
+      open.add(attempt);
     }
   }
 

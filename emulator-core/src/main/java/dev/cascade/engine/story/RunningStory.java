@@ -8,6 +8,7 @@ import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
 import dev.cascade.node.Address;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class RunningStory {
   private StoryPlan plan = StoryPlan.of(StoryPlan.Mode.AS_WRITTEN, false);
   private Consumer<Fault> injector = fault -> {};
   private Phase phase = Phase.STARTING;
-  private long beginByNanos = Long.MAX_VALUE;
+  private long patienceNanos = Long.MAX_VALUE;
   private long begunNanos;
   private long deadlineNanos = Long.MAX_VALUE;
   private long ownFaultsEndNanos;
@@ -94,12 +95,17 @@ public final class RunningStory {
    *
    * @param asked the time that the story has asked for
    * @param quietFromNanos since then all programs were ready, and no fault has acted
-   * @param isTested whether it is the first after the run's fault, or the run has none
+   * @param isTested whether no full one has ended since the run's fault, or the run has none
    */
   public record Rest(Duration asked, long quietFromNanos, long endNanos, boolean isTested) {
     /** Whether the story claims that the system is done by then, so that it is never lengthened. */
     public boolean isShort() {
       return asked.compareTo(REST) < 0;
+    }
+
+    /** The time for which it was quiet, in whole seconds. */
+    public Duration seconds() {
+      return Duration.ofNanos(endNanos - quietFromNanos).truncatedTo(ChronoUnit.SECONDS);
     }
   }
 
@@ -110,9 +116,9 @@ public final class RunningStory {
     this.faults = faults;
   }
 
-  /** Ends the run at a time, unless its story has begun by then. */
-  public void mustBeginBy(long timeNanos) {
-    beginByNanos = timeNanos;
+  /** Ends the run unless its story begins within a time, from the end of any delay or outage. */
+  public void mustBeginWithin(Duration time) {
+    patienceNanos = time.toNanos();
   }
 
   /** Sets what begins the story's own faults, each one nanosecond later. */
@@ -143,7 +149,18 @@ public final class RunningStory {
     hasPair |= next == Phase.LEADING;
     isSettled = false;
     shortRest = null;
-    return attempts.begin(kind);
+    return attempts.begin(kind, next != Phase.ACTING);
+  }
+
+  /**
+   * Whether a failed assertion only says that an attempt is not confirmed: it names the status of
+   * an HTTP error that a fault may have caused.
+   */
+  public boolean excuses(Attempt attempt, String assertion) {
+    boolean hasFaultBegun = !plan.faultTime().isZero() && nowNanos() >= plan.faultTime().toNanos();
+    return !attempt.isOneOfTwo()
+        && (attempt.kind() == Attempt.Kind.PLAIN || hasFaultBegun)
+        && attempt.isStatusIn(assertion);
   }
 
   /** Takes what its client reports; null for a success. */
@@ -312,7 +329,7 @@ public final class RunningStory {
   private void settled(Rest rest) {
     phase = Phase.PLAIN;
     isSettled = true;
-    isFaultSettled |= rest.isTested() && !plan.faultTime().isZero();
+    isFaultSettled |= rest.isTested() && !rest.isShort() && !plan.faultTime().isZero();
     shortRest = rest.isShort() ? rest : shortRest;
     if (rests.size() < RESTS_MAX) {
       rests.add(rest);
@@ -358,7 +375,10 @@ public final class RunningStory {
   }
 
   public boolean isOver(long nowNanos) {
-    return phase == Phase.OVER || (phase == Phase.STARTING && nowNanos >= beginByNanos);
+    return phase == Phase.OVER
+        || (phase == Phase.STARTING
+            && nowNanos >= patienceNanos
+            && nowNanos - faultEndNanos() >= patienceNanos);
   }
 
   /** Whether the method has used up its {@link #PATIENCE}. */

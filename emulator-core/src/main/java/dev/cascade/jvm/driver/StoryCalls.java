@@ -74,9 +74,9 @@ public final class StoryCalls {
     return ((Attempt) attempt).status() != 0;
   }
 
-  /** See {@link Attempt#isExplainedByStatus}. */
-  public static boolean isExplainedByStatus(Object attempt, String assertion) {
-    return Outside.get(() -> ((Attempt) attempt).isExplainedByStatus(assertion));
+  /** See {@link RunningStory#excuses}. */
+  public static boolean excuses(Object attempt, String assertion) {
+    return ask(story -> story.excuses((Attempt) attempt, assertion));
   }
 
   public static void noteAssertion(Object attempt) {

@@ -61,7 +61,7 @@ public final class AttemptCode {
     } catch (Exception | AssertionError failed) {
       AssertionError assertion = assertionIn(failed);
       if (assertion != null
-          && !StoryCalls.isExplainedByStatus(attempt, String.valueOf(assertion.getMessage()))) {
+          && !StoryCalls.excuses(attempt, String.valueOf(assertion.getMessage()))) {
         StoryCalls.noteAssertion(attempt);
         throw assertion;
       }

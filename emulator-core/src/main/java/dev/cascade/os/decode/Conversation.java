@@ -8,6 +8,7 @@ import dev.cascade.node.MessageOutcome;
 import dev.cascade.os.tcp.Label;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -31,12 +32,16 @@ public final class Conversation {
     List<MessageEffect> effects = List.of();
     MessageOutcome outcome = MessageOutcome.NONE;
     int httpStatus;
+
+    /** Whether the bytes of its message are a part of {@link Meaning#gist} as they stand. */
+    boolean isLiteral;
   }
 
   /** Gathers a {@link Passage}. */
   private static final class Findings {
     final List<MessageEffect> effects = new ArrayList<>();
     final List<Integer> httpStatuses = new ArrayList<>();
+    final StringBuilder gist = new StringBuilder();
     Label name = Names.HIDDEN;
     MessageOutcome outcome = MessageOutcome.NONE;
     int httpStatus;
@@ -105,6 +110,9 @@ public final class Conversation {
         begin(message, isFromClient, found);
       }
       int taken = (int) Math.min(direction.leftBytes, rest.remaining());
+      if (direction.isLiteral) {
+        found.gist.append(StandardCharsets.ISO_8859_1.decode(rest.slice(rest.position(), taken)));
+      }
       rest.position(rest.position() + taken);
       direction.leftBytes -= taken;
       found.name =
@@ -128,6 +136,10 @@ public final class Conversation {
     direction.outcome = message.outcome();
     if (message.role() != Role.HIDDEN) {
       unanswered = isFromClient ? unanswered.followedBy(direction.current) : Names.HIDDEN;
+    }
+    if (isFromClient && first() instanceof PostgresDecoder postgres) {
+      direction.isLiteral = postgres.gist().isEmpty();
+      postgres.gist().ifPresent(found.gist::append);
     }
     HttpDecoder http = http();
     if (http != null && !isFromClient) {
@@ -164,7 +176,12 @@ public final class Conversation {
     return new Passage(
         isDecoded ? found.name : null,
         isDecoded || isHttp
-            ? new Meaning(found.effects, found.outcome, isHttp, found.httpStatus)
+            ? new Meaning(
+                found.effects,
+                found.outcome,
+                isHttp,
+                found.httpStatus,
+                isFromClient && first() instanceof PostgresDecoder ? found.gist.toString() : null)
             : Meaning.UNKNOWN,
         found.httpRequestsBegun,
         found.httpRequestsEnded,

@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,14 @@ final class PostgresDecoder implements SqlDecoder {
   /** Whether the server's round has had an error, or a commit that rolled back. */
   private boolean isRefused;
 
+  private final PostgresGist gists = new PostgresGist();
+  private @Nullable String gist;
+
+  /** Returns that of the client's last message; empty if its bytes stand for themselves. */
+  Optional<String> gist() {
+    return Optional.ofNullable(gist);
+  }
+
   @Override
   public List<MessageEffect> effects() {
     return List.copyOf(effects);
@@ -79,6 +88,7 @@ final class PostgresDecoder implements SqlDecoder {
   @Override
   public @Nullable Message decode(ByteBuffer bytes, boolean isFromClient) {
     effects.clear();
+    gist = null;
     return switch (phase) {
       case STARTUP -> isFromClient ? startup(bytes) : null;
       case NEGOTIATING -> {
@@ -118,6 +128,8 @@ final class PostgresDecoder implements SqlDecoder {
     Label name = isFromClient ? request(type, bytes, size) : reply(type, bytes, size);
     if (name == null) {
       return null;
+    } else if (isFromClient) {
+      gist = gists.of(type, bytes.position(1 + Integer.BYTES), size <= VISIBLE_BYTES);
     }
     return isFromClient
         ? Names.message(size, name)
@@ -309,7 +321,7 @@ final class PostgresDecoder implements SqlDecoder {
     return SqlStatement.allOf(string(body), size <= VISIBLE_BYTES, SqlWords.Dialect.POSTGRES);
   }
 
-  private static String name(ByteBuffer body) {
+  static String name(ByteBuffer body) {
     String name = string(body);
     return name.substring(0, Math.min(name.length(), NAME_MAX));
   }
@@ -323,7 +335,7 @@ final class PostgresDecoder implements SqlDecoder {
   }
 
   /** Reads up to a zero byte, or to the end. */
-  private static String string(ByteBuffer body) {
+  static String string(ByteBuffer body) {
     int from = body.position();
     int length = 0;
     while (body.hasRemaining() && body.get() != 0) {

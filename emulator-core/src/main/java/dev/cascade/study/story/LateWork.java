@@ -44,9 +44,9 @@ final class LateWork {
    * @param had the time for which it has
    * @param last the time of its last work since the system was back
    * @param words that work; empty if there is none
-   * @param failsLate whether its check fails if it comes much later
+   * @param endsOtherwiseLate whether its check has the other result if it comes much later
    */
-  record Need(Duration rest, Duration had, Duration last, String words, boolean failsLate) {
+  record Need(Duration rest, Duration had, Duration last, String words, boolean endsOtherwiseLate) {
     static final Need NONE = new Need(Duration.ZERO, Duration.ZERO, Duration.ZERO, "", false);
 
     boolean isMet() {
@@ -58,7 +58,7 @@ final class LateWork {
       return last.toNanos() * MARGIN > had.toNanos();
     }
 
-    Need failingLate() {
+    Need endingOtherwiseLate() {
       return new Need(rest, had, last, words, true);
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * What a system does by itself, again and again. A message is like those of its way and size if it
@@ -30,18 +31,18 @@ final class Rounds {
   private final Map<Shape, Round> varying = new LinkedHashMap<>();
 
   /** The little that is kept of a row. */
-  record Sample(long timeNanos, long way, long sizeBytes, String content, Kind kind) {
+  record Sample(long timeNanos, long way, long restBytes, String content, Kind kind) {
     static Sample of(StoryRow row) {
       Kind kind = !row.isWork() ? Kind.ROUTINE : Changes.mayChange(row) ? Kind.CHANGE : Kind.READ;
-      return new Sample(row.seen().timeNanos(), row.way(), row.sizeBytes(), row.content(), kind);
+      return new Sample(row.seen().timeNanos(), row.way(), row.restBytes(), row.content(), kind);
     }
 
     private Shape exact() {
-      return new Shape(way, sizeBytes, content);
+      return new Shape(way, content.length(), restBytes, content);
     }
 
     private Shape rough() {
-      return new Shape(way, sizeBytes, "");
+      return new Shape(way, content.length(), restBytes, "");
     }
   }
 
@@ -52,7 +53,7 @@ final class Rounds {
     CHANGE
   }
 
-  private record Shape(long way, long sizeBytes, String content) {}
+  private record Shape(long way, int length, long restBytes, String content) {}
 
   /**
    * One message of a job, in all its rounds.
@@ -107,11 +108,17 @@ final class Rounds {
       return true;
     }
 
+    /** One long gap is no period: a burst and a late redo have it too. */
     private boolean goesOnAt(long endNanos) {
       int count = timesNanos.size();
       long lastNanos = timesNanos.get(count - 1);
-      return count >= PERIODIC_MIN
-          && endNanos - lastNanos <= 2 * (lastNanos - timesNanos.get(0)) / (count - 1);
+      long halfWaitNanos = (endNanos - lastNanos) / 2;
+      long longGaps =
+          IntStream.range(1, count)
+              .filter(i -> timesNanos.get(i) - timesNanos.get(i - 1) >= halfWaitNanos)
+              .count();
+      return longGaps >= PERIODIC_MIN - 1
+          && halfWaitNanos <= (lastNanos - timesNanos.get(0)) / (count - 1);
     }
   }
 

@@ -125,7 +125,7 @@ final class StepFilter {
             && request.setting.rests() == row.setting.rests()
             && request.reply().filter(row::equals).isPresent();
     if (request != null && isAtRequest) {
-      request.hasFoundWork = !request.isNew;
+      request.hasFoundWork = !request.isNew || request.isOfIdleKind;
     }
     keepWithItsWork(
         request != null && isAtRequest ? request : row,

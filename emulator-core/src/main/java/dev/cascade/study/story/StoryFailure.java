@@ -9,7 +9,9 @@ import dev.cascade.random.DurationText;
 import dev.cascade.study.explore.SearchRun;
 import dev.cascade.study.story.StoryRun.Outcome;
 import dev.cascade.text.Wrapping;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -50,6 +52,9 @@ record StoryFailure(StoryRun run, StoryRun listing) {
     List<String> lines = new ArrayList<>(Wrapping.ofLines(where + verb));
     lines.addAll(Wrapping.ofLines(cause.indent(2)));
     lines.addAll(attempts());
+    if (run.outcome() == Outcome.VIOLATED) {
+      lines.addAll(settling());
+    }
     if (run.outcome() != Outcome.REFUSED) {
       boolean isTimeout = TIMEOUT.matcher(cause).find();
       if (isTimeout) {
@@ -95,19 +100,36 @@ record StoryFailure(StoryRun run, StoryRun listing) {
     Attempt attempt = failed().filter(Attempt::hasHttpError).orElse(null);
     if (attempt != null) {
       lines.addAll(responseTo(attempt));
-      if (attempt.hasFailedAssertion()) {
+      if (attempt.hasFailedAssertion() && !attempt.isOneOfTwo()) {
         lines.addAll(
             Wrapping.ofLines(
                 "An assertion inside an attempt means \"not confirmed\" only if its message names that status. Maybe assert on the number, or return the response?"));
       }
     }
-    if (run.outcome() == Outcome.VIOLATED && run.need.last().compareTo(RunningStory.REST) > 0) {
-      lines.addAll(
-          Wrapping.ofLines(
-              "The last work came %s after the system was back, and the check after that."
-                  .formatted(DurationText.brief(run.need.last()))));
-    }
     return lines;
+  }
+
+  /** Says how the time of the check bears on a violation. */
+  private List<String> settling() {
+    List<String> sentences = new ArrayList<>();
+    run.story().rests().stream()
+        .filter(rest -> !rest.isShort() && rest.seconds().compareTo(rest.asked()) > 0)
+        .map(RunningStory.Rest::seconds)
+        .max(Comparator.naturalOrder())
+        .ifPresent(
+            longest ->
+                sentences.add(
+                    run.need.last().compareTo(RunningStory.REST) > 0
+                        ? "The last work came %s after the system was back, and the check after that."
+                            .formatted(DurationText.brief(run.need.last()))
+                        : "It has settled for %s, for late work or a periodic job. With lookAhead = \"0s\" it does not wait for those."
+                            .formatted(DurationText.format(longest))));
+    if (run.need.endsOtherwiseLate()) {
+      sentences.add(
+          "It holds after settling for %s, although no message shows why. If that is soon enough, give settle that time."
+              .formatted(DurationText.format(Duration.ofSeconds(run.need.had().toSeconds()))));
+    }
+    return sentences.stream().flatMap(one -> Wrapping.ofLines(one).stream()).toList();
   }
 
   private List<String> responseTo(Attempt attempt) {

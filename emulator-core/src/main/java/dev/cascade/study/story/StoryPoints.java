@@ -20,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -112,9 +112,12 @@ final class StoryPoints {
     return terms.names(row.seen().sender()) ? row.seen().sender() : row.seen().receiver();
   }
 
-  /** A stretch is what a host does from one lasting change up to the next, or to new work. */
+  /**
+   * A stretch is what a host does from one lasting change up to the next, or to new work. It has
+   * one outage of each peer, and another at the first step that this does not reach.
+   */
   private void addFor(HostInfo host, List<StoryRow> rows, boolean canRestart) {
-    Set<String> peersOfStretch = new TreeSet<>();
+    Map<String, Long> outageEnds = new TreeMap<>();
     boolean followsChange = false;
     for (int i = 0; i < rows.size(); i++) {
       StoryRow row = rows.get(i);
@@ -138,18 +141,20 @@ final class StoryPoints {
         addSignals(step, host, isFirst && !isIncoming, next);
       }
       if (isFirst) {
-        peersOfStretch.clear();
+        outageEnds.clear();
       }
       if (row.seen().isOnConnection()) {
         addLosses(step);
         HostInfo server = row.seen().isReply() ? row.seen().sender() : row.seen().receiver();
-        if (!server.equals(host) && peersOfStretch.add(server.name())) {
+        long nowNanos = row.first().timeNanos();
+        if (!server.equals(host) && nowNanos >= outageEnds.getOrDefault(server.name(), 0L)) {
+          outageEnds.put(server.name(), nowNanos + terms.outage().toNanos());
           Fault outage = new ProgramFault.Outage(Target.of(server.name()), terms.outage());
           add(step, row.seen(), Kind.OUTAGE, Trigger.before(row.first(), outage));
         }
       }
       if (isChange) {
-        peersOfStretch.clear();
+        outageEnds.clear();
       }
       followsChange = isChange;
     }

@@ -9,7 +9,9 @@ import dev.cascade.node.MessageEffect;
 import dev.cascade.random.Hash64;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,12 @@ final class StoryRow {
   /** The bytes that are compared one by one; a hash stands for the rest. */
   private static final int COMPARED_MAX = 4096;
 
+  /** Times and other decimals are written without their last zeros, so their lengths vary. */
+  private static final Pattern FRACTION = Pattern.compile("\\.\\d{1,17}");
+
+  /** The point, and the digits of a double. */
+  private static final int FRACTION_WIDTH = 18;
+
   final Setting setting;
 
   /** The request that a server answers with it; null for a push, and for all else. */
@@ -25,6 +33,9 @@ final class StoryRow {
 
   /** Whether an idle system has nothing like it. */
   boolean isNew;
+
+  /** Whether an idle system has its name and place, if perhaps not its bytes. */
+  boolean isOfIdleKind;
 
   /** Whether it is a poll as in an idle system, whose reply is not. */
   boolean hasFoundWork;
@@ -80,7 +91,7 @@ final class StoryRow {
       return;
     }
     effects.addAll(stream.meaning().effects());
-    String part = stream.bytes();
+    String part = Objects.requireNonNullElse(stream.meaning().gist(), stream.bytes());
     int room = Math.min(part.length(), COMPARED_MAX - bytes.length());
     bytes.append(part, 0, room);
     for (int i = room; i < part.length(); i++) {
@@ -153,13 +164,18 @@ final class StoryRow {
     return bytes.toString();
   }
 
-  /** Its bytes as they are compared; their number is the same for rows of one size. */
+  /** Its bytes as they are compared, with all fractions at one width. */
   String content() {
-    return sizeBytes > COMPARED_MAX ? "%s %016x".formatted(bytes, restHash) : head();
+    return sizeBytes > COMPARED_MAX
+        ? "%s %016x".formatted(bytes, restHash)
+        : FRACTION
+            .matcher(bytes)
+            .replaceAll(one -> one.group() + "x".repeat(FRACTION_WIDTH - one.group().length()));
   }
 
-  long sizeBytes() {
-    return sizeBytes;
+  /** The size of what its content has only a hash of. */
+  long restBytes() {
+    return sizeBytes - bytes.length();
   }
 
   /** Whether the story itself has sent it. */

@@ -144,7 +144,8 @@ final class StorySearch {
     return judged;
   }
 
-  private static boolean canRestart(HostInfo host, StoryRun run) {
+  /** Whether the model of a host has a stop signal. */
+  static boolean canRestart(HostInfo host, StoryRun run) {
     return run.result().scenario().topology().stream()
         .filter(entry -> entry.name().equals(host.entry()))
         .flatMap(entry -> entry.model().actions().stream())
@@ -196,7 +197,8 @@ final class StorySearch {
 
   /**
    * Makes the runs of a point, and returns the one with its verdict. Several threads may call it at
-   * once. A violation must show both after the work is over, and after looking ahead.
+   * once. The check that counts is the one right after the last work: what expires later in silence
+   * may hide a violation, or cause one.
    *
    * @param rest the time for which it settles at first; null to look ahead at once
    */
@@ -212,9 +214,7 @@ final class StorySearch {
     }
     StoryPlan ahead = plain.withFault(time, Duration.ZERO).lookingAhead(terms.lookAhead());
     StoryRun far = run(ahead, point, sharesClasses);
-    // What has expired by the time of a late check may also hide a violation.
-    boolean isTrusted = far.outcome() == Outcome.HOLDS && farRun().outcome() == Outcome.HOLDS;
-    if (isTrusted || !hasWaitedLonger(far) || !far.need.isMet()) {
+    if (!hasWaitedLonger(far) || !far.need.isMet()) {
       return far;
     }
     Duration needed = restFor(far.need);
@@ -222,26 +222,25 @@ final class StorySearch {
         near != null && rest != null && needed.compareTo(rest) <= 0
             ? near
             : run(plain.withFault(time, needed), point, sharesClasses);
-    return early.outcome() == Outcome.HOLDS && far.outcome() != Outcome.HOLDS
-        ? failingLate(early, far)
-        : early.needing(far.need);
+    boolean holdsEarly = early.outcome() == Outcome.HOLDS;
+    if (holdsEarly == (far.outcome() == Outcome.HOLDS)) {
+      return early.needing(far.need);
+    }
+    return holdsEarly && farRun().outcome() == Outcome.HOLDS
+        ? failingLate(far)
+        : early.needing(far.need.endingOtherwiseLate());
   }
 
-  /**
-   * Judges a point that fails only if its check comes long after the last work. Either something
-   * has expired, such as a token, or a job has done harm in a round that looks idle.
-   */
-  private StoryRun failingLate(StoryRun early, StoryRun far) {
-    if (farRun().outcome() != Outcome.HOLDS
-        || background.period().isZero()
-        || far.outcome() != Outcome.VIOLATED) {
-      return early.needing(far.need.failingLate());
+  /** Judges a point that fails only if its check comes long after the last work. */
+  private static StoryRun failingLate(StoryRun far) {
+    if (far.outcome() != Outcome.VIOLATED) {
+      return far;
     }
     return far.inconclusive(
         """
         It holds after settling for %s, but fails after %s:
         %s
-        A periodic job may have done that, in a round that looks idle. If only a token or a key has expired, maybe let it last longer, or lower lookAhead?"""
+        No message shows why. A lock may have expired, or a job may have done it in a round that looks idle. If only the story's own token has expired, maybe get a new one after settle?"""
             .formatted(
                 DurationText.format(restFor(far.need)),
                 DurationText.format(Duration.ofSeconds(far.need.had().toSeconds())),

@@ -4,6 +4,7 @@ import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.RunsStories;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.node.Address;
+import dev.cascade.node.HostInfo;
 import dev.cascade.random.DurationText;
 import dev.cascade.study.story.StoryRun.Outcome;
 import dev.cascade.text.Wrapping;
@@ -172,6 +173,18 @@ public final class StoryVerdict {
   List<Line> lines() {
     List<Line> lines = new ArrayList<>();
     List<StoryWatch> watches = search.listings().values().stream().map(run -> run.watch).toList();
+    if (!search.points().isEmpty()) {
+      addSteps(lines, watches);
+    }
+    addOtherPrograms(lines, watches);
+    addSettling(lines);
+    if (isShared) {
+      lines.add(new Line("other JVMs", "%d of the points that hold".formatted(elsewhere)));
+    }
+    return lines;
+  }
+
+  private void addSteps(List<Line> lines, List<StoryWatch> watches) {
     List<StoryRow> steps = search.points().stream().map(Point::step).distinct().toList();
     long rounds = steps.stream().filter(one -> !one.isNew && !one.hasFoundWork).count();
     lines.add(
@@ -189,12 +202,7 @@ public final class StoryVerdict {
       lines.add(new Line("", "%d, as they only look up names".formatted(lookUps)));
     }
     addUnreadable(lines);
-    addOtherPrograms(lines, watches);
-    addSettling(lines);
-    if (isShared) {
-      lines.add(new Line("other JVMs", "%d of the points that hold".formatted(elsewhere)));
-    }
-    return lines;
+    addUnstoppable(lines);
   }
 
   private void addUnreadable(List<Line> lines) {
@@ -216,6 +224,20 @@ public final class StoryVerdict {
     }
   }
 
+  private void addUnstoppable(List<Line> lines) {
+    StoryRun first = search.first();
+    List<String> hosts =
+        StoryPoints.stepsOf(first.watch, terms).stream()
+            .map(row -> row.seen().sender())
+            .filter(host -> terms.names(host) && !StorySearch.canRestart(host, first))
+            .map(HostInfo::name)
+            .toList();
+    if (!hosts.isEmpty() && terms.kinds().contains(Point.Kind.SIGTERM) && terms.only().isEmpty()) {
+      lines.add(
+          new Line("", "SIGTERM for %s, whose model has no such action".formatted(namesOf(hosts))));
+    }
+  }
+
   private void addOtherPrograms(List<Line> lines, List<StoryWatch> watches) {
     List<String> spared = new ArrayList<>();
     List<String> uncalled = new ArrayList<>();
@@ -229,7 +251,7 @@ public final class StoryVerdict {
       }
     }
     List.of(spared, uncalled).forEach(hosts -> hosts.remove(RunsStories.ENTRY + "-1"));
-    if (!spared.isEmpty()) {
+    if (!spared.isEmpty() && !search.points().isEmpty()) {
       lines.add(
           new Line(
               "no faults",
@@ -265,21 +287,21 @@ public final class StoryVerdict {
     lines.add(
         new Line(
             "looked",
-            "%s ahead, without a fault and at %d point%s%s"
+            "%s ahead, without a fault%s%s"
                 .formatted(
                     DurationText.format(far),
-                    scouts,
-                    scouts == 1 ? "" : "s",
+                    scouts == 0
+                        ? ""
+                        : " and at %d point%s".formatted(scouts, scouts == 1 ? "" : "s"),
                     need.isOpen()
                         ? "; work still came after %s, so maybe raise lookAhead"
                             .formatted(DurationText.brief(need.last()))
                         : "")));
-    if (search.farRun().outcome() != Outcome.HOLDS
-        || results.values().stream().anyMatch(one -> one.need.failsLate())) {
+    if (search.farRun().outcome() != Outcome.HOLDS) {
       lines.add(
           new Line(
               "warning",
-              "The story fails if it settles for %s, although no work comes that late. Unless a token or a key expires, that is a bug: settle for that long to see it."
+              "Without a fault, the story fails if it settles for %s, although no work comes that late. Unless a token or a key expires, that is a bug: settle for that long to see it."
                   .formatted(DurationText.format(far))));
     }
   }

@@ -80,7 +80,7 @@ final class StoryWatch implements Run.Witness, Cues {
     inspection = engine.inspection();
     faults = inspection.cues();
     inspection.listen(this);
-    story().mustBeginBy(RunningStory.PATIENCE.toNanos());
+    story().mustBeginWithin(RunningStory.PATIENCE);
   }
 
   /** A story that has exited would never end the run. */
@@ -232,6 +232,7 @@ final class StoryWatch implements Run.Witness, Cues {
       refusals.add(row);
     }
     if (row.isActing()) {
+      row.isOfIdleKind = background.kinds().contains(row.seen().kind());
       steps.offer(
           row,
           like.or(

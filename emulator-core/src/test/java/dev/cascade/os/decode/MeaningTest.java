@@ -54,6 +54,29 @@ class MeaningTest {
     return postgres('P', "\0" + sql + "\0") + execute("");
   }
 
+  private static String bind(String statement, String value) {
+    return postgres(
+        'B', "\0" + statement + "\0\0\0\0\1\0\0\0" + (char) value.length() + value + "\0\0");
+  }
+
+  private String gistOf(String bytes) {
+    String round = bytes + postgres('E', "\0\0\0\0\0") + SYNC;
+    return conversation.next(Writes.bytesOf(round), true).meaning().gist();
+  }
+
+  @Test
+  void queryHasOneGistInAllItsForms() {
+    logInToPostgres();
+    String sql = "delete from jobs where id = $1\0\0\0";
+
+    String unnamed = gistOf(postgres('P', "\0" + sql) + bind("", "7"));
+
+    assertThat(gistOf(postgres('P', "S_1\0" + sql) + bind("S_1", "7"))).isEqualTo(unnamed);
+    assertThat(gistOf(bind("S_1", "7"))).isEqualTo(unnamed);
+    assertThat(gistOf(bind("S_1", "8"))).isNotEqualTo(unnamed);
+    assertThat(gistOf(query("select 1"))).isNotEqualTo(gistOf(query("select 2")));
+  }
+
   private void logInToMySql() {
     MySqlWrites.login(0).all().forEach(one -> conversation.next(one.bytes(), one.isFromClient()));
   }

@@ -41,6 +41,14 @@ class RoundsTest {
   }
 
   @Test
+  void timeWithoutItsLastZerosIsAlikeButAnotherAmountIsNot() {
+    Rounds idle = rounds(round -> "SET due=1.5 at=7.%03d1".formatted(round));
+
+    assertThat(idle.like(sample(0, "SET due=1.5 at=7.2"))).isPresent();
+    assertThat(idle.like(sample(0, "SET due=1.50 at=7.2"))).isEmpty();
+  }
+
+  @Test
   void twoConstantMessagesDoNotMakeRoomForAThird() {
     Rounds idle = rounds(round -> round % 2 == 0 ? "SET left" : "SET more");
 
@@ -66,6 +74,14 @@ class RoundsTest {
         .isPresent();
     assertThat(
             some.goingOnAt(last.plusSeconds(3 * PERIOD_SECONDS).toNanos()).like(sample(0, "SET a")))
+        .isEmpty();
+  }
+
+  @Test
+  void burstAndALateRedoAreNoPeriod() {
+    Rounds some = Rounds.of(List.of(sample(0, "SET a"), sample(1, "SET a"), sample(200, "SET a")));
+
+    assertThat(some.goingOnAt(Duration.ofSeconds(360).toNanos()).like(sample(0, "SET a")))
         .isEmpty();
   }
 

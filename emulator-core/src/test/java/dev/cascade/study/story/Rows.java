@@ -36,7 +36,7 @@ final class Rows {
             bytes,
             TurnEffect.Naming.MESSAGE,
             isPart,
-            new Meaning(List.of(effects), MessageOutcome.NONE, false, 0));
+            new Meaning(List.of(effects), MessageOutcome.NONE, false, 0, null));
     TurnEffect effect =
         new TurnEffect(
             Cues.Kind.SEND,

@@ -5,6 +5,7 @@ import static dev.cascade.models.jvm.StoryPrograms.serve;
 
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
@@ -20,6 +21,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Services that each have one bug, unless their second argument is "cured". */
 final class FaultyServices {
@@ -46,6 +48,9 @@ final class FaultyServices {
       case "shutdown" -> shutDown(isCured);
       case "timer" -> time(isCured);
       case "migration" -> migrate(isCured);
+      case "lock" -> leakLock();
+      case "patient" -> chargeLater(isCured);
+      case "cursor" -> followCursor();
       case "permit" -> leakPermit();
       case "upload" -> serve((path, query) -> upload(Integer.parseInt(query)));
       default -> throw new IllegalStateException("no setting " + arguments[0]);
@@ -171,6 +176,12 @@ final class FaultyServices {
     server.start();
   }
 
+  private static void read(String url) throws IOException {
+    try (InputStream body = URI.create("http://" + url).toURL().openStream()) {
+      body.readAllBytes();
+    }
+  }
+
   static int statusOf(String url) throws IOException {
     var http = (HttpURLConnection) URI.create("http://" + url).toURL().openConnection();
     http.setRequestMethod("POST");
@@ -231,6 +242,48 @@ final class FaultyServices {
     call("ledger/addOnce?tables");
     call("ledger/clear?lock");
     serve((path, query) -> "");
+  }
+
+  /** A failed call keeps a lock, which expires in silence. */
+  private static void leakLock() throws IOException {
+    AtomicLong freeMillis = new AtomicLong();
+    serve(
+        (path, query) -> {
+          if (System.currentTimeMillis() < freeMillis.get()) {
+            throw new IOException("locked");
+          }
+          freeMillis.set(System.currentTimeMillis() + 1000L * LEASE_SECONDS);
+          if (attempt(() -> call("ledger/add?charges"))) {
+            freeMillis.set(0);
+          }
+          return "";
+        });
+  }
+
+  /** It reads at once, and charges when an outage from that read is over, with four tries. */
+  private static void chargeLater(boolean isCured) throws Exception {
+    storeJobs();
+    every(
+        3,
+        () -> {
+          if (Files.exists(JOB)) {
+            attempt(() -> read("ledger/get?charges"));
+            Thread.sleep(50_000);
+            for (int i = 0;
+                !attempt(() -> call("ledger/addOnce?charges")) && (isCured || i < 3);
+                i++) {
+              Thread.sleep(1000);
+            }
+            Files.delete(JOB);
+          }
+        });
+  }
+
+  /** Each order moves the cursor of its poll. */
+  private static void followCursor() throws Exception {
+    AtomicInteger cursor = new AtomicInteger();
+    serve((path, query) -> cursor.incrementAndGet());
+    every(5, () -> read("ledger/get?" + (cursor.get() == 0 ? "nothing" : "charges")));
   }
 
   /** A failed call keeps the only permit. */

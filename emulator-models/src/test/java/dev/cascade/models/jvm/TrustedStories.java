@@ -104,6 +104,49 @@ class TrustedStories {
     }
   }
 
+  @AtEachStep(
+      of = "shop",
+      faults = {})
+  void withATokenAndNoFault(Story story) throws Exception {
+    withAToken(story);
+  }
+
+  @AtEachStep(of = "shop")
+  void waitsBetweenAttempts(Story story) throws Exception {
+    story.attempt(() -> call("shop/orders"));
+    story.settle(Duration.ofSeconds(5));
+    story.attempt(() -> call("ledger/get?charges"));
+    story.settle();
+    assertThat(count("charges")).isLessThanOrEqualTo(1);
+  }
+
+  @AtEachStep(of = "shop")
+  void takesAnotherOrder(Story story) throws Exception {
+    story.attempt(() -> call("shop/orders"));
+    story.settle();
+    assertThat(statusOf("shop/orders")).isEqualTo(200);
+  }
+
+  @AtEachStep(of = "shop", faults = AtEachStep.Fault.DELAY)
+  void movesACursor(Story story) throws Exception {
+    call("ledger/add?charges");
+    story.attempt(() -> call("shop/orders"));
+    story.settle();
+  }
+
+  @AtEachStep(of = "shop")
+  void expectsAnotherRefusal(Story story) {
+    story.attemptExpectingRefusal(() -> assertThat(statusOf("shop/closed")).isEqualTo(402));
+    story.settle();
+  }
+
+  @AtEachStep(of = "shop")
+  void expectsAConflict(Story story) {
+    story.attemptAtOnce(
+        () -> statusOf("shop/orders"), () -> assertThat(statusOf("shop/closed")).isIn(200, 409));
+    story.settle();
+  }
+
   @AtEachStep(of = "shop", faults = HTTP_503)
   void returnsAnyObject(Story story) throws Exception {
     boolean confirmed = story.attempt(() -> List.of(statusOf("shop/orders")));

@@ -79,16 +79,16 @@ class TrustedStoriesScenarioTest extends StoryLaunches {
   }
 
   @ParameterizedTest
-  @CsvSource({"report cured, withAToken", "givesUp cured, repeatsWithAToken"})
-  void checkThatCannotWaitIsNoFalseAlarm(String service, String story) {
-    assertThat(run(service, story)).contains("fails if it settles for 6m");
+  @ValueSource(strings = {"withAToken", "withATokenAndNoFault"})
+  void checkThatCannotWaitIsNoFalseAlarm(String story) {
+    assertThat(run("report cured", story)).contains("fails if it settles for 6m");
 
     assertAllHold();
   }
 
   @Test
-  void lateFailureThatAnIdleRoundMayHaveCausedIsInconclusive() {
-    run("report cured", "repeatsWithAToken");
+  void lateFailureThatOnlyAFaultBringsIsInconclusive() {
+    run("givesUp cured", "repeatsWithAToken");
 
     assertThat(messageOf("loss of 200 to POST /orders"))
         .contains("is inconclusive. It holds after settling for 1m, but fails after 6m");
@@ -101,6 +101,33 @@ class TrustedStoriesScenarioTest extends StoryLaunches {
 
     assertAllHold();
     assertThat(results).containsKey("503 in place of POST /add");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"expectsAnotherRefusal", "expectsAConflict"})
+  void statusThatNoFaultExplainsFailsItsAssertion(String story) {
+    run("status cured", story);
+
+    assertThat(onlyFailure()).contains("Without a fault, the story fails", "500");
+  }
+
+  @Test
+  void violationThatEndsInSilenceSaysSo() {
+    System.setProperty(TrustedStories.SERVICE, "lock broken");
+
+    launch(TrustedStories.class, "takesAnotherOrder", "loss of the reply to POST /add");
+
+    assertThat(messageOf("loss of the reply to POST /add"))
+        .contains("the story fails", "It holds after settling for 6m");
+  }
+
+  @Test
+  void answerToAPollWithANewCursorCanBeDelayed() {
+    System.setProperty(TrustedStories.SERVICE, "cursor cured");
+
+    launch(TrustedStories.class, "movesACursor", "delay of the reply to");
+
+    assertThat(namesWith(Status.SUCCESSFUL)).singleElement().asString().contains("GET /get");
   }
 
   @Test

@@ -1,0 +1,24 @@
+package dev.cascade.engine.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+class AttemptsTest {
+  private final Attempts attempts = new Attempts();
+
+  @Test
+  void furtherRequestOfTheLeaderIsNotThatOfAWaitingFollower() {
+    Attempt leader = attempts.begin(Attempt.Kind.PLAIN, true);
+    attempts.requested("first");
+    Attempt follower = attempts.begin(Attempt.Kind.SECOND, true);
+    attempts.requested("second");
+    attempts.answered("first", 200);
+    attempts.requested("first");
+    attempts.answered("second", 201);
+    attempts.answered("first", 409);
+
+    assertThat(leader.status()).isEqualTo(409);
+    assertThat(follower.status()).isEqualTo(201);
+  }
+}
