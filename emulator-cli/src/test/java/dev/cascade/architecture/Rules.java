@@ -164,7 +164,8 @@ final class Rules {
               "dev.cascade.linux.ptrace.Tracer",
               "the thread that owns a program's real processes, and watches them in real time"),
           Map.entry(
-              "dev.cascade.jvm.story.Attempts", "part of a program, whose calls are emulated"),
+              "dev.cascade.jvm.story.AttemptCode", "part of a program, whose calls are emulated"),
+          Map.entry("dev.cascade.jvm.story.StoryProgram", "a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".SelfTestProgram", "a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".sql.Locks", "part of a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".sql.SqlMain", "part of a program, whose calls are emulated"),

@@ -118,7 +118,6 @@ final class AssertedStory implements AutoCloseable {
   }
 
   private void require(StoryRun run, @Nullable Point point) {
-    run.result().findings().checks().unused().forEach(this::warn);
     if (run.outcome() == Outcome.SKIPPED) {
       throw new TestAbortedException(run.reason());
     } else if (run.outcome() != Outcome.HOLDS) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.SAME_THREAD)
 @ExtendWith(StoryExtension.class)
 public @interface AtEachStep {
-  /** The entries or hosts whose sends, writes and syncs are the steps. */
+  /** The entries or hosts whose messages, writes and syncs are the steps. */
   String[] of();
 
   /** The name of a static method that returns the system as a {@code ScenarioBuilder}. */

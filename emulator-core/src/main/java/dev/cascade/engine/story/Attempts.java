@@ -10,8 +10,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attempts of a story. A request belongs to one that has not ended and awaits no response, and
- * among these to the last that has begun or been answered.
+ * The attempts of a story. A request belongs to the one that has not ended and awaits no response.
+ * If it may be that of several, their statuses are unknown.
  */
 final class Attempts implements HttpCalls {
   /** Attempts that are kept; a story has a few. */
@@ -49,14 +49,15 @@ final class Attempts implements HttpCalls {
     if (byConnection.size() == CONNECTIONS_MAX) {
       byConnection.clear();
     }
-    Attempt sender =
-        open.stream()
-            .filter(one -> !one.awaitsResponse())
-            .reduce((older, newer) -> newer)
-            .orElse(open.peekLast());
-    byConnection.compute(connection, (any, earlier) -> sender);
-    if (sender != null) {
-      sender.requested();
+    List<Attempt> free = open.stream().filter(one -> !one.awaitsResponse()).toList();
+    List<Attempt> senders = free.isEmpty() ? List.copyOf(open) : free;
+    if (senders.size() == 1) {
+      byConnection.put(connection, senders.get(0));
+      senders.get(0).requested();
+    } else {
+      byConnection.remove(connection);
+      byConnection.values().removeAll(senders);
+      senders.forEach(one -> one.answered(0));
     }
   }
 
@@ -65,8 +66,6 @@ final class Attempts implements HttpCalls {
     Attempt attempt = byConnection.get(connection);
     if (attempt != null) {
       attempt.answered(status);
-      open.remove(attempt);
-      open.add(attempt);
     }
   }
 

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * forms: with its text at first, and later by a name that depends on the session's other queries.
  */
 final class PostgresGist {
-  /** Characters that are kept of a statement; a hash stands for the rest. */
-  private static final int KEPT_MAX = 4096;
+  /** Characters that are kept of a statement: half of what a story compares one by one. */
+  private static final int KEPT_MAX = 2048;
 
   private final Map<String, String> statements = new LinkedHashMap<>();
 

@@ -129,7 +129,7 @@ final class PointRuns implements AutoCloseable {
 
   /** A pass keeps the log of one run with mishaps. */
   private Optional<Result> passIn(StoryDigest digest) {
-    return digest.outcome() == Outcome.HOLDS && (hasRunWithMishaps || !digest.hasMishaps())
+    return digest.outcome() == Outcome.HOLDS && (hasRunWithMishaps || digest.mishaps().isEmpty())
         ? Optional.of(new Result(digest, null))
         : Optional.empty();
   }
@@ -147,7 +147,7 @@ final class PointRuns implements AutoCloseable {
       run =
           run.inconclusive(
               "Its run in another JVM has other bytes or another verdict. Maybe a program reads something from outside the emulation?");
-    } else if (run.outcome() == Outcome.HOLDS && digest.hasMishaps()) {
+    } else if (run.outcome() == Outcome.HOLDS && !digest.mishaps().isEmpty()) {
       hasRunWithMishaps = true;
     }
     return new Result(StoryDigest.of(run), run);

@@ -4,28 +4,33 @@ import dev.cascade.run.Checks;
 import dev.cascade.run.ProgramMishaps;
 import dev.cascade.study.story.StoryRun.Outcome;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * What a worker reports of a run. It is equal for runs with the same history and bytes.
  *
  * @param unused the warnings of settings that applied to nothing
- * @param hasMishaps whether a thread has died or a program has exited without a fault
+ * @param mishaps those of threads that have died and programs that have exited, by their kinds
  */
 record StoryDigest(
     Outcome outcome,
     String traceHash,
     Checks.Contents contents,
     List<String> unused,
-    boolean hasMishaps,
+    SortedMap<String, String> mishaps,
     LateWork.Need need) {
   static StoryDigest of(StoryRun run) {
     Checks checks = run.result().findings().checks();
+    SortedMap<String, String> mishaps = new TreeMap<>();
+    ProgramMishaps.countsOf(run.result())
+        .forEach(count -> mishaps.put(count.owner(), ProgramMishaps.warning(count)));
     return new StoryDigest(
         run.outcome(),
         run.result().recording().traceHash(),
         checks.contents(),
-        checks.unused(),
-        !ProgramMishaps.countsOf(run.result()).isEmpty(),
+        checks.unused().stream().filter(one -> !mishaps.containsValue(one)).toList(),
+        mishaps,
         run.need);
   }
 }

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The message of a story's run that does not hold.
@@ -112,18 +113,21 @@ record StoryFailure(StoryRun run, StoryRun listing) {
   /** Says how the time of the check bears on a violation. */
   private List<String> settling() {
     List<String> sentences = new ArrayList<>();
-    run.story().rests().stream()
-        .filter(rest -> !rest.isShort() && rest.seconds().compareTo(rest.asked()) > 0)
-        .map(RunningStory.Rest::seconds)
-        .max(Comparator.naturalOrder())
-        .ifPresent(
-            longest ->
-                sentences.add(
-                    run.need.last().compareTo(RunningStory.REST) > 0
-                        ? "The last work came %s after the system was back, and the check after that."
-                            .formatted(DurationText.brief(run.need.last()))
-                        : "It has settled for %s, for late work or a periodic job. With lookAhead = \"0s\" it does not wait for those."
-                            .formatted(DurationText.format(longest))));
+    Optional<Duration> lengthened =
+        run.story().rests().stream()
+            .filter(rest -> !rest.isShort())
+            .filter(rest -> rest.seconds().compareTo(rest.asked().multipliedBy(2)) >= 0)
+            .map(RunningStory.Rest::seconds)
+            .max(Comparator.naturalOrder());
+    if (run.need.last().compareTo(RunningStory.REST) > 0) {
+      sentences.add(
+          "The last work came %s after the system was back, and the check after that."
+              .formatted(DurationText.brief(run.need.last())));
+    } else if (lengthened.isPresent()) {
+      sentences.add(
+          "It has settled for %s, for late work or a periodic job. With lookAhead = \"0s\" it does not wait for those."
+              .formatted(DurationText.format(lengthened.get())));
+    }
     if (run.need.endsOtherwiseLate()) {
       sentences.add(
           "It holds after settling for %s, although no message shows why. If that is soon enough, give settle that time."
@@ -163,8 +167,8 @@ record StoryFailure(StoryRun run, StoryRun listing) {
     if (shown.size() > ROWS_MAX) { // the page has the lines of a log
       shown = shown.stream().filter(one -> one.effect().kind() != Cues.Kind.WRITE).toList();
     }
-    List<String> rows =
-        new ArrayList<>(shown.stream().map(one -> line(one.timeNanos(), one.words())).toList());
+    List<Line> rows =
+        new ArrayList<>(shown.stream().map(one -> new Line(one.timeNanos(), one.words())).toList());
     int fault = 0;
     Point point = run.point;
     if (point != null) {
@@ -174,7 +178,7 @@ record StoryFailure(StoryRun run, StoryRun listing) {
       if (endNanos > faultNanos && point.kind().lasts()) {
         rows.add(
             (int) shown.stream().filter(one -> one.timeNanos() <= endNanos).count(),
-            line(
+            new Line(
                 endNanos,
                 point.kind() == Point.Kind.OUTAGE
                     ? "The outage ends."
@@ -184,8 +188,15 @@ record StoryFailure(StoryRun run, StoryRun listing) {
             shown.stream().skip(fault).takeWhile(one -> one.timeNanos() == faultNanos).count();
         rows.subList(fault, fault + (int) lost).clear();
       }
-      rows.add(fault, line(faultNanos, "FAULT: " + point.name()));
+      rows.add(fault, new Line(faultNanos, "FAULT: " + point.name()));
     }
+    List<String> before = folded(rows.subList(0, fault));
+    return around(
+        before.size(),
+        Stream.concat(before.stream(), folded(rows.subList(fault, rows.size())).stream()).toList());
+  }
+
+  private static List<String> around(int fault, List<String> rows) {
     int from = Math.max(0, Math.min(fault - ROWS_MAX / 2, rows.size() - ROWS_MAX));
     List<String> lines = new ArrayList<>(rows.isEmpty() ? List.of() : List.of("Steps:"));
     if (from > 0) {
@@ -198,7 +209,29 @@ record StoryFailure(StoryRun run, StoryRun listing) {
     return lines;
   }
 
-  private static String line(long timeNanos, String words) {
-    return String.format(Locale.ROOT, "  %8.4fs  %s", timeNanos / 1e9, words);
+  /** Three or more equal lines in a row become two. */
+  private static List<String> folded(List<Line> rows) {
+    List<String> lines = new ArrayList<>();
+    for (int i = 0; i < rows.size(); ) {
+      Line first = rows.get(i);
+      int count =
+          (int)
+              rows.subList(i, rows.size()).stream()
+                  .takeWhile(one -> one.words.equals(first.words))
+                  .count();
+      lines.add(first.text());
+      if (count >= 3) {
+        String words = "(the same %d more times, until here)".formatted(count - 1);
+        lines.add(new Line(rows.get(i + count - 1).timeNanos, words).text());
+      }
+      i += count >= 3 ? count : 1;
+    }
+    return lines;
+  }
+
+  private record Line(long timeNanos, String words) {
+    String text() {
+      return String.format(Locale.ROOT, "  %8.4fs  %s", timeNanos / 1e9, words);
+    }
   }
 }

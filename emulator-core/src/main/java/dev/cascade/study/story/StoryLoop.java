@@ -10,6 +10,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,6 +33,7 @@ public final class StoryLoop implements AutoCloseable {
   private final Consumer<String> warnings;
   private final Consumer<String> progress;
   private final WallClock clock = new WallClock();
+  private final Set<String> mishaps = new TreeSet<>();
   private @Nullable PointRuns runs;
   private Duration nextProgress = FIRST_PROGRESS;
   private volatile String counts = "";
@@ -105,7 +108,17 @@ public final class StoryLoop implements AutoCloseable {
   /** Makes the runs without a fault. Returns the one that does not hold, or else the first. */
   public StoryRun list() {
     say(title + " starts its system, and looks for its steps.");
-    return search.list();
+    StoryRun first = search.list();
+    warnOf(StoryDigest.of(first), "");
+    return first;
+  }
+
+  /** Each kind of mishap is told once, as most points would repeat it with another time. */
+  private void warnOf(StoryDigest run, String where) {
+    run.unused().forEach(warnings);
+    run.mishaps().entrySet().stream()
+        .filter(one -> mishaps.add(one.getKey()))
+        .forEach(one -> warnings.accept(where + one.getValue()));
   }
 
   /** All points, in their order; none unless {@link #list} holds. */
@@ -162,8 +175,8 @@ public final class StoryLoop implements AutoCloseable {
     PointRuns.Result result =
         Objects.requireNonNull(runs).take(point, verdict.restFor(point).orElse(null));
     StoryRun run = result.run();
+    warnOf(result.digest(), "At point %d: ".formatted(point.number()));
     if (run == null) {
-      result.digest().unused().forEach(warnings);
       verdict.addFromElsewhere(point, result.digest().need());
     } else {
       if (run.outcome() == Outcome.VIOLATED && verdict.count(Outcome.VIOLATED) == 0) {

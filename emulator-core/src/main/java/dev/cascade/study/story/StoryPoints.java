@@ -114,10 +114,10 @@ final class StoryPoints {
 
   /**
    * A stretch is what a host does from one lasting change up to the next, or to new work. It has
-   * one outage of each peer, and another at the first step that this does not reach.
+   * one outage of each peer, and another at the first step that would get under half of it.
    */
   private void addFor(HostInfo host, List<StoryRow> rows, boolean canRestart) {
-    Map<String, Long> outageEnds = new TreeMap<>();
+    Map<String, Long> nextOutages = new TreeMap<>();
     boolean followsChange = false;
     for (int i = 0; i < rows.size(); i++) {
       StoryRow row = rows.get(i);
@@ -141,20 +141,20 @@ final class StoryPoints {
         addSignals(step, host, isFirst && !isIncoming, next);
       }
       if (isFirst) {
-        outageEnds.clear();
+        nextOutages.clear();
       }
       if (row.seen().isOnConnection()) {
         addLosses(step);
         HostInfo server = row.seen().isReply() ? row.seen().sender() : row.seen().receiver();
         long nowNanos = row.first().timeNanos();
-        if (!server.equals(host) && nowNanos >= outageEnds.getOrDefault(server.name(), 0L)) {
-          outageEnds.put(server.name(), nowNanos + terms.outage().toNanos());
+        if (!server.equals(host) && nowNanos >= nextOutages.getOrDefault(server.name(), 0L)) {
+          nextOutages.put(server.name(), nowNanos + terms.outage().toNanos() / 2);
           Fault outage = new ProgramFault.Outage(Target.of(server.name()), terms.outage());
           add(step, row.seen(), Kind.OUTAGE, Trigger.before(row.first(), outage));
         }
       }
       if (isChange) {
-        outageEnds.clear();
+        nextOutages.clear();
       }
       followsChange = isChange;
     }

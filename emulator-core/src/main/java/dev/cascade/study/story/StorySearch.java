@@ -219,7 +219,7 @@ final class StorySearch {
     }
     Duration needed = restFor(far.need);
     StoryRun early =
-        near != null && rest != null && needed.compareTo(rest) <= 0
+        near != null && needed.equals(rest)
             ? near
             : run(plain.withFault(time, needed), point, sharesClasses);
     boolean holdsEarly = early.outcome() == Outcome.HOLDS;

@@ -190,8 +190,7 @@ public final class StoryVerdict {
     lines.add(
         new Line(
             "steps",
-            steps.size()
-                + (rounds == 0 ? "" : ", of which %d look like idle work".formatted(rounds))));
+            steps.size() + (rounds == 0 ? "" : ", %d of them like idle work".formatted(rounds))));
     lines.add(
         new Line(
             "left out",
@@ -268,7 +267,7 @@ public final class StoryVerdict {
   }
 
   private void addSettling(List<Line> lines) {
-    LateWork.Need need = needOf(farPoints);
+    LateWork.Need need = needOf(results.keySet());
     Duration asked =
         Collections.max(
             search.first().story().rests().stream().map(RunningStory.Rest::asked).toList());

@@ -21,4 +21,19 @@ class AttemptsTest {
     assertThat(leader.status()).isEqualTo(409);
     assertThat(follower.status()).isEqualTo(201);
   }
+
+  @Test
+  void pollThatEitherMayHaveSentLeavesNoStatus() {
+    Attempt leader = attempts.begin(Attempt.Kind.PLAIN, true);
+    attempts.requested("first");
+    Attempt follower = attempts.begin(Attempt.Kind.SECOND, true);
+    attempts.requested("second");
+    attempts.answered("first", 202);
+    attempts.answered("second", 202);
+    attempts.requested("first");
+    attempts.answered("first", 404);
+
+    assertThat(leader.status()).isZero();
+    assertThat(follower.status()).isZero();
+  }
 }

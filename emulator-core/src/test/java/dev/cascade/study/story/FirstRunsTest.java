@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.run.Checks;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -16,7 +17,7 @@ class FirstRunsTest {
             "trace",
             new Checks.Contents(1, bytesHash),
             List.of(),
-            false,
+            new TreeMap<>(Map.of("Exits", "Exits: 1.")),
             LateWork.Need.NONE);
     FirstRuns runs = new FirstRuns(system, Map.of("shop", code), List.of(run), List.of("kill"));
     return StoryMessages.read(StoryMessages.write(runs), FirstRuns.class);

@@ -197,6 +197,17 @@ class ProgramPathsScenarioTest {
   }
 
   @Test
+  void programRunsOnTheRuntimeClassPathAlone() {
+    System.setProperty(RuntimeClassPath.PROPERTY, "maven:" + List.of(app.resolve("lib/run.jar")));
+    try {
+      assertThat(Programs.log(JvmProgram.of("app", 1).runtimeJars().main(Lister.class)))
+          .contains("app-1 plugin false");
+    } finally {
+      System.clearProperty(RuntimeClassPath.PROPERTY);
+    }
+  }
+
+  @Test
   void settingWithoutEffectIsRefused() {
     assertThatThrownBy(() -> Programs.log(lister().withoutJars("plugin")))
         .hasMessageContainingAll("matches no file name", "\"plugin.jar\"");

@@ -251,7 +251,7 @@ class StoryScenarioTest extends StoryLaunches {
   @CsvSource({
     "WithBeforeAll, @BeforeAll",
     "WithTempDir, @TempDir on folder",
-    "WithOneInstance, PER_CLASS",
+    "WithOneInstance, @TestInstance(PER_METHOD)",
     "WithOuterField, the field client"
   })
   void refusesWhatJunitDoesOutside(String type, String words) {

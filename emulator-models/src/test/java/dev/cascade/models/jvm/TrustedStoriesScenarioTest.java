@@ -63,6 +63,7 @@ class TrustedStoriesScenarioTest extends StoryLaunches {
     assertAllHold();
     assertThat(printed)
         .containsPattern("settled 3m\\w*, as work came after 2m3\\ds: shop-1")
+        .startsWith("TrustedStories#lostReplies starts its system")
         .contains("looked 6m ahead", "no faults at the steps of ledger-1", "not called queue-1");
   }
 
