@@ -165,6 +165,9 @@ final class Rules {
               "the thread that owns a program's real processes, and watches them in real time"),
           Map.entry(
               "dev.cascade.jvm.story.AttemptCode", "part of a program, whose calls are emulated"),
+          Map.entry(
+              "dev.cascade.jvm.driver.StoryCalls",
+              "sleeps on a program's thread, in emulated time"),
           Map.entry("dev.cascade.jvm.story.StoryProgram", "a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".SelfTestProgram", "a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".sql.Locks", "part of a program, whose calls are emulated"),

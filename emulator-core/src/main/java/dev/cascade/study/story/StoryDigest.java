@@ -23,7 +23,8 @@ record StoryDigest(
   static StoryDigest of(StoryRun run) {
     Checks checks = run.result().findings().checks();
     SortedMap<String, String> mishaps = new TreeMap<>();
-    ProgramMishaps.countsOf(run.result())
+    ProgramMishaps.countsOf(run.result()).stream()
+        .filter(count -> checks.unused().contains(ProgramMishaps.warning(count)))
         .forEach(count -> mishaps.put(count.owner(), ProgramMishaps.warning(count)));
     return new StoryDigest(
         run.outcome(),
