@@ -24,7 +24,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <maven.compiler.parameters>true</maven.compiler.parameters>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -53,10 +53,11 @@
 
     <!-- Libraries -->
     <scala.binary.version>2.13</scala.binary.version>
+    <!-- Hooks name its private methods, and users bring applications of the line 1.x. -->
     <pekko.version>1.7.0</pekko.version>
     <ssl-config.version>0.7.1</ssl-config.version>
     <!-- Must be the line that Pekko's own serializers were built with: 2.22 breaks them at start. -->
-    <jackson.version>2.21.6</jackson.version>
+    <jackson.version>2.21.10</jackson.version>
     <!-- The private copy of this format runs on the user's Jackson, so it is of the oldest line that the kit supports. -->
     <jackson-cbor.version>2.16.2</jackson-cbor.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -64,42 +65,41 @@
     <agrona.version>1.22.0</agrona.version>
     <commons-rng.version>1.7</commons-rng.version>
     <commons-statistics.version>1.2</commons-statistics.version>
-    <cel.version>0.14.0</cel.version>
+    <cel.version>0.15.0</cel.version>
     <!-- The one that CEL asks for. -->
     <re2j.version>1.8</re2j.version>
     <!-- The newest line on Jackson 2; later majors need Jackson 3. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <java-sarif.version>2.0</java-sarif.version>
-    <!-- Jackson brings 2.5, CEL 2.6. -->
-    <snakeyaml.version>2.6</snakeyaml.version>
+    <!-- Jackson brings an older one than CEL. -->
+    <snakeyaml.version>2.7</snakeyaml.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <logback.version>1.6.10</logback.version>
     <netty.version>4.2.22.Final</netty.version>
-    <asm.version>9.9.1</asm.version>
+    <asm.version>9.11.1</asm.version>
     <picocli.version>4.7.7</picocli.version>
 
     <!-- Tests -->
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.3.0</awaitility.version>
+    <awaitility.version>4.4.1</awaitility.version>
     <!-- models.code allows some of their calls: read their sources before a change. -->
-    <resilience4j.version>2.3.0</resilience4j.version>
+    <resilience4j.version>2.4.0</resilience4j.version>
     <failsafe.version>3.3.2</failsafe.version>
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
 
-    <!-- Checks: the newest that run on JDK 17 -->
-    <error-prone.version>2.42.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <record-builder.version>52</record-builder.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <!-- Checks -->
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <record-builder.version>53</record-builder.version>
+    <!-- The newest that keeps the style: 2.0 would reformat a quarter of the files, and 1.37 fails in Spotless. -->
+    <google-java-format.version>1.36.1</google-java-format.version>
 
     <!-- Benchmarks: see profile bench in emulator-core -->
     <jmh.version>1.37</jmh.version>
     <test.classes>${project.build.directory}/test-classes</test.classes>
 
-    <!-- Lint: categories that this JDK's javac knows beside those that all have; see profile jdk-21-and-later. -->
-    <lint.more></lint.more>
     <lint.errors>-Werror</lint.errors>
 
     <!-- Error Prone and NullAway triple the time that compiling takes; the profiles incidents and full switch them on. -->
@@ -354,7 +354,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -412,17 +412,17 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.7.1</version>
+          <version>2.11.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
 
         <plugin>
@@ -433,8 +433,9 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <!-- -processing: complains about every annotation that no processor claims, JUnit's among them.
-                   -serial: asks for serialVersionUID in every exception; nothing here is Java-serialized. -->
-              <arg>-Xlint:all,-processing,-serial${lint.more}</arg>
+                   -serial: asks for serialVersionUID in every exception; nothing here is Java-serialized.
+                   -this-escape: an actor's constructor hands `this` to timers and adapters by design. -->
+              <arg>-Xlint:all,-processing,-serial,-this-escape</arg>
               <arg>${lint.errors}</arg>
               <!-- Texts are put together by plain code: what javac makes by default is linked at run time, place by
                    place, which a command that takes two seconds pays for each time. -->
@@ -497,7 +498,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <forkCount>${test.forks}</forkCount>
             <!-- The same order everywhere. The longest classes sort early, so that both JVMs end together. -->
@@ -516,7 +517,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${test.jvm}</argLine>
             <environmentVariables>
@@ -557,7 +558,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <ratchetFrom>${format.since}</ratchetFrom>
             <java>
@@ -590,7 +591,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.3</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>enforce</id>
@@ -600,11 +601,11 @@
               <configuration>
                 <rules>
                   <requireJavaVersion>
-                    <version>[17,)</version>
-                    <message>Cascade needs JDK 17 or later. Maybe point JAVA_HOME to one.</message>
+                    <version>[25,)</version>
+                    <message>Cascade needs JDK 25 or later. Maybe point JAVA_HOME to one.</message>
                   </requireJavaVersion>
                   <requireMavenVersion>
-                    <version>[3.8,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
                   <dependencyConvergence/>
                   <bannedDependencies>
@@ -743,30 +744,6 @@
       </activation>
       <properties>
         <test.pages>-XX:+UseTransparentHugePages</test.pages>
-      </properties>
-    </profile>
-
-    <!-- Lint categories that javac 17 does not know, and would refuse as invalid. -->
-    <profile>
-      <id>jdk-21-and-later</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <!-- this-escape: an actor's constructor hands `this` to timers and adapters by design. -->
-        <lint.more>,-this-escape</lint.more>
-      </properties>
-    </profile>
-
-    <!-- google-java-format 1.28.0, the last for JDK 17, does not run on these; format with an earlier JDK. -->
-    <profile>
-      <id>jdk-25-and-later</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <spotless.apply.skip>true</spotless.apply.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
 

@@ -149,7 +149,7 @@
                 <artifactItem>
                   <groupId>net.java.dev.jna</groupId>
                   <artifactId>jna</artifactId>
-                  <version>5.17.0</version>
+                  <version>5.19.1</version>
                   <destFileName>jna.jar</destFileName>
                 </artifactItem>
               </artifactItems>
@@ -355,7 +355,7 @@
         <dependency>
           <groupId>nl.tudelft.simulation</groupId>
           <artifactId>dsol-core</artifactId>
-          <version>4.2.3</version>
+          <version>4.3.2</version>
           <scope>test</scope>
         </dependency>
       </dependencies>

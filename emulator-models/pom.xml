@@ -79,7 +79,7 @@
     <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
-      <version>33.6.0-jre</version>
+      <version>33.8.0-jre</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -91,14 +91,14 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>5.2.0</version>
+      <version>8.0.2</version>
       <scope>test</scope>
     </dependency>
     <!-- Only its futures are used. -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
-      <version>5.0.5</version>
+      <version>5.2.5</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -111,7 +111,7 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-codegen-api</artifactId>
-      <version>5.0.5</version>
+      <version>5.2.5</version>
       <scope>test</scope>
     </dependency>
     <!-- One real ensemble for the tests of JVM programs; SLF4J comes with the core. -->
@@ -123,7 +123,7 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
-      <version>3.9.3</version>
+      <version>3.10.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -135,7 +135,7 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper-jute</artifactId>
-      <version>3.9.3</version>
+      <version>3.10.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -147,7 +147,7 @@
     <dependency>
       <groupId>io.dropwizard.metrics</groupId>
       <artifactId>metrics-core</artifactId>
-      <version>4.1.12.1</version>
+      <version>4.2.40</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>
@@ -159,7 +159,7 @@
     <dependency>
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
-      <version>1.1.10.5</version>
+      <version>1.1.10.13</version>
       <scope>test</scope>
       <exclusions>
         <exclusion>

@@ -74,7 +74,6 @@ public final class TemporaryFolder implements AutoCloseable {
   }
 
   /** Removes all folders; a caller of {@link Runtime#halt} must, since that runs no hook. */
-  /** Removes all open folders, before the JVM is halted. */
   public static void removeAll() {
     synchronized (OPEN) {
       List.copyOf(OPEN).forEach(TemporaryFolder::remove);

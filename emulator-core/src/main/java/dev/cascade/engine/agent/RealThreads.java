@@ -70,7 +70,7 @@ public final class RealThreads implements AutoCloseable {
   }
 
   private static long cpuNanosOf(Thread thread) {
-    return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
+    return ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
   }
 
   static void poll() {

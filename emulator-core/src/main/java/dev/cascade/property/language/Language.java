@@ -1,5 +1,6 @@
 package dev.cascade.property.language;
 
+import dev.cel.checker.CelStandardDeclarations;
 import dev.cel.common.CelFunctionDecl;
 import dev.cel.common.CelOverloadDecl;
 import dev.cel.common.CelValidationResult;
@@ -105,7 +106,7 @@ public final class Language {
         (name, overloads) ->
             declarations.add(CelFunctionDecl.newFunctionDeclaration(name, overloads)));
     return CelCompilerFactory.standardCelCompilerBuilder()
-        .setStandardEnvironmentEnabled(false)
+        .setStandardDeclarations(CelStandardDeclarations.EMPTY)
         .setStandardMacros()
         .addFunctionDeclarations(declarations)
         .build();

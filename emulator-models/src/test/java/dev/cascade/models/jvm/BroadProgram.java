@@ -108,7 +108,7 @@ final class BroadProgram {
     SynchronousQueue<Thread> queue = new SynchronousQueue<>();
     ConcurrencyProbes.go(
         () -> {
-          exchanger.exchange(Thread.currentThread().getId());
+          exchanger.exchange(Thread.currentThread().threadId());
           phaser.arriveAndAwaitAdvance();
           queue.put(Thread.currentThread());
         });
@@ -124,7 +124,7 @@ final class BroadProgram {
             .toList());
     print(
         ThreadProbes.virtualThreads(),
-        new Thread(() -> {}).getId(),
+        new Thread(() -> {}).threadId(),
         Thread.getAllStackTraces().keySet());
   }
 

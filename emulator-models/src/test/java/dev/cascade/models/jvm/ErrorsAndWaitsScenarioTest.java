@@ -31,6 +31,7 @@ class ErrorsAndWaitsScenarioTest {
   /** The client sends its request after this time, and gives up after as much again. */
   private static final int PAUSE_MILLIS = 10_000;
 
+  @SuppressWarnings("restricted")
   static final class Native {
     static {
       System.loadLibrary("squeeze");

@@ -131,6 +131,7 @@ class JdkRefusalScenarioTest {
       Thread.sleep(10_000);
     }
 
+    @SuppressWarnings("restricted")
     public static Object library() {
       try {
         System.loadLibrary("probe");

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @OnLinux
+@SuppressWarnings("restricted")
 class MissingLibraryScenarioTest {
   static final class Codec {
     static {

@@ -169,7 +169,7 @@ final class StateProbes {
     synchronized (lock) {
       Thread other = ConcurrencyProbes.go(() -> lock.append(1));
       ConcurrencyProbes.nap(200);
-      ThreadInfo info = bean.getThreadInfo(other.getId());
+      ThreadInfo info = bean.getThreadInfo(other.threadId());
       return Arrays.asList(
           info.getThreadState(),
           info.getLockOwnerName(),

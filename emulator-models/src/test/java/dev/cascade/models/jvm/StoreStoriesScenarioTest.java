@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.TestExecutionResult.Status;
 import org.postgresql.PGConnection;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ListDirection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Stories find the steps that the idle traffic of the real PostgreSQL and Redis could hide. */
@@ -39,7 +40,7 @@ class StoreStoriesScenarioTest extends StoryLaunches {
 
   @ParameterizedTest
   @CsvSource({
-    "popper, redisJobIsDone, loss of incoming BRPOPLPUSH inbox done",
+    "popper, redisJobIsDone, loss of incoming BLMOVE inbox done",
     "beater, redisJobIsDone, kill before 1st SET result",
     "listener, sqlJobIsDone, loss of incoming SQL notification",
     "caller, sqlJobIsDone, kill before 2nd SELECT"
@@ -126,7 +127,7 @@ class StoreStoriesScenarioTest extends StoryLaunches {
             redis.set("result", job);
             redis.del("taken");
           }
-          job = redis.brpoplpush("inbox", "taken", 0);
+          job = redis.blmove("inbox", "taken", ListDirection.RIGHT, ListDirection.LEFT, 0);
         }
       }
     }
