@@ -20,6 +20,8 @@
     <attribute name="as" default="@{artifact}-@{version}.pom"/>
     <element name="values" optional="true" implicit="true"/>
     <sequential>
+      <!-- Maven installs a POM as a hard link, so a write into it would change the project's own file. -->
+      <delete file="${group}/@{artifact}/@{version}/@{as}"/>
       <copy file="@{template}" tofile="${group}/@{artifact}/@{version}/@{as}" overwrite="true" encoding="UTF-8">
         <filterset>
           <filter token="ARTIFACT" value="@{artifact}"/>
