@@ -82,7 +82,7 @@ class PekkoVersionTest {
     assertThat(
             Class.forName(
                 "org.apache.pekko.actor.typed.internal.routing.RoutingLogics$RandomLogic"))
-        .isNotNull();
+        .isNotInterface();
     assertThat(AutoReceivedMessage.class).isInterface();
     assertThat(
             FunctionRef.class.getConstructor(

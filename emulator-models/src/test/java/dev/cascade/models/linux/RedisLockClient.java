@@ -36,7 +36,7 @@ final class RedisLockClient {
     }
   }
 
-  @SuppressWarnings("deprecation") // a call must tell a failed connect from a lost command
+  @SuppressWarnings("deprecation") // the pools that services still use
   private static Pool<Jedis> connect(String[] addresses) throws InterruptedException {
     HostAndPort first = HostAndPort.from(addresses[0]);
     while (true) {
