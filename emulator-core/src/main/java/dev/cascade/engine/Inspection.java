@@ -323,13 +323,19 @@ public final class Inspection {
               far == null ? null : far.host(),
               "",
               message instanceof DecodedBytes bytes ? bytes.stream(meaning) : null,
+              message instanceof ProgramDatagram datagram ? datagram.bytes() : "",
               message instanceof ProgramDatagram datagram && datagram.looksUpName(),
               isObserved));
     }
   }
 
   void beforeDiskUse(
-      HostRuntime host, Address process, Cues.Kind kind, String file, Supplier<String> request) {
+      HostRuntime host,
+      Address process,
+      Cues.Kind kind,
+      String file,
+      Supplier<String> bytes,
+      Supplier<String> request) {
     if (isStrict) {
       activity.usedDisk();
     }
@@ -344,6 +350,7 @@ public final class Inspection {
               null,
               request.get(),
               null,
+              bytes.get(),
               false,
               isObserved));
     }

@@ -127,8 +127,12 @@ public interface LowLevel {
     /** Forgets these files, as on a new machine. */
     void erase();
 
-    /** Makes a change as one effect; false if the process ends before it. */
-    boolean write(String file, Runnable change);
+    /**
+     * Makes a change as one effect; false if the process ends before it.
+     *
+     * @param bytes returns those that it writes, one character for each
+     */
+    boolean write(String file, Supplier<String> bytes, Runnable change);
 
     /**
      * Begins a sync as one effect. After its time the action runs, unless the host has crashed, and

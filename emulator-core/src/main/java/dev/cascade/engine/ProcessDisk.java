@@ -68,14 +68,22 @@ abstract class ProcessDisk {
 
   /** Announces an effect, which may halt the process; false if it has ended before. */
   final boolean begins(Cues.Kind kind, String file) {
+    return begins(kind, file, () -> "");
+  }
+
+  private boolean begins(Cues.Kind kind, String file, Supplier<String> bytes) {
     if (isAlive()) {
-      host.shard().inspection().beforeDiskUse(host, self, kind, file, request);
+      host.shard().inspection().beforeDiskUse(host, self, kind, file, bytes, request);
     }
     return !process.isDead() && host.isUp();
   }
 
   final void change(String file, Runnable change) {
-    if (!begins(Cues.Kind.WRITE, file)) {
+    change(file, () -> "", change);
+  }
+
+  private void change(String file, Supplier<String> bytes, Runnable change) {
+    if (!begins(Cues.Kind.WRITE, file, bytes)) {
       return;
     }
     Inspection inspection = host.shard().inspection();
@@ -138,9 +146,10 @@ abstract class ProcessDisk {
     }
 
     @Override
-    public boolean write(String file, Runnable change) {
+    public boolean write(String file, Supplier<String> bytes, Runnable change) {
       disk.change(
           file,
+          bytes,
           () -> {
             if (disk.isAlive()) {
               change.run();

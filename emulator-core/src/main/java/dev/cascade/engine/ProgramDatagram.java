@@ -4,4 +4,7 @@ package dev.cascade.engine;
 public interface ProgramDatagram {
   /** Whether it is a query to the host's own name server, or its answer. */
   boolean looksUpName();
+
+  /** Its payload, one character for each byte. */
+  String bytes();
 }

@@ -1,7 +1,6 @@
 package dev.cascade.cli.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.cascade.models.jvm.JvmProgram;
@@ -70,7 +69,7 @@ class StoryPageIT {
 
   @Test
   void everyVerdictIsVisibleAt1024Pixels() throws Exception {
-    assumeThat(Chromium.find()).isPresent();
+    Path binary = Chromium.find().orElseThrow(() -> new AssertionError("Maybe install chromium?"));
     System.setProperty("cascade.runs", folder.toString());
     try {
       LauncherFactory.create()
@@ -83,8 +82,7 @@ class StoryPageIT {
       System.clearProperty("cascade.runs");
     }
 
-    try (Chromium browser =
-        Chromium.start(Chromium.find().orElseThrow(), folder.resolve("profile"))) {
+    try (Chromium browser = Chromium.start(binary, folder.resolve("profile"))) {
       browser.size(1024, 768);
       browser.open(folder.resolve("wide/StoryPageIT-Wide-orders-selected.html").toUri());
       assertThat(

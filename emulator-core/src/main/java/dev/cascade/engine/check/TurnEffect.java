@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param receiver the host to which a message goes; null for the other kinds, and if there is none
  * @param request the request that a program handles as it uses its disk; empty if that is unknown
  * @param stream one direction of the TCP connection to which a program writes; else null
+ * @param bytes those of a program's datagram or write to a file, one character for each; else empty
  * @param isLookUp whether it is a query to the host's own name server, or its answer
  * @param isObserved whether a state, an event or an outcome was recorded since the last effect
  */
@@ -30,6 +31,7 @@ public record TurnEffect(
     @Nullable HostInfo receiver,
     String request,
     @Nullable Stream stream,
+    String bytes,
     boolean isLookUp,
     boolean isObserved) {
 

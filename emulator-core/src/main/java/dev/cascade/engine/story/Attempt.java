@@ -10,6 +10,7 @@ public final class Attempt {
   private final boolean isOneOfTwo;
   private int status;
   private boolean awaitsResponse;
+  private boolean mayHaveHttpError;
   private boolean hasFailedAssertion;
   private @Nullable String failure;
   private long endNanos = Long.MAX_VALUE;
@@ -42,9 +43,16 @@ public final class Attempt {
     awaitsResponse = true;
   }
 
-  void answered(int httpStatus) {
-    status = httpStatus;
+  /** Takes whether the response is surely its own. */
+  void answered(int httpStatus, boolean isOwn) {
+    status = isOwn ? httpStatus : 0;
+    mayHaveHttpError = !isOwn && (mayHaveHttpError || isError(httpStatus));
     awaitsResponse = false;
+  }
+
+  /** Whether its last response may be an error that another attempt may have got instead. */
+  public boolean mayHaveHttpError() {
+    return mayHaveHttpError;
   }
 
   boolean awaitsResponse() {
@@ -57,6 +65,10 @@ public final class Attempt {
   }
 
   public boolean hasHttpError() {
+    return isError(status);
+  }
+
+  private static boolean isError(int status) {
     return status >= 400 && status < 600;
   }
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The attempts of a story. A request belongs to the one that has not ended and awaits no response.
- * If it may be that of several, their statuses are unknown.
+ * If it may be that of several, its response is only a doubt for each.
  */
 final class Attempts implements HttpCalls {
   /** Attempts that are kept; a story has a few. */
@@ -22,7 +22,7 @@ final class Attempts implements HttpCalls {
 
   private final List<Attempt> all = new ArrayList<>();
   private final Deque<Attempt> open = new ArrayDeque<>();
-  private final Map<Object, Attempt> byConnection = new LinkedHashMap<>();
+  private final Map<Object, List<Attempt>> byConnection = new LinkedHashMap<>();
   private int begun;
 
   Attempt begin(Attempt.Kind kind, boolean isOneOfTwo) {
@@ -41,7 +41,9 @@ final class Attempts implements HttpCalls {
   void end(Attempt attempt, @Nullable String failure, long nowNanos) {
     attempt.end(failure, nowNanos);
     open.remove(attempt);
-    byConnection.values().removeIf(attempt::equals);
+    if (open.isEmpty()) {
+      byConnection.clear();
+    }
   }
 
   @Override
@@ -51,21 +53,19 @@ final class Attempts implements HttpCalls {
     }
     List<Attempt> free = open.stream().filter(one -> !one.awaitsResponse()).toList();
     List<Attempt> senders = free.isEmpty() ? List.copyOf(open) : free;
+    byConnection.put(connection, senders);
     if (senders.size() == 1) {
-      byConnection.put(connection, senders.get(0));
-      senders.get(0).requested();
-    } else {
-      byConnection.remove(connection);
-      byConnection.values().removeAll(senders);
-      senders.forEach(one -> one.answered(0));
+      senders.getFirst().requested();
     }
   }
 
   @Override
   public void answered(Object connection, int status) {
-    Attempt attempt = byConnection.get(connection);
-    if (attempt != null) {
-      attempt.answered(status);
+    List<Attempt> senders = byConnection.getOrDefault(connection, List.of());
+    for (Attempt one : senders) {
+      if (open.contains(one)) {
+        one.answered(status, senders.size() == 1);
+      }
     }
   }
 

@@ -67,6 +67,7 @@ public final class RunningStory {
   private boolean isFaultSettled;
   private @Nullable Rest shortRest;
   private @Nullable String skipped;
+  private boolean hasUnknownOutcome;
 
   /** What the story does. */
   public enum Phase {
@@ -166,6 +167,11 @@ public final class RunningStory {
   /** Takes what its client reports; null for a success. */
   public void endAttempt(Attempt attempt, @Nullable String failure) {
     attempts.end(attempt, failure, nowNanos());
+  }
+
+  /** Notes that the client of an attempt has told nothing of its outcome. */
+  public void leaveToBytes(Attempt attempt) {
+    hasUnknownOutcome |= attempt.mayHaveHttpError();
   }
 
   /** Makes the next round of each periodic job an attempt. */
@@ -428,6 +434,11 @@ public final class RunningStory {
   /** Whether it has made two attempts at once. */
   public boolean hasPair() {
     return hasPair;
+  }
+
+  /** Whether neither its client nor the bytes tell if some attempt is confirmed. */
+  public boolean hasUnknownOutcome() {
+    return hasUnknownOutcome;
   }
 
   public boolean hasIdleAttempt() {

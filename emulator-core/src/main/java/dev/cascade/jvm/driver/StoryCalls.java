@@ -69,6 +69,11 @@ public final class StoryCalls {
     return ((Attempt) attempt).failure().isEmpty();
   }
 
+  /** See {@link RunningStory#leaveToBytes}. */
+  public static void leaveToBytes(Object attempt) {
+    tell(story -> story.leaveToBytes((Attempt) attempt));
+  }
+
   /** Whether the attempt has read a response whose status the engine knows. */
   public static boolean hasStatus(Object attempt) {
     return ((Attempt) attempt).status() != 0;

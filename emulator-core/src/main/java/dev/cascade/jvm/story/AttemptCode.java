@@ -93,10 +93,11 @@ public final class AttemptCode {
         && !StoryCalls.hasStatus(attempt)) {
       return "It returned a ResponseSpec of Spring, which shows no status. Maybe go on to returnResult or toEntity?";
     }
-    Optional<Integer> status =
-        ReturnedStatus.refusalIn(
-            result instanceof HttpURLConnection http ? http.getResponseCode() : result);
-    if (status.isPresent()) {
+    Object response = result instanceof HttpURLConnection http ? http.getResponseCode() : result;
+    Optional<Integer> status = ReturnedStatus.refusalIn(response);
+    if (ReturnedStatus.in(response).isEmpty() && !(result instanceof Boolean)) {
+      StoryCalls.leaveToBytes(attempt);
+    } else if (status.isPresent()) {
       return (result instanceof Integer
               ? "It returned %d, which counts as an HTTP status."
               : "Its response has the status %d.")

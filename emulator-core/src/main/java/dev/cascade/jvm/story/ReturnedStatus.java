@@ -28,8 +28,13 @@ final class ReturnedStatus {
 
   private ReturnedStatus() {}
 
-  /** Returns a status from 400 to 599, of a response or given alone; empty for anything else. */
+  /** Returns a status from 400 to 599; empty for anything else. */
   static Optional<Integer> refusalIn(@Nullable Object result) {
+    return in(result).filter(code -> code >= 400 && code < 600);
+  }
+
+  /** Returns the status of a response, or a number alone; empty for anything else. */
+  static Optional<Integer> in(@Nullable Object result) {
     Optional<Integer> status = Optional.empty();
     if (result instanceof HttpResponse<?> response) {
       status = Optional.of(response.statusCode());
@@ -37,7 +42,7 @@ final class ReturnedStatus {
         && (result instanceof Integer || isNamedAsResponse(result.getClass()))) {
       status = numberIn(result, 0);
     }
-    return status.filter(code -> code >= 400 && code < 600);
+    return status;
   }
 
   /** A client may return a proxy, or an anonymous subclass. */

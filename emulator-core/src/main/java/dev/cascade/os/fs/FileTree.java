@@ -48,7 +48,7 @@ public final class FileTree {
   public static final Host INSTALLER =
       new Host() {
         @Override
-        public void change(String path, Runnable change) {
+        public void change(String path, Supplier<String> bytes, Runnable change) {
           change.run();
         }
 
@@ -61,7 +61,12 @@ public final class FileTree {
   /** The surroundings of a process's calls. */
   public interface Host {
     /** Makes a change as one effect; fails if the process ends before it. */
-    void change(String path, Runnable change);
+    void change(String path, Supplier<String> bytes, Runnable change);
+
+    /** For one that writes no bytes. */
+    default void change(String path, Runnable change) {
+      change(path, () -> "", change);
+    }
 
     /** The free space. With less than the needed bytes, the disk counts as full. */
     long freeBytes(long neededBytes);

@@ -89,8 +89,8 @@ public final class HostDisk implements FileTree.Host {
   }
 
   @Override
-  public void change(String path, Runnable change) {
-    Errno.EIO.failIf(!storage.write(path, change));
+  public void change(String path, Supplier<String> bytes, Runnable change) {
+    Errno.EIO.failIf(!storage.write(path, bytes, change));
   }
 
   @Override

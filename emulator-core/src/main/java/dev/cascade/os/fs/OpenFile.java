@@ -6,6 +6,7 @@ import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.ENOSPC;
 import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
@@ -92,7 +93,10 @@ public final class OpenFile {
     long freeBytes = tree.host.freeBytes(file.cached.has(start / BLOCK_BYTES) ? 0 : BLOCK_BYTES);
     int count = file.fitting(start, data.length, freeBytes / BLOCK_BYTES);
     ENOSPC.failIf(count == 0);
-    tree.host.change(file.path(), () -> file.write(start, data, count));
+    tree.host.change(
+        file.path(),
+        () -> new String(data, 0, count, StandardCharsets.ISO_8859_1),
+        () -> file.write(start, data, count));
     position = at == HERE ? start + count : position;
     return count;
   }

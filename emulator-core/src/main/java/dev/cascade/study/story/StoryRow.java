@@ -86,12 +86,11 @@ final class StoryRow {
       nextMiddle = write;
     }
     TurnEffect.Stream stream = write.effect().stream();
-    if (stream == null) {
-      effects.add(MessageEffect.UNKNOWN);
-      return;
-    }
-    effects.addAll(stream.meaning().effects());
-    String part = Objects.requireNonNullElse(stream.meaning().gist(), stream.bytes());
+    effects.addAll(meaning().effects());
+    String part =
+        stream == null
+            ? write.effect().bytes()
+            : Objects.requireNonNullElse(meaning().gist(), stream.bytes());
     int room = Math.min(part.length(), COMPARED_MAX - bytes.length());
     bytes.append(part, 0, room);
     for (int i = room; i < part.length(); i++) {

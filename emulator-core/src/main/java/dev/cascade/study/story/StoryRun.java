@@ -102,6 +102,9 @@ public final class StoryRun {
     Optional<String> late = workAfterShortRest();
     if (late.isPresent()) {
       return inconclusive(late.get());
+    } else if (story.hasUnknownOutcome()) {
+      return inconclusive(
+          "One of two attempts at once got an HTTP error while both sent requests, and Cascade cannot tell which. Maybe let each return its last response, or whether it has succeeded?");
     } else if (isViolated) {
       return as(Outcome.VIOLATED, "");
     } else if (story.phase() == Phase.STARTING) {

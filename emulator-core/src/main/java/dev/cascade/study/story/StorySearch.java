@@ -197,8 +197,8 @@ final class StorySearch {
 
   /**
    * Makes the runs of a point, and returns the one with its verdict. Several threads may call it at
-   * once. The check that counts is the one right after the last work: what expires later in silence
-   * may hide a violation, or cause one.
+   * once. The check that counts is the one right after its own last work: what expires later in
+   * silence may hide a violation, or cause one.
    *
    * @param rest the time for which it settles at first; null to look ahead at once
    */
@@ -208,14 +208,16 @@ final class StorySearch {
     StoryRun near = rest == null ? null : run(plain.withFault(time, rest), point, sharesClasses);
     if (near != null
         && (terms.lookAhead().isZero()
-            || (near.outcome() == Outcome.HOLDS && near.need.isMet())
             || (near.outcome() != Outcome.HOLDS && near.outcome() != Outcome.VIOLATED))) {
       return near;
     }
-    StoryPlan ahead = plain.withFault(time, Duration.ZERO).lookingAhead(terms.lookAhead());
-    StoryRun far = run(ahead, point, sharesClasses);
-    if (!hasWaitedLonger(far) || !far.need.isMet()) {
-      return far;
+    StoryRun far = near;
+    if (far == null || far.outcome() != Outcome.HOLDS || !far.need.isMet()) {
+      StoryPlan ahead = plain.withFault(time, Duration.ZERO).lookingAhead(terms.lookAhead());
+      far = run(ahead, point, sharesClasses);
+      if (!hasWaitedLonger(far) || !far.need.isMet()) {
+        return far;
+      }
     }
     Duration needed = restFor(far.need);
     StoryRun early =

@@ -2,6 +2,7 @@ package dev.cascade.engine.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class AttemptsTest {
@@ -23,7 +24,7 @@ class AttemptsTest {
   }
 
   @Test
-  void pollThatEitherMayHaveSentLeavesNoStatus() {
+  void pollThatEitherMayHaveSentLeavesADoubt() {
     Attempt leader = attempts.begin(Attempt.Kind.PLAIN, true);
     attempts.requested("first");
     Attempt follower = attempts.begin(Attempt.Kind.SECOND, true);
@@ -33,7 +34,7 @@ class AttemptsTest {
     attempts.requested("first");
     attempts.answered("first", 404);
 
-    assertThat(leader.status()).isZero();
-    assertThat(follower.status()).isZero();
+    assertThat(List.of(leader, follower))
+        .allMatch(one -> one.status() == 0 && one.mayHaveHttpError());
   }
 }

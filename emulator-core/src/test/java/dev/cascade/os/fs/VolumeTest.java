@@ -11,6 +11,7 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ class VolumeTest {
     long address;
 
     @Override
-    public void change(String path, Runnable change) {
+    public void change(String path, Supplier<String> bytes, Runnable change) {
       change.run();
     }
 

@@ -47,6 +47,7 @@ final class Rows {
             isReply ? SHOP : DB,
             "",
             stream,
+            "",
             false,
             false);
     return new SeenEffect(Math.round(second * 1e9), effect, List.of(), 0, "", null);

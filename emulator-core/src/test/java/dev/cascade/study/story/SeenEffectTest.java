@@ -29,6 +29,7 @@ class SeenEffectTest {
             null,
             "",
             null,
+            "",
             false,
             false);
 

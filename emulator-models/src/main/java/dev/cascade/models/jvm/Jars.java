@@ -241,6 +241,16 @@ final class Jars {
     }
   }
 
+  private static void requireWritable(Path app, List<Path> mounted) {
+    for (Path folder : mounted) {
+      if (app.startsWith(folder) && !app.equals(folder)) {
+        throw new IllegalArgumentException(
+            "The app (%s) could not be changed, as it lies in a read-only folder of the program's classes or jars (%s). Maybe move it out of that?"
+                .formatted(app, folder));
+      }
+    }
+  }
+
   private void checkLeftOut(String name, ClassPath rest, JvmConfig config) {
     Optional<Path> kept = rest.paths().stream().filter(named(name)).findFirst();
     if (kept.isPresent()) {
@@ -272,6 +282,10 @@ final class Jars {
       for (String name : config.extras().withoutJars()) {
         where = name;
         checkLeftOut(name, path, config);
+      }
+      if (config.extras().app() != null) {
+        where = config.extras().app();
+        requireWritable(resolve(where, config.relativeTo()), path.filesOf(config.main()));
       }
       Optional<String> missing = Recipes.missingJars(config.main(), path::hasClass);
       if (missing.isPresent()) {

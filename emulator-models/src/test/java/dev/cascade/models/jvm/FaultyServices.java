@@ -49,6 +49,8 @@ final class FaultyServices {
       case "timer" -> time(isCured);
       case "migration" -> migrate(isCured);
       case "lock" -> leakLock();
+      case "leaseAndLock" -> leaseAndLock();
+      case "journal" -> keepJournal();
       case "patient" -> chargeLater(isCured);
       case "cursor" -> followCursor();
       case "permit" -> leakPermit();
@@ -258,6 +260,41 @@ final class FaultyServices {
           }
           return "";
         });
+  }
+
+  /** A kill makes it charge after a lease, and a refused charge keeps a lock for less long. */
+  private static void leaseAndLock() throws Exception {
+    boolean wasKilled = Files.exists(JOB);
+    AtomicLong freeMillis = new AtomicLong();
+    serve(
+        (path, query) -> {
+          if (System.currentTimeMillis() < freeMillis.get()) {
+            throw new IOException("locked");
+          }
+          Files.writeString(JOB, "");
+          if (statusOf("ledger/addOnce?charges") != 200) {
+            freeMillis.set(System.currentTimeMillis() + 1000L * LEASE_SECONDS * 2 / 3);
+          }
+          return "";
+        });
+    if (wasKilled) {
+      Thread.sleep(1000L * LEASE_SECONDS);
+      insist("ledger/addOnce?charges");
+    }
+  }
+
+  /** One line appends its heartbeats, and some rounds after an order that order. */
+  private static void keepJournal() throws Exception {
+    AtomicInteger roundsLeft = new AtomicInteger();
+    serve((path, query) -> roundsLeft.addAndGet(6));
+    try (OutputStream journal = Files.newOutputStream(Path.of("journal"))) {
+      every(
+          5,
+          () -> {
+            boolean isDue = roundsLeft.getAndUpdate(left -> Math.max(0, left - 1)) == 1;
+            journal.write((isDue ? "order" : "alive").getBytes(StandardCharsets.UTF_8));
+          });
+    }
   }
 
   /** It reads at once, and charges when an outage from that read is over, with four tries. */

@@ -215,6 +215,11 @@ class ProgramPathsScenarioTest {
         .hasMessageContaining("cannot be left out");
     assertThatThrownBy(() -> Programs.log(lister().app(app + "/absent")))
         .hasMessageContaining("is no folder");
+    assertThatThrownBy(
+            () ->
+                Programs.log(
+                    server().app(Files.createDirectory(app.resolve("lib/conf")).toString())))
+        .hasMessageContaining("lies in a read-only folder");
   }
 
   /** Prints why a program cannot run. */

@@ -127,6 +127,33 @@ class TrustedStories {
     assertThat(statusOf("shop/orders")).isEqualTo(200);
   }
 
+  @AtEachStep(
+      of = "shop",
+      faults = {KILL, HTTP_503})
+  void takesAnotherOrderAfterALease(Story story) throws Exception {
+    takesAnotherOrder(story);
+  }
+
+  @AtEachStep(of = "shop", faults = KILL)
+  void onlyOrders(Story story) {
+    story.attempt(() -> call("shop/orders"));
+    story.settle();
+  }
+
+  @AtEachStep(of = "shop")
+  void bothPoll(Story story) {
+    story.attemptAtOnce(TrustedStories::poll, TrustedStories::poll);
+    story.settle();
+  }
+
+  /** The later of two gets 404 after a pause. Its result shows no status. */
+  private static List<Integer> poll() throws Exception {
+    boolean hasWon = Boolean.parseBoolean(call("ledger/addOnce?winner"));
+    call("shop/orders");
+    Thread.sleep(hasWon ? 20_000 : 10_000);
+    return List.of(statusOf(hasWon ? "ledger/get?winner" : "ledger/gone"));
+  }
+
   @AtEachStep(of = "shop", faults = AtEachStep.Fault.DELAY)
   void movesACursor(Story story) throws Exception {
     call("ledger/add?charges");

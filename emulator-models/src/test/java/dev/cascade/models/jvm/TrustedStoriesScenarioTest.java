@@ -123,6 +123,32 @@ class TrustedStoriesScenarioTest extends StoryLaunches {
   }
 
   @Test
+  void leaseAtOnePointHidesNoLockAtAnother() {
+    assertThat(run("leaseAndLock broken", "takesAnotherOrderAfterALease")).contains("settled 3m");
+
+    assertThat(namesWith(Status.FAILED)).containsExactly("503 in place of POST /addOnce");
+  }
+
+  @Test
+  void writeWithNewBytesIsAStepAlthoughIdleRoundsHaveItsPlace() {
+    System.setProperty(TrustedStories.SERVICE, "journal cured");
+
+    launch(TrustedStories.class, "onlyOrders", "kill before 2nd write of");
+
+    assertThat(namesWith(Status.SUCCESSFUL)).singleElement().asString().contains("journal");
+  }
+
+  @Test
+  void errorThatEitherOfTwoAttemptsMayHaveGotIsInconclusive() {
+    System.setProperty(TrustedStories.SERVICE, "status cured");
+
+    launch(TrustedStories.class, "bothPoll", "first attempt: hold at POST /add");
+
+    assertThat(messageOf("first attempt: hold at POST /add"))
+        .contains("is inconclusive", "cannot tell which");
+  }
+
+  @Test
   void answerToAPollWithANewCursorCanBeDelayed() {
     System.setProperty(TrustedStories.SERVICE, "cursor cured");
 
