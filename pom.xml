@@ -104,7 +104,7 @@
 
     <!-- Error Prone and NullAway triple the time that compiling takes; the profiles incidents and full switch them on. -->
     <!-- Matters of style; the last objects to each early return of List.of(). -->
-    <error-prone.off>-Xep:UnnamedVariable:OFF -Xep:IfChainToSwitch:OFF -Xep:BoxingComparator:OFF -Xep:MixedMutabilityReturnType:OFF</error-prone.off>
+    <error-prone.off>-Xep:AnnotateFormatMethod:OFF -Xep:AvoidCommonTypeNames:OFF -Xep:ExposedPrivateType:OFF -Xep:InlineFormatString:OFF -Xep:UnnamedVariable:OFF -Xep:IfChainToSwitch:OFF -Xep:BoxingComparator:OFF -Xep:MixedMutabilityReturnType:OFF</error-prone.off>
     <error-prone.excluded>.*/generated-sources/.*</error-prone.excluded>
     <error-prone.main>-Xplugin:ErrorProne ${error-prone.off} -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepExcludedPaths:${error-prone.excluded}</error-prone.main>
     <error-prone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings -XepCompilingTestOnlyCode -XepExcludedPaths:${error-prone.excluded}</error-prone.tests>

@@ -255,6 +255,7 @@ final class Node {
     cluster.down(addressOf(who)); // faster than waiting for the failure detector
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private synchronized void changed(MemberEvent event) {
     String who = hostPort(event.member().address());
     if (event instanceof MemberRemoved removed) {

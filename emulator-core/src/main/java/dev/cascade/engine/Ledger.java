@@ -101,6 +101,7 @@ final class Ledger {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean isFirstDropOf(Object payload) {
     if (payload != inHand) {
       return true; // from a queue inside the process, or wrapped anew

@@ -84,6 +84,7 @@ final class MessageType {
   }
 
   /** Whether a payload is one of Pekko's wrappers. */
+  @SuppressWarnings("ReferenceEquality")
   static boolean isWrapped(Object payload) {
     return unwrap(payload) != payload;
   }

@@ -134,7 +134,10 @@ final class ProcessQueue
 
   private @Nullable Lineage killedBy;
 
-  @SuppressWarnings("unchecked") // the spec and the messages of one process have one type
+  @SuppressWarnings({
+    "unchecked",
+    "ReferenceEquality"
+  }) // the spec and the messages of one process have one type
   ProcessQueue(
       Shard shard,
       @Nullable HostRuntime host,
@@ -534,6 +537,7 @@ final class ProcessQueue
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private Cost costOf(Message message) {
     CostFunction<Object> function = cost;
     if (function == null || typeOf(message).isSignalIn(message.payload)) {

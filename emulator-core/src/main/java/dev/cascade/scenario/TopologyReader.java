@@ -85,6 +85,7 @@ public final class TopologyReader {
    * @param at source location of the change, for errors
    * @return empty if the entry is not there, or there were problems
    */
+  @SuppressWarnings("ReferenceEquality")
   Optional<TopologyEntry<?>> configured(String name, Map<String, Tree> settings, Location at) {
     Mapping alone = spec.only(name);
     String place =

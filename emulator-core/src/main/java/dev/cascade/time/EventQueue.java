@@ -321,6 +321,7 @@ public final class EventQueue {
     inRing++;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private void removeFromRing(Event event) {
     int bucket = bucketOf(event.timeNanos());
     int last = --filled[bucket];

@@ -125,6 +125,7 @@ public final class Hooks {
   }
 
   /** Wraps a method reference such as {@code System::nanoTime}, whose class cannot be rewritten. */
+  @SuppressWarnings("ReferenceEquality")
   public static Object referring(
       Object function,
       Class<?> type,

@@ -139,6 +139,7 @@ public final class Instrumenting implements ClassFileTransformer {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static void rewriteLoaded(Instrumentation jvm, Map<Class<?>, byte[]> files)
       throws IOException, UnmodifiableClassException {
     addLoaded(jvm, files); // the new table may cover more, and other threads have gone on loading
@@ -221,6 +222,7 @@ public final class Instrumenting implements ClassFileTransformer {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public byte @Nullable [] transform(
       @Nullable ClassLoader loader,
       @Nullable String name,

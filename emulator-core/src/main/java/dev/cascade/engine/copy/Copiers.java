@@ -164,7 +164,11 @@ final class Copiers {
     return copy;
   }
 
-  @SuppressWarnings({"JavaUtilDate", "UnnecessaryStringBuilder"}) // users' values may have these
+  @SuppressWarnings({
+    "JavaUtilDate",
+    "UnnecessaryStringBuilder",
+    "ReferenceEquality"
+  }) // users' values may have these
   private static Object ofJdk(Object value, DeepCopy graph) {
     if (value instanceof Optional<?> optional) {
       Object content = optional.orElse(null);

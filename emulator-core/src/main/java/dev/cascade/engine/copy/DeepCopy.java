@@ -32,12 +32,14 @@ public final class DeepCopy {
    *
    * @throws UncopyableException if a part may change and cannot be copied
    */
+  @SuppressWarnings("ReferenceEquality")
   public static Object of(Object value) {
     return Copiers.of(value.getClass()) == Copier.SHARING
         ? value
         : Objects.requireNonNull(new DeepCopy().part(value));
   }
 
+  @SuppressWarnings("ReferenceEquality")
   @Nullable Object part(@Nullable Object value) {
     if (value == null) {
       return null;
@@ -65,6 +67,7 @@ public final class DeepCopy {
   }
 
   /** Replaces each element by its copy; false if all stay the same. */
+  @SuppressWarnings("ReferenceEquality")
   boolean replaceAll(@Nullable Object[] elements) {
     boolean isChanged = false;
     for (int i = 0; i < elements.length; i++) {

@@ -108,6 +108,7 @@ final class FieldCopier implements Copier {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public Object copy(Object value, DeepCopy graph) throws ReflectiveOperationException {
     if (isAmong(constants, value)) {
       return value;
@@ -146,6 +147,7 @@ final class FieldCopier implements Copier {
     return parts;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static boolean isAmong(List<Object> objects, Object value) {
     for (Object one : objects) {
       if (one == value) {

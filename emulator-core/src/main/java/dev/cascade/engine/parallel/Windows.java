@@ -100,6 +100,7 @@ public final class Windows implements Driver {
     return meters.stream().map(ThreadMeter::time).reduce(ThreadTime.NONE, ThreadTime::beside);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private boolean runWindows(Shard shard, ThreadMeter meter) {
     Front front = new Front(layout);
     Exchange.@Nullable Lanes lanes = exchange == null ? null : exchange.lanes(shard.index());

@@ -185,6 +185,7 @@ public final class ValueWriter {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private void shared(Codec codec, Object value) throws IOException, ReflectiveOperationException {
     Known known = values.get(value);
     if (known != null && known.codec() == codec && known.isUnchanged()) {

@@ -55,6 +55,7 @@ final class View {
   }
 
   /** Whether it still shows the same objects in the same order. */
+  @SuppressWarnings("ReferenceEquality")
   boolean isUnchanged() {
     List<@Nullable Object> now = elementsOf(view);
     if (now.size() != elements.size()) {

@@ -67,6 +67,7 @@ final class Blocks {
   }
 
   /** Writes within one block, and leaves the other version as it is. */
+  @SuppressWarnings("ReferenceEquality")
   void write(long at, byte[] data, Blocks other) {
     long index = at / BLOCK_BYTES;
     byte[] block = get(index);
@@ -81,6 +82,7 @@ final class Blocks {
     size = Math.max(size, at + data.length);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   void resize(long newSize, Blocks other) {
     Map<Long, byte[]> cut = byIndex.tailMap(covering(newSize));
     arrays -= cut.values().stream().filter(block -> block != ZEROS).count();

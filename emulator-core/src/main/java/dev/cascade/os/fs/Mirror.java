@@ -32,6 +32,7 @@ final class Mirror {
   }
 
   /** Copies a range of bytes from the page cache. */
+  @SuppressWarnings("ReferenceEquality")
   void refresh(long from, long to) {
     BitSet stale = touched(from, to);
     file.cached

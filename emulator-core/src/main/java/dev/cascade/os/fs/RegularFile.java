@@ -26,6 +26,7 @@ final class RegularFile extends Inode {
   private static final int SECTOR_BYTES = 512;
 
   /** The part of a write that lies in one block. */
+  @SuppressWarnings("ReferenceEquality")
   private record Piece(
       long number,
       long at,

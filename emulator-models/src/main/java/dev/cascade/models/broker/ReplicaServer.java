@@ -266,7 +266,7 @@ final class ReplicaServer extends IoThreads {
                 if (!isTaken(topic, batch.stamps().count(), refusal)) {
                   failed.add(partition);
                 }
-                open.remove(partition);
+                open.remove(/* element */ partition);
                 if (open.isEmpty()) {
                   thread.reply(write.replyTo(), new Wire.Written(failed));
                 }

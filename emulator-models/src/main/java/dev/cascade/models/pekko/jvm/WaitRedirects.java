@@ -274,6 +274,7 @@ public final class WaitRedirects {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static @Nullable Object onMonitor(RedirectedCall call, Object[] all) throws Throwable {
     if (call.name().equals("wait")) {
       return waitOn(call, all, all[0], nanos(all, 1));
