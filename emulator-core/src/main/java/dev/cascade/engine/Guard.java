@@ -27,7 +27,7 @@ public final class Guard {
   private @Nullable Moment failedAt; // written before the failure itself
   private @Nullable PlainProcesses plain; // only in a search with such processes
   private volatile boolean isStuck;
-  private boolean wasStopped;
+  private boolean wasWarned;
   private boolean misplaced;
   private volatile @Nullable RunFailure failure; // polled by other threads
 
@@ -65,7 +65,7 @@ public final class Guard {
   /** The watchdog's measures were for the turn, which has ended. */
   private synchronized void recover() {
     isStuck = false;
-    wasStopped = false;
+    wasWarned = false;
     StuckThreads.release();
     Thread.interrupted();
   }
@@ -313,13 +313,13 @@ public final class Guard {
     if (!working || (!isStuck && deputy != null && deputy.hasAdvanced())) {
       return;
     }
-    if (wasStopped) {
+    if (wasWarned) {
       StuckTurn.endJvm();
     }
     if (isStuck) {
-      wasStopped = true;
+      wasWarned = true;
       System.err.printf("error: With the seed %d, %s%n", shard.seed(), message);
-      turn.stop();
+      StuckTurn.warnOfEnd();
       return;
     }
     isStuck = true;

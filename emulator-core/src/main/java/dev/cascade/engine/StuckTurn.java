@@ -56,16 +56,12 @@ record StuckTurn(Thread thread, List<StackTraceElement> stack) {
     return trace;
   }
 
-  /** Ends a loop that the agent has not rewritten. */
-  void stop() {
+  /** Nothing can end a loop that the agent has not rewritten. */
+  static void warnOfEnd() {
     System.err.printf(
         "Unless that turn ends within %d s, Cascade ends this JVM.%n",
         Watchdog.PATIENCE.toSeconds());
-    try {
-      Thread.class.getMethod("stop").invoke(thread);
-    } catch (ReflectiveOperationException sinceJava20) {
-      System.err.println("This JVM cannot stop that thread.");
-    }
+    System.err.println("This JVM cannot stop that thread.");
   }
 
   /** The last resort against a build that hangs. Shutdown hooks might wait for the stuck run. */

@@ -2,7 +2,6 @@ package dev.cascade.jvm;
 
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import dev.cascade.engine.LibraryClash;
 import dev.cascade.jvm.classes.AgentHooks;
 import dev.cascade.jvm.classes.CallSiteHooks;
@@ -65,7 +64,6 @@ import dev.cascade.jvm.process.Statics;
 import dev.cascade.text.Wrapping;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.UnmodifiableClassException;
-import java.lang.management.ManagementFactory;
 import java.security.ProtectionDomain;
 import java.util.ArrayList;
 import java.util.List;
@@ -229,15 +227,12 @@ public final class Installation implements ClassFileTransformer {
                         Runtime.version(),
                         System.getProperty("os.name"),
                         Objects.requireNonNullElse(cause.getMessage(), cause),
-                        Platform.JDKS))),
+                        Platform.JDK))),
         cause);
   }
 
   private static void install(List<Class<?>> hooks)
       throws ReflectiveOperationException, UnmodifiableClassException {
-    if (biasesLocks()) {
-      throw new LinkageError("It runs with -XX:+UseBiasedLocking");
-    }
     HookTable table = new HookTable(hooks);
     if (!table.unmatched().isEmpty()) {
       throw new LinkageError("It lacks " + String.join(", ", table.unmatched()));
@@ -265,15 +260,6 @@ public final class Installation implements ClassFileTransformer {
       }
       Internals.AGENT.retransformClasses(loaded.toArray(Class<?>[]::new));
     }
-  }
-
-  /** A biased lock keeps its thread in those bits of a header that get the identity hash. */
-  private static boolean biasesLocks() {
-    return Runtime.version().feature() == 17
-        && Boolean.parseBoolean(
-            ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                .getVMOption("UseBiasedLocking")
-                .getValue());
   }
 
   /** Loads what the transformer needs, as it does not see the classes that it loads itself. */

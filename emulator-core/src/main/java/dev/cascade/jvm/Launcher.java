@@ -108,9 +108,6 @@ public final class Launcher {
     Thread thread = new Thread(group, body, name, 0, false);
     thread.setDaemon(false);
     thread.setContextClassLoader(loaders.system());
-    if (Runtime.version().feature() < 19) {
-      Internals.call(Internals.method("java/lang/ThreadGroup", "add", Thread.class), group, thread);
-    }
     jvm.threads().adopt(thread);
   }
 

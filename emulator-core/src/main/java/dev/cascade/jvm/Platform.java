@@ -1,6 +1,5 @@
 package dev.cascade.jvm;
 
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -8,17 +7,16 @@ import java.util.Optional;
  *
  * @param system the value of {@code os.name}
  * @param vm the value of {@code java.vm.name}
- * @param release the feature release of Java, such as 21
+ * @param release the feature release of Java, such as 25
  */
 public record Platform(String system, String vm, int release) {
   /** A system property that admits a later Java, for contributors who adapt the hooks to it. */
   private static final String TRY_NEWER_JAVA = "cascade.tryNewerJava";
 
-  private static final int RELEASE_MAX = 25;
-  private static final List<Integer> RELEASES = List.of(17, 21, RELEASE_MAX);
+  /** The release that the hooks are written for. */
+  private static final int RELEASE = 25;
 
-  /** The releases that the hooks are written for, in words. */
-  static final String JDKS = "JDK 17, 21 or 25";
+  static final String JDK = "JDK " + RELEASE;
 
   public static Platform current() {
     return new Platform(
@@ -30,11 +28,11 @@ public record Platform(String system, String vm, int release) {
   /** Returns a sentence with the way out, if JVM programs are known not to run here. */
   public Optional<String> refusal() {
     if (system.startsWith("Windows")) {
-      return Optional.of("JVM programs cannot run on Windows, so use WSL 2 with a " + JDKS + ".");
+      return Optional.of("JVM programs cannot run on Windows, so use WSL 2 with a " + JDK + ".");
     }
-    if (release > RELEASE_MAX && !Boolean.getBoolean(TRY_NEWER_JAVA)) {
+    if (release > RELEASE && !Boolean.getBoolean(TRY_NEWER_JAVA)) {
       return Optional.of(
-          "JVM programs cannot run on Java %d, so set JAVA_HOME to a %s.".formatted(release, JDKS));
+          "JVM programs cannot run on Java %d, so set JAVA_HOME to a %s.".formatted(release, JDK));
     }
     return Optional.empty();
   }
@@ -42,6 +40,6 @@ public record Platform(String system, String vm, int release) {
   /** Whether Cascade's own tests run JVM programs on such a platform. */
   public boolean isTested() {
     boolean isHotSpot = vm.endsWith("64-Bit Server VM");
-    return system.equals("Linux") && isHotSpot && RELEASES.contains(release);
+    return system.equals("Linux") && isHotSpot && release == RELEASE;
   }
 }

@@ -33,10 +33,10 @@ class FreshJvmScenarioTest {
 
   @Test
   @Tag("long") // waits for the watchdog
-  void loopWithoutPollsFailsTheRunOrElseEndsTheJvm() throws Exception {
+  void loopWithoutPollsEndsTheJvm() throws Exception {
     assertThat(output(Case.LOOP_IN_THE_JDK))
         .contains("With the seed", "is stuck in one turn", "(FreshJvmScenarioTest.java:")
-        .contains(Runtime.version().feature() < 20 ? "failure: STUCK" : "exit code 70");
+        .contains("exit code 70");
   }
 
   @Test

@@ -25,10 +25,9 @@ class PlatformTest {
   @ParameterizedTest
   @CsvSource({
     "Linux, OpenJDK 64-Bit Server VM, 25, true",
-    "Linux, Java HotSpot(TM) 64-Bit Server VM, 17, true",
-    "Linux, OpenJDK 64-Bit Server VM, 23, false",
-    "Linux, Eclipse OpenJ9 VM, 21, false",
-    "Mac OS X, OpenJDK 64-Bit Server VM, 21, false"
+    "Linux, Java HotSpot(TM) 64-Bit Server VM, 25, true",
+    "Linux, Eclipse OpenJ9 VM, 25, false",
+    "Mac OS X, OpenJDK 64-Bit Server VM, 25, false"
   })
   void othersAreLeftToTheSelfTest(String system, String vm, int release, boolean isTested) {
     Platform platform = new Platform(system, vm, release);

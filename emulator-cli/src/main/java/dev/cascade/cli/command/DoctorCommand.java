@@ -116,7 +116,6 @@ public final class DoctorCommand implements Callable<Integer> {
   }
 
   private static Check java() {
-    int feature = Runtime.version().feature();
     String found =
         "%s (%s, %s) in %s"
             .formatted(
@@ -124,10 +123,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 System.getProperty("java.vendor"),
                 System.getProperty("os.arch"),
                 System.getProperty("java.home"));
-    return feature >= 17
-        ? new Check("java", State.WELL, found, "")
-        : new Check(
-            "java", State.BROKEN, found, "Cascade needs 17 or later. Maybe set JAVA_HOME to one.");
+    return new Check("java", State.WELL, found, "");
   }
 
   private static Check memory() {

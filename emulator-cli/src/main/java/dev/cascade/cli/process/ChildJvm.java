@@ -51,15 +51,13 @@ public final class ChildJvm {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvmOptions);
-    command.add("-XX:+EnableDynamicAgentLoading"); // for Pekko nodes; else Java 21 warns
+    command.add("-XX:+EnableDynamicAgentLoading"); // for Pekko nodes; else Java warns
     String more = System.getenv("CASCADE_JAVA_OPTS");
     if (more != null && !more.isBlank()) {
       command.addAll(List.of(more.strip().split("\\s+")));
     }
-    if (Runtime.version().feature() >= 24) {
-      command.add("--sun-misc-unsafe-memory-access=allow"); // as the launcher does
-      command.add("--enable-native-access=ALL-UNNAMED");
-    }
+    command.add("--sun-misc-unsafe-memory-access=allow"); // as the launcher does
+    command.add("--enable-native-access=ALL-UNNAMED");
     command.add("-Dfile.encoding=UTF-8");
     command.add("-Dcascade.home=" + System.getProperty("cascade.home", "."));
     command.add(

@@ -68,7 +68,6 @@ public final class SharingHooks {
   @Hook(
       at = AFTER,
       of = {
-        "java/lang/reflect/Field.getFieldAccessor(L",
         "java/lang/reflect/Field.getFieldAccessor()",
         "java/lang/reflect/Field.getOverrideFieldAccessor()"
       })

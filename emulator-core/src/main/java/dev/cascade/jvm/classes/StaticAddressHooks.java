@@ -93,7 +93,7 @@ public final class StaticAddressHooks {
     if (slot == null) {
       return real;
     }
-    Statics.initialize(slot >>> StaticLayout.FIELD_BITS); // as Java 17 does; 25 waits for a use
+    Statics.initialize(slot >>> StaticLayout.FIELD_BITS); // the JDK would wait for a use
     VarHandle direct = (VarHandle) Outside.get(() -> Internals.call(AS_DIRECT, real));
     Class<?> type = direct.getClass();
     while (type.getSuperclass() != VarHandle.class) {

@@ -19,7 +19,6 @@ import dev.cascade.os.fs.Inode;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -28,7 +27,6 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class AttributeHooks {
-  private static final String STAT = UNIX + "stat0(JLsun/nio/fs/UnixFileAttributes;)";
   private static final String ROOT = "root";
   private static final long SECOND_NANOS = 1_000_000_000;
 
@@ -81,19 +79,9 @@ public final class AttributeHooks {
     UnixCalls.run(tree -> tree.setAttributes(node, change));
   }
 
-  @Hook(at = INSTEAD, of = STAT + "V", until = 17)
-  public static void stat(long path, Object into) {
-    describe(find(path, true), into);
-  }
-
-  @Hook(at = INSTEAD, of = STAT + "I", since = 21)
+  @Hook(at = INSTEAD, of = UNIX + "stat0(JLsun/nio/fs/UnixFileAttributes;)I")
   public static int statOrError(long path, Object into) {
     return UnixCalls.errorOf(tree -> describe(tree.find(text(path)), into));
-  }
-
-  @Hook(at = INSTEAD, of = UNIX + "stat1", until = 17)
-  public static int kind(long path) {
-    return exists(path) ? find(path, true).kind.bits : 0;
   }
 
   @Hook(at = INSTEAD, of = UNIX + "lstat0")
@@ -111,19 +99,9 @@ public final class AttributeHooks {
     describe(findAt(folder, name, flags), into);
   }
 
-  @Hook(at = INSTEAD, of = UNIX + "access0(JI)V", until = 17)
-  public static void access(long path, int bits) {
-    UnixCalls.run(tree -> tree.access(text(path), bits));
-  }
-
-  @Hook(at = INSTEAD, of = UNIX + "access0(JI)I", since = 25)
+  @Hook(at = INSTEAD, of = UNIX + "access0(JI)I")
   public static int accessOrError(long path, int bits) {
     return UnixCalls.errorOf(tree -> tree.access(text(path), bits));
-  }
-
-  @Hook(at = INSTEAD, of = UNIX + "exists0", until = 17)
-  public static boolean exists(long path) {
-    return accessOrError(path, 0) == 0;
   }
 
   @Hook(at = INSTEAD, of = UNIX + "chmod0")
@@ -136,7 +114,7 @@ public final class AttributeHooks {
     set(nodeOf(descriptor), old -> old.withMode(mode));
   }
 
-  @Hook(at = INSTEAD, of = UNIX + "fchmodat0", since = 25)
+  @Hook(at = INSTEAD, of = UNIX + "fchmodat0")
   public static void setModeAt(int folder, long name, int mode, int flags) throws IOException {
     set(findAt(folder, name, flags), old -> old.withMode(mode));
   }
@@ -156,37 +134,13 @@ public final class AttributeHooks {
     set(nodeOf(descriptor), old -> old.withOwner(user, group));
   }
 
-  private static void setMicros(Inode node, long accessed, long modified) {
-    set(
-        node,
-        old ->
-            old.withTimes(
-                TimeUnit.MICROSECONDS.toNanos(accessed), TimeUnit.MICROSECONDS.toNanos(modified)));
-  }
-
-  @Hook(at = INSTEAD, of = UNIX + "utimes0", until = 21)
-  public static void setMicrosOfPath(long path, long accessed, long modified) {
-    setMicros(find(path, true), accessed, modified);
-  }
-
-  @Hook(at = INSTEAD, of = UNIX + "lutimes0", until = 21)
-  public static void setMicrosOfLink(long path, long accessed, long modified) {
-    setMicros(find(path, false), accessed, modified);
-  }
-
-  @Hook(at = INSTEAD, of = UNIX + "futimes", until = 21)
-  public static void setMicrosOfOpen(int descriptor, long accessed, long modified)
-      throws IOException {
-    setMicros(nodeOf(descriptor), accessed, modified);
-  }
-
   @Hook(at = INSTEAD, of = UNIX + "futimens")
   public static void setNanosOfOpen(int descriptor, long accessed, long modified)
       throws IOException {
     set(nodeOf(descriptor), old -> old.withTimes(accessed, modified));
   }
 
-  @Hook(at = INSTEAD, of = UNIX + "utimensat0", since = 25)
+  @Hook(at = INSTEAD, of = UNIX + "utimensat0")
   public static void setNanosAt(int folder, long name, long accessed, long modified, int flags)
       throws IOException {
     set(findAt(folder, name, flags), old -> old.withTimes(accessed, modified));
@@ -222,7 +176,7 @@ public final class AttributeHooks {
 
   @Hook(at = INSTEAD, of = UNIX + "statvfs0")
   public static void statDisk(long path, Object into) {
-    access(path, 0);
+    UnixCalls.run(tree -> tree.access(text(path), 0));
     long freeBlocks = UnixCalls.call(files -> files.disk.freeBytes(0)) / BLOCK_BYTES;
     setLong(into, "f_frsize", BLOCK_BYTES);
     setLong(into, "f_blocks", UnixCalls.call(files -> files.disk.sizeBytes()) / BLOCK_BYTES);

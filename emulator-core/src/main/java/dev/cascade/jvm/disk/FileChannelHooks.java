@@ -33,23 +33,19 @@ public final class FileChannelHooks {
     return Descriptors.isEmulated(Descriptors.numberOf(descriptor));
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "pread0", UNIX + "pread0"},
-      when = "isEmulated")
+  @Hook(at = INSTEAD, of = UNIX + "pread0", when = "isEmulated")
   public static int read(FileDescriptor descriptor, long address, int length, long at)
       throws IOException {
     return FileHandle.of(descriptor).read(at, null, address, length);
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "pwrite0", UNIX + "pwrite0"})
+  @Hook(at = INSTEAD, of = UNIX + "pwrite0")
   public static int write(FileDescriptor descriptor, long address, int length, long at)
       throws IOException {
     return FileHandle.of(descriptor).write(at, null, address, length);
   }
 
+  /** macOS has a method of its own. */
   @Hook(
       at = INSTEAD,
       of = {FILE + "force0", UNIX + "force0"})
@@ -58,10 +54,7 @@ public final class FileChannelHooks {
     return 0;
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "seek0", UNIX + "seek0"},
-      when = "isEmulated")
+  @Hook(at = INSTEAD, of = UNIX + "seek0", when = "isEmulated")
   public static long seek(FileDescriptor descriptor, long to) throws IOException {
     if (to >= 0) {
       FileStreamHooks.seek(descriptor, to);
@@ -69,46 +62,35 @@ public final class FileChannelHooks {
     return FileStreamHooks.position(descriptor);
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "truncate0", UNIX + "truncate0"})
+  @Hook(at = INSTEAD, of = UNIX + "truncate0")
   public static int resize(FileDescriptor descriptor, long size) throws IOException {
     FileHandle.of(descriptor).run(file -> file.resize(size));
     return 0;
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "size0", UNIX + "size0"},
-      when = "isEmulated")
+  @Hook(at = INSTEAD, of = UNIX + "size0", when = "isEmulated")
   public static long size(FileDescriptor descriptor) throws IOException {
     return FileStreamHooks.length(descriptor);
   }
 
-  @Hook(at = INSTEAD, of = UNIX + "isOther0", since = 25, when = "isEmulated")
+  @Hook(at = INSTEAD, of = UNIX + "isOther0", when = "isEmulated")
   public static boolean isDevice(FileDescriptor descriptor) throws IOException {
     return FileHandle.of(descriptor).file.node.kind == Inode.Kind.DEVICE;
   }
 
   /** Direct writes are as unsafe as others until a sync, since the disk has a cache too. */
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "setDirect0", UNIX + "setDirect0"})
+  @Hook(at = INSTEAD, of = UNIX + "setDirect0")
   public static int directAlignment() {
     return BLOCK_BYTES;
   }
 
   /** A host runs one JVM at a time, and the JDK itself checks the locks within that. */
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "lock0", UNIX + "lock0"})
+  @Hook(at = INSTEAD, of = UNIX + "lock0")
   public static int lock() {
     return LOCKED;
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "release0", UNIX + "release0"})
+  @Hook(at = INSTEAD, of = UNIX + "release0")
   public static void unlock() {}
 
   @Hook(at = INSTEAD, of = "sun/nio/ch/FileKey.create")
@@ -118,14 +100,7 @@ public final class FileChannelHooks {
     return key;
   }
 
-  @Hook(at = INSTEAD, of = CHANNEL + "transferTo0", until = 17)
-  public static long transferOf(
-      Object channel, FileDescriptor source, long at, long count, FileDescriptor target)
-      throws IOException {
-    return transfer(source, at, count, target);
-  }
-
-  @Hook(at = INSTEAD, of = FILE + "transferTo0", since = 21)
+  @Hook(at = INSTEAD, of = FILE + "transferTo0")
   public static long transfer(FileDescriptor source, long at, long count, FileDescriptor target)
       throws IOException {
     return send(Descriptors.numberOf(source), at, count, Descriptors.numberOf(target));
@@ -157,7 +132,7 @@ public final class FileChannelHooks {
   }
 
   /** The JDK then copies by itself. Only Linux has the target. */
-  @Hook(at = INSTEAD, of = FILE + "transferFrom0", until = 0)
+  @Hook(at = INSTEAD, of = FILE + "transferFrom0", isOptional = true)
   public static long transferFrom() {
     return UNSUPPORTED_CASE;
   }

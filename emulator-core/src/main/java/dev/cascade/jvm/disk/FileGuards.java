@@ -29,7 +29,6 @@ import java.nio.file.WatchService;
       "sun/nio/fs/LinuxNativeDispatcher",
       "sun/nio/fs/LinuxWatchService",
       "sun/nio/fs/MacOSXNativeDispatcher",
-      "sun/nio/fs/UnixCopyFile",
       "sun/nio/fs/UnixFileSystem",
       "sun/nio/fs/UnixNativeDispatcher"
     },

@@ -30,9 +30,6 @@ public final class FileHooks {
   private static final String UNIX = "java/io/UnixFileSystem.";
   private static final long PATH = UNSAFE.objectFieldOffset(File.class, "path");
 
-  /** Since Java 25 the empty path names the working folder. */
-  private static final String EMPTY = Runtime.version().feature() >= 25 ? "." : "";
-
   /** Constants of java.io.FileSystem. */
   private static final int EXISTS = 1;
 
@@ -45,7 +42,7 @@ public final class FileHooks {
   /** Reads the field as native code does: a subclass may override the getter. */
   private static String pathOf(File file) {
     String path = (String) Objects.requireNonNull(UNSAFE.getReference(file, PATH));
-    return path.isEmpty() ? EMPTY : path;
+    return path.isEmpty() ? "." : path; // the empty path names the working folder
   }
 
   private static <T> Optional<T> attempt(Function<ProcessFiles, T> call) {
@@ -83,7 +80,7 @@ public final class FileHooks {
     return GuestJvm.current().launch().properties().getOrDefault("java.io.tmpdir", "/tmp");
   }
 
-  /** Resolves the longest start of the path that exists. It also bypasses the caches of Java 17. */
+  /** Resolves the longest start of the path that exists. */
   @Hook(at = INSTEAD, of = UNIX + "canonicalize")
   public static String canonical(Object system, String path) throws IOException {
     for (int end = path.length(); end > 0; end = path.lastIndexOf('/', end - 1)) {

@@ -186,7 +186,7 @@ public final class FileStreamHooks {
     return (int) Math.max(0, Math.min(Integer.MAX_VALUE, length(stream) - position(stream)));
   }
 
-  @Hook(at = INSTEAD, of = IN + "isRegularFile0", since = 25, when = "isEmulated")
+  @Hook(at = INSTEAD, of = IN + "isRegularFile0", when = "isEmulated")
   public static boolean isRegular(Object stream) throws IOException {
     return handleOf(stream).file.node.kind == Inode.Kind.FILE;
   }

@@ -19,7 +19,7 @@ public final class MacHooks {
   private MacHooks() {}
 
   /** After this error, BsdFileSystem copies the bytes and attributes as on Linux. */
-  @Hook(at = INSTEAD, of = BSD + "clonefile0", until = 0)
+  @Hook(at = INSTEAD, of = BSD + "clonefile0", isOptional = true)
   public static int cloneFile() {
     throw UnixCalls.fail(Errno.EXDEV);
   }
@@ -28,11 +28,11 @@ public final class MacHooks {
   @Hook(
       at = INSTEAD,
       of = {BSD + "setattrlist0", BSD + "fsetattrlist0"},
-      until = 0)
+      isOptional = true)
   public static void setCreationTime() {}
 
   /** The real answer depends on the Mac's applications. The JDK then uses its own table. */
-  @Hook(at = INSTEAD, of = "sun/nio/fs/UTIFileTypeDetector.probe0", until = 0)
+  @Hook(at = INSTEAD, of = "sun/nio/fs/UTIFileTypeDetector.probe0", isOptional = true)
   public static @Nullable String contentType() {
     return null;
   }

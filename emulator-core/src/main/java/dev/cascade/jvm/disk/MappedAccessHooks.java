@@ -46,11 +46,7 @@ public final class MappedAccessHooks {
 
   @Hook(
       at = BEFORE,
-      of = {
-        SCOPED + "loadFromByteBuffer",
-        SCOPED + "loadFromMemorySegment",
-        SCOPED + "loadFromMemorySegmentMasked"
-      })
+      of = {SCOPED + "loadFromMemorySegment", SCOPED + "loadFromMemorySegmentMasked"})
   public static void loadVector() {
     GuestJvm jvm = GuestJvm.current();
     String path = jvm.part(ProcessFiles.class).mappings.fileEndingBefore(0, Long.MAX_VALUE);

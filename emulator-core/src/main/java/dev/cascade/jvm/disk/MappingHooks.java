@@ -3,7 +3,6 @@ package dev.cascade.jvm.disk;
 import static dev.cascade.jvm.disk.ProcessFiles.done;
 import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
-import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.Internals;
@@ -12,7 +11,6 @@ import dev.cascade.jvm.process.Outside;
 import dev.cascade.os.fs.Inode;
 import java.io.FileDescriptor;
 import java.io.IOException;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The native methods of mapped files. The real collector must never unmap their memory. */
@@ -27,15 +25,7 @@ public final class MappingHooks {
 
   private MappingHooks() {}
 
-  @Hook(at = INSTEAD, of = FileChannelHooks.CHANNEL + "map0", until = 17)
-  public static long mapOf(Object channel, int mode, long at, long length, boolean isSync)
-      throws IOException {
-    Object descriptor =
-        UNSAFE.getReference(channel, UNSAFE.objectFieldOffset(channel.getClass(), "fd"));
-    return map((FileDescriptor) Objects.requireNonNull(descriptor), mode, at, length, isSync);
-  }
-
-  @Hook(at = INSTEAD, of = FileChannelHooks.UNIX + "map0", since = 21)
+  @Hook(at = INSTEAD, of = FileChannelHooks.UNIX + "map0")
   public static long map(FileDescriptor descriptor, int mode, long at, long length, boolean isSync)
       throws IOException {
     if (isSync) {
@@ -46,9 +36,7 @@ public final class MappingHooks {
         files -> files.mappings.map(node, at, length, mode != PRIVATE, mode == READ_WRITE));
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {FileChannelHooks.CHANNEL + "unmap0", FileChannelHooks.UNIX + "unmap0"})
+  @Hook(at = INSTEAD, of = FileChannelHooks.UNIX + "unmap0")
   public static int unmap(long address, long length) {
     if (!GuestJvm.current().isDead()) { // an error in a cleaner would end the JVM
       var unused = ProcessFiles.call(done(files -> files.mappings.unmap(address, length)));
@@ -73,8 +61,7 @@ public final class MappingHooks {
   /** Replaces an automatic arena, which only the collector closes. */
   @Hook(
       at = BEFORE,
-      of = FileChannelHooks.CHANNEL + "map(Ljava/nio/channels/FileChannel$MapMode;JJL" + ARENA,
-      since = 21)
+      of = FileChannelHooks.CHANNEL + "map(Ljava/nio/channels/FileChannel$MapMode;JJL" + ARENA)
   public static Object arena(Object channel, Object mode, long at, long length, Object arena) {
     Object scope = Internals.call(Internals.method(ARENA, "scope"), arena);
     return Internals.type("jdk/internal/foreign/ImplicitSession").isInstance(scope)

@@ -143,15 +143,12 @@ public final class PathHooks {
 
   @Hook(
       at = INSTEAD,
-      of = {"sun/nio/fs/LinuxFileSystem.directCopy", "sun/nio/fs/BsdFileSystem.directCopy"},
-      since = 21)
+      of = {"sun/nio/fs/LinuxFileSystem.directCopy", "sun/nio/fs/BsdFileSystem.directCopy"})
   public static int copyDirectly() {
     return NO_DIRECT_COPY;
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {"sun/nio/fs/UnixCopyFile.transfer", "sun/nio/fs/UnixFileSystem.bufferedCopy0"})
+  @Hook(at = INSTEAD, of = "sun/nio/fs/UnixFileSystem.bufferedCopy0")
   public static void copy(int target, int source) throws IOException {
     OpenFile from = FileHandle.of(source).file;
     OpenFile to = FileHandle.of(target).file;
@@ -162,7 +159,7 @@ public final class PathHooks {
   }
 
   /** Only Linux has the target. */
-  @Hook(at = INSTEAD, of = "sun/nio/fs/LinuxNativeDispatcher.posix_fadvise", until = 0)
+  @Hook(at = INSTEAD, of = "sun/nio/fs/LinuxNativeDispatcher.posix_fadvise", isOptional = true)
   public static int advise() {
     return 0;
   }

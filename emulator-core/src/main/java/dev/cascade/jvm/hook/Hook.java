@@ -43,11 +43,8 @@ public @interface Hook {
   /** Names a boolean method beside it; if that returns false, an {@code INSTEAD} does not apply. */
   String when() default "";
 
-  /** The first release of Java that has a target. */
-  int since() default 0;
-
-  /** The last release of Java that surely has a target. */
-  int until() default Integer.MAX_VALUE;
+  /** Whether a JDK may lack all targets, as it does those of another system. */
+  boolean isOptional() default false;
 
   /** Whether real threads call it too. */
   boolean onEveryThread() default false;

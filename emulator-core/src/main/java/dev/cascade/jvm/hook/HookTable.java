@@ -109,7 +109,6 @@ public final class HookTable {
                 hook.at() == Hook.At.ENTRY,
                 hook.onEveryThread() ? Rule.Otherwise.FORWARDED : otherwise),
             guard);
-    int release = Runtime.version().feature();
     boolean hasModule = false;
     boolean isMatched = false;
     for (String target : hook.of()) {
@@ -117,7 +116,7 @@ public final class HookTable {
       hasModule |= JdkClasses.hasPackageOf(parts[0]);
       isMatched |= match(rule, parts[0], parts[1].contains("(") ? parts[1] : parts[1] + "(");
     }
-    if (hasModule && !isMatched && release >= hook.since() && release <= hook.until()) {
+    if (hasModule && !isMatched && !hook.isOptional()) {
       unmatched.add(hook.of()[0]);
     }
   }

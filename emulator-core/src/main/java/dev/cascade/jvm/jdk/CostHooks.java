@@ -69,16 +69,10 @@ public final class CostHooks {
     }
   }
 
-  @Hook(at = AFTER, of = FORKED + "()V", since = 25)
+  @Hook(at = AFTER, of = FORKED + "()V")
   public static void endForkedTask() {
     if (GuestThread.current().thread() instanceof ForkJoinWorkerThread) {
       Costs.awaitTask();
     }
-  }
-
-  @Hook(at = AFTER, of = FORKED + "()I", until = 21)
-  public static int endForkedTaskWith(int status) {
-    endForkedTask();
-    return status;
   }
 }

@@ -15,7 +15,6 @@ import java.io.IOException;
 
 /** The native methods that the JDK's channels use for files, sockets and pipes alike. */
 public final class DescriptorHooks {
-  private static final String FILE = "sun/nio/ch/FileDispatcherImpl.";
   private static final String UNIX_FILE = "sun/nio/ch/UnixFileDispatcherImpl.";
   private static final String SOCKET = "sun/nio/ch/SocketDispatcher.";
   private static final String DATAGRAM = "sun/nio/ch/DatagramDispatcher.";
@@ -44,7 +43,7 @@ public final class DescriptorHooks {
 
   @Hook(
       at = INSTEAD,
-      of = {FILE + "read0", UNIX_FILE + "read0", SOCKET + "read0", DATAGRAM + "read0"},
+      of = {UNIX_FILE + "read0", SOCKET + "read0", DATAGRAM + "read0"},
       when = "isEmulated")
   public static int read(FileDescriptor descriptor, long address, int length) throws IOException {
     return of(descriptor).read(null, address, length);
@@ -52,14 +51,14 @@ public final class DescriptorHooks {
 
   @Hook(
       at = INSTEAD,
-      of = {FILE + "write0", UNIX_FILE + "write0", SOCKET + "write0", DATAGRAM + "write0"})
+      of = {UNIX_FILE + "write0", SOCKET + "write0", DATAGRAM + "write0"})
   public static int write(FileDescriptor descriptor, long address, int length) throws IOException {
     return of(descriptor).write(null, address, length);
   }
 
   @Hook(
       at = INSTEAD,
-      of = {FILE + "readv0", UNIX_FILE + "readv0", SOCKET + "readv0", DATAGRAM + "readv0"},
+      of = {UNIX_FILE + "readv0", SOCKET + "readv0", DATAGRAM + "readv0"},
       when = "isEmulated")
   public static long readScattered(FileDescriptor descriptor, long vectors, int count)
       throws IOException {
@@ -71,7 +70,7 @@ public final class DescriptorHooks {
 
   @Hook(
       at = INSTEAD,
-      of = {FILE + "writev0", UNIX_FILE + "writev0", SOCKET + "writev0", DATAGRAM + "writev0"})
+      of = {UNIX_FILE + "writev0", SOCKET + "writev0", DATAGRAM + "writev0"})
   public static long writeGathered(FileDescriptor descriptor, long vectors, int count)
       throws IOException {
     byte[] all = new byte[totalOf(vectors, count)];
@@ -101,26 +100,17 @@ public final class DescriptorHooks {
     }
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "preClose0", ANY + "preClose0"},
-      when = "isEmulated")
+  @Hook(at = INSTEAD, of = ANY + "preClose0", when = "isEmulated")
   public static void preClose(FileDescriptor descriptor) throws IOException {
     of(descriptor).preClose();
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "close0", ANY + "close0"},
-      when = "isEmulated")
+  @Hook(at = INSTEAD, of = ANY + "close0", when = "isEmulated")
   public static void close(FileDescriptor descriptor) throws IOException {
     closeNumber(Descriptors.numberOf(descriptor));
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {FILE + "closeIntFD", UNIX_FILE + "closeIntFD"},
-      when = "isEmulatedNumber")
+  @Hook(at = INSTEAD, of = UNIX_FILE + "closeIntFD", when = "isEmulatedNumber")
   public static void closeNumber(int number) throws IOException {
     GuestJvm.current().descriptors().close(number);
   }
@@ -131,7 +121,7 @@ public final class DescriptorHooks {
     return Threads.idOf(GuestThread.current().thread());
   }
 
-  @Hook(at = INSTEAD, of = "sun/nio/ch/NativeThread.current0", since = 21)
+  @Hook(at = INSTEAD, of = "sun/nio/ch/NativeThread.current0")
   public static long carrierThread() {
     return nativeThread();
   }

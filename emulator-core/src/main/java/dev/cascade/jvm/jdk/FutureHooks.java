@@ -118,12 +118,7 @@ public final class FutureHooks {
 
   @Hook(
       at = AFTER,
-      of = {
-        FORKED + "getException",
-        FORKED + "getThrowableException",
-        TASK + "exceptionNow",
-        STAGE + "exceptionNow"
-      })
+      of = {FORKED + "getException", TASK + "exceptionNow", STAGE + "exceptionNow"})
   public static @Nullable Throwable exceptionRead(@Nullable Throwable thrown) {
     collect(thrown);
     return thrown;

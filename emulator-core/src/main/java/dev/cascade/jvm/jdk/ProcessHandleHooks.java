@@ -64,7 +64,7 @@ public final class ProcessHandleHooks {
     UNSAFE.putLong(info, offset(info, "totalTime"), ManagementHooks.cpuNanos());
   }
 
-  @Hook(at = INSTEAD, of = "com/sun/security/auth/module/UnixSystem.getUnixInfo", until = 25)
+  @Hook(at = INSTEAD, of = "com/sun/security/auth/module/UnixSystem.getUnixInfo")
   public static void describeUser(Object user) {
     Class<?> type = Internals.type("com/sun/security/auth/module/UnixSystem");
     UNSAFE.putReference(user, UNSAFE.objectFieldOffset(type, "username"), "root");

@@ -92,9 +92,7 @@ public final class ProcessHooks {
   }
 
   /** A ForkJoinPool calls the handler of uncaught exceptions itself. */
-  @Hook(
-      at = BEFORE,
-      of = {EXECUTED + "trySetException", EXECUTED + "onAuxExceptionSet"})
+  @Hook(at = BEFORE, of = EXECUTED + "onAuxExceptionSet")
   public static void taskFailed(Object task, Throwable thrown) {
     GuestThread.current().reportUncaught(thrown);
   }

@@ -10,7 +10,6 @@ import dev.cascade.jvm.hook.JdkClasses;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Refuses the calls that would leave the emulation. That guards against accidents, and is no
@@ -130,7 +129,7 @@ public final class RefusalHooks {
   }
 
   /** The initializer of its DnsClient, which has no hooks, would bind a real socket. */
-  @Hook(at = BEFORE, of = "com/sun/jndi/dns/Resolver.<init>", until = 0)
+  @Hook(at = BEFORE, of = "com/sun/jndi/dns/Resolver.<init>", isOptional = true)
   public static void queryNameServer() {
     throw refuseUse("JNDI's DNS client");
   }
@@ -169,22 +168,8 @@ public final class RefusalHooks {
     return true;
   }
 
-  /** Later releases throw by themselves. */
-  public static boolean allowsSecurityManager() {
-    return Runtime.version().feature() < 24;
-  }
-
-  @Hook(at = INSTEAD, of = "java/lang/System.setSecurityManager", when = "allowsSecurityManager")
-  public static void setSecurityManager(@Nullable Object manager) {
-    if (manager != null) {
-      throw refuseUse("a security manager");
-    }
-  }
-
   /** The JDK throws this on a platform without a linker, so libraries fall back on it. */
-  @Hook(
-      at = BEFORE,
-      of = {"java/lang/foreign/Linker.nativeLinker", "jdk/incubator/foreign/CLinker.getInstance"})
+  @Hook(at = BEFORE, of = "java/lang/foreign/Linker.nativeLinker")
   public static void linkNativeCode() {
     throw new UnsupportedOperationException("Native code (the foreign linker) is not emulated.");
   }
@@ -207,13 +192,5 @@ public final class RefusalHooks {
     if (!JdkClasses.contains(caller.getModule())) {
       openLibrary(name);
     }
-  }
-
-  @Hook(
-      at = INSTEAD,
-      of = {"java/lang/Thread.stop0", "java/lang/Thread.suspend0", "java/lang/Thread.resume0"},
-      until = 17)
-  public static void controlThread() {
-    refuseNative("Thread.stop, suspend or resume");
   }
 }

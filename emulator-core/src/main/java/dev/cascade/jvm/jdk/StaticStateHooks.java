@@ -90,8 +90,7 @@ public final class StaticStateHooks {
   /** Only the first process would print these warnings, which name real paths. */
   @Hook(
       at = INSTEAD,
-      of = {"sun/misc/Unsafe.beforeMemoryAccess", "java/lang/Module.ensureNativeAccess"},
-      since = 25)
+      of = {"sun/misc/Unsafe.beforeMemoryAccess", "java/lang/Module.ensureNativeAccess"})
   public static void warnOnce() {}
 
   /** Numbers a proxy class by its interfaces, as a count would depend on earlier runs. */

@@ -120,7 +120,7 @@ public final class ThreadBeanHooks {
     Arrays.setAll(results, i -> usage(ids[i]));
   }
 
-  @Hook(at = INSTEAD, of = BEAN + "getTotalThreadAllocatedMemory", since = 21)
+  @Hook(at = INSTEAD, of = BEAN + "getTotalThreadAllocatedMemory")
   public static long totalUsage() {
     return 0;
   }

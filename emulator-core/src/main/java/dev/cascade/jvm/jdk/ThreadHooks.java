@@ -47,14 +47,12 @@ public final class ThreadHooks {
     return GuestThread.current().thread();
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {THREAD + "nextThreadID", "java/lang/Thread$ThreadIdentifiers.next"})
+  @Hook(at = INSTEAD, of = "java/lang/Thread$ThreadIdentifiers.next")
   public static long nextId() {
     return GuestJvm.current().threads().newId();
   }
 
-  @Hook(at = INSTEAD, of = "java/lang/Thread$ThreadNumbering.next", since = 21)
+  @Hook(at = INSTEAD, of = "java/lang/Thread$ThreadNumbering.next")
   public static int nextNumber() {
     return GuestJvm.current().part(ThreadHooks.class).unnamedThreads++;
   }
@@ -68,7 +66,7 @@ public final class ThreadHooks {
    * The JDK then binds each virtual thread to a thread of its own, which is emulated like any
    * other.
    */
-  @Hook(at = INSTEAD, of = "jdk/internal/vm/ContinuationSupport.isSupported", since = 21)
+  @Hook(at = INSTEAD, of = "jdk/internal/vm/ContinuationSupport.isSupported")
   public static boolean hasContinuations() {
     return false;
   }
@@ -126,7 +124,7 @@ public final class ThreadHooks {
     return Stream.of(threads).map(ThreadHooks::stack).toArray(StackTraceElement[][]::new);
   }
 
-  @Hook(at = INSTEAD, of = THREAD + "asyncGetStackTrace", since = 21)
+  @Hook(at = INSTEAD, of = THREAD + "asyncGetStackTrace")
   public static StackTraceElement[] stack(Thread thread) {
     GuestThread guest = own(thread);
     return guest == null
@@ -147,10 +145,7 @@ public final class ThreadHooks {
     sleepNanos(nanosOf(millis));
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = {THREAD + "sleep0", THREAD + "sleepNanos0"},
-      since = 21)
+  @Hook(at = INSTEAD, of = THREAD + "sleepNanos0")
   public static void sleepNanos(long nanos) throws InterruptedException {
     GuestThread thread = GuestThread.current();
     long end = thread.deadlineAfter(Math.max(1, nanos));

@@ -69,12 +69,12 @@ public final class EpollHooks {
     }
   }
 
-  @Hook(at = INSTEAD, of = EPOLL + ".create", until = 0)
+  @Hook(at = INSTEAD, of = EPOLL + ".create", isOptional = true)
   public static int create() throws IOException {
     return GuestJvm.current().descriptors().add(new Epoll());
   }
 
-  @Hook(at = INSTEAD, of = EPOLL + ".ctl", until = 0)
+  @Hook(at = INSTEAD, of = EPOLL + ".ctl", isOptional = true)
   public static int control(int own, int operation, int number, int events) throws IOException {
     Epoll epoll = (Epoll) Pollable.of(own);
     epoll.remove(number);
@@ -87,7 +87,7 @@ public final class EpollHooks {
     return 0;
   }
 
-  @Hook(at = INSTEAD, of = EPOLL + ".wait", until = 0)
+  @Hook(at = INSTEAD, of = EPOLL + ".wait", isOptional = true)
   public static int await(int own, long entries, int count, int millis) throws IOException {
     Epoll epoll = (Epoll) Pollable.of(own);
     epoll.await(Pollable.IN, Pollable.deadline(millis));

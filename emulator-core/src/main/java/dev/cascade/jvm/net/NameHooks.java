@@ -45,22 +45,20 @@ public final class NameHooks {
 
   private NameHooks() {}
 
-  @Hook(
-      at = INSTEAD,
-      of = {
-        "java/net/InetAddress.isIPv6Supported",
-        "java/net/InetAddressImplFactory.isIPv6Supported"
-      })
+  @Hook(at = INSTEAD, of = "java/net/InetAddress.isIPv6Supported")
   public static boolean hasIpv6() {
     return false;
   }
 
-  @Hook(at = INSTEAD, of = "java/net/InetAddress.isIPv4Available", since = 21)
+  @Hook(at = INSTEAD, of = "java/net/InetAddress.isIPv4Available")
   public static boolean hasIpv4() {
     return true;
   }
 
-  @Hook(at = INSTEAD, of = "sun/net/dns/ResolverConfigurationImpl.fallbackDomain0", until = 0)
+  @Hook(
+      at = INSTEAD,
+      of = "sun/net/dns/ResolverConfigurationImpl.fallbackDomain0",
+      isOptional = true)
   public static @Nullable String domain() {
     return null;
   }

@@ -24,12 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** The system calls on sockets, as on a Linux without IPv6. */
 @Confines(
     value = {
-      "java/net/AbstractPlainDatagramSocketImpl",
-      "java/net/AbstractPlainSocketImpl",
-      "java/net/PlainDatagramSocketImpl",
-      "java/net/PlainSocketImpl",
-      "java/net/SocketInputStream",
-      "java/net/SocketOutputStream",
       "jdk/net/LinuxSocketOptions",
       "jdk/net/MacOSXSocketOptions",
       "sun/net/sdp/SdpSupport",
@@ -73,20 +67,6 @@ public final class SocketHooks {
   @Hook(at = INSTEAD, of = "sun/nio/ch/InheritedChannel.getChannel")
   public static @Nullable Channel inheritedChannel() {
     return null;
-  }
-
-  /** Their native methods override abstract ones, and so escape the confinement. */
-  @Hook(
-      at = INSTEAD,
-      of = {
-        "java/net/AbstractPlainSocketImpl.create",
-        "java/net/AbstractPlainDatagramSocketImpl.create"
-      },
-      until = 17)
-  public static void openLegacy() {
-    throw GuestJvm.current()
-        .refuse(
-            "Java's former sockets are not emulated. Maybe run without jdk.net.usePlainSocketImpl and jdk.net.usePlainDatagramSocketImpl?");
   }
 
   @Hook(at = INSTEAD, of = NET + "socket0")

@@ -11,11 +11,9 @@ import org.jspecify.annotations.Nullable;
 /** Keeps the stack of an emulated thread. It runs only while the engine's thread waits for it. */
 @SuppressWarnings("ClassInitializationDeadlock") // the installation initializes it first, alone
 abstract class Carrier implements Guard.Deputy, Thread.UncaughtExceptionHandler {
-  /** A virtual thread can wait with a monitor since Java 24 (JEP 491); we test with 25. */
+  /** Null under a debugger, where all carriers are platform threads. */
   private static final @Nullable Class<?> VIRTUAL =
-      Runtime.version().feature() >= 25 && !Hangs.IS_DEBUGGED
-          ? Internals.type("java/lang/VirtualThread")
-          : null;
+      Hangs.IS_DEBUGGED ? null : Internals.type("java/lang/VirtualThread");
 
   private static final long SCHEDULER =
       VIRTUAL == null ? 0 : UNSAFE.objectFieldOffset(VIRTUAL, "scheduler");

@@ -28,21 +28,20 @@ final class Hangs {
   }
 
   /** Returns null while it may still get on. */
-  @SuppressWarnings("deprecation") // threadId needs Java 19
   @Nullable String look() {
-    ThreadInfo info = threads.getThreadInfo(carrier.thread().getId());
+    ThreadInfo info = threads.getThreadInfo(carrier.thread().threadId());
     if (info == null || info.isSuspended()) {
       return null;
     }
     long before = cpuNanos;
-    cpuNanos = threads.getThreadCpuTime(carrier.thread().getId());
+    cpuNanos = threads.getThreadCpuTime(carrier.thread().threadId());
     stillLooks = cpuNanos == before ? stillLooks + 1 : 0;
     boolean isBlocked =
         info.getLockOwnerId() >= 0
             && Thread.getAllStackTraces().keySet().stream()
                 .anyMatch(
                     one ->
-                        one.getId() == info.getLockOwnerId()
+                        one.threadId() == info.getLockOwnerId()
                             && one instanceof PlatformCarrier.Real owner
                             && !owner.carrier.hasBaton
                             && Objects.equals(owner.carrier.engine, carrier.engine));

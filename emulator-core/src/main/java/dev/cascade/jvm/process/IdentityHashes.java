@@ -31,10 +31,7 @@ public final class IdentityHashes {
   /** Stands for no hash under a debugger. */
   private static final long PLACEHOLDER = 1;
 
-  /**
-   * The hook for a JVM with a debugger, which after Java 17 takes the hash of each object that it
-   * shows.
-   */
+  /** The hook for a JVM with a debugger, which takes the hash of each object that it shows. */
   public static final class Debugged {
     public static final boolean IS_NEEDED = Hangs.IS_DEBUGGED;
 

@@ -12,11 +12,8 @@ public final class ThreadStatus {
 
   private static final int TERMINATED = 2;
 
-  private static final boolean HAS_HOLDER = Runtime.version().feature() >= 19;
-  private static final long HOLDER =
-      HAS_HOLDER ? UNSAFE.objectFieldOffset(Thread.class, "holder") : 0;
-  private static final Class<?> FIELDS =
-      HAS_HOLDER ? Internals.type("java/lang/Thread$FieldHolder") : Thread.class;
+  private static final long HOLDER = UNSAFE.objectFieldOffset(Thread.class, "holder");
+  private static final Class<?> FIELDS = Internals.type("java/lang/Thread$FieldHolder");
   private static final long STATUS = UNSAFE.objectFieldOffset(FIELDS, "threadStatus");
   private static final long STACK_SIZE = UNSAFE.objectFieldOffset(FIELDS, "stackSize");
 
@@ -42,6 +39,6 @@ public final class ThreadStatus {
   }
 
   private static @Nullable Object holderOf(Thread thread) {
-    return HAS_HOLDER ? UNSAFE.getReference(thread, HOLDER) : thread;
+    return UNSAFE.getReference(thread, HOLDER);
   }
 }

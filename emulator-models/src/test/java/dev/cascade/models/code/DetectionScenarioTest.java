@@ -13,6 +13,7 @@ import dev.cascade.run.Emulation;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.testkit.EmulationAssertions;
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLConnection;
 import java.net.URLStreamHandler;
@@ -240,9 +241,8 @@ class DetectionScenarioTest {
     assertThat(failureOf(Shop.with(sharing, 2))).contains("is used by the code on users-");
   }
 
-  @SuppressWarnings("deprecation") // its replacement, URL.of, needs JDK 20
   private static URL remote() throws IOException {
-    return new URL("http", "nowhere", 1, "/", new NoNetwork());
+    return URL.of(URI.create("http://nowhere:1/"), new NoNetwork());
   }
 
   private static final class NoNetwork extends URLStreamHandler {

@@ -227,9 +227,7 @@ final class CostPrograms {
   }
 
   static void virtual() throws Exception {
-    fourTimes(
-        (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null),
-        CostPrograms::work);
+    fourTimes(Executors.newVirtualThreadPerTaskExecutor(), CostPrograms::work);
   }
 
   static void locked() throws Exception {
@@ -284,7 +282,6 @@ final class CostPrograms {
     }
   }
 
-  @SuppressWarnings("deprecation") // threadId needs Java 19
   static void beans() throws Exception {
     begin();
     OperatingSystemMXBean system =
@@ -296,7 +293,7 @@ final class CostPrograms {
     worker.start();
     Thread.sleep(300);
     sayNanos(threads.getCurrentThreadCpuTime());
-    sayNanos(threads.getThreadUserTime(worker.getId()));
+    sayNanos(threads.getThreadUserTime(worker.threadId()));
     sayNanos(system.getProcessCpuTime());
     say(Math.round(100 * system.getProcessCpuLoad()));
     say(Math.round(100 * system.getCpuLoad()));

@@ -10,6 +10,7 @@ import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.lang.runtime.SwitchBootstraps;
 import java.util.List;
 import java.util.stream.Stream;
 import net.bytebuddy.jar.asm.ClassWriter;
@@ -146,24 +147,12 @@ final class HandleProbes {
     LARGE
   }
 
-  /** Java 17 has the bootstrap method as a preview. */
   @Gives("[0, 1, 1, 2, -1]")
   public static Object patternSwitchOnEnum() throws Throwable {
-    Object site =
-        Class.forName("java.lang.runtime.SwitchBootstraps")
-            .getMethod(
-                "enumSwitch",
-                MethodHandles.Lookup.class,
-                String.class,
-                MethodType.class,
-                Object[].class)
-            .invoke(
-                null,
-                LOOKUP,
-                "choose",
-                methodType(int.class, Size.class, int.class),
-                new Object[] {"LARGE", Size.class});
-    MethodHandle choice = ((CallSite) site).getTarget();
+    CallSite site =
+        SwitchBootstraps.enumSwitch(
+            LOOKUP, "choose", methodType(int.class, Size.class, int.class), "LARGE", Size.class);
+    MethodHandle choice = site.getTarget();
     return List.of(
         choice.invoke(Size.LARGE, 0),
         choice.invoke(Size.SMALL, 0),

@@ -24,8 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -128,7 +126,6 @@ class JdkProcessScenarioTest {
 
   @ParameterizedTest
   @CsvSource({"Object, Light.RED", "Light, RED"})
-  @EnabledForJreRange(min = JRE.JAVA_21)
   void patternSwitchOnAnEnumIsRight(String type, String label, @TempDir Path folder)
       throws IOException {
     Path source =

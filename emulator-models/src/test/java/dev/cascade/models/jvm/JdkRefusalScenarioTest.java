@@ -12,9 +12,9 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.io.ObjectStreamConstants;
+import java.lang.foreign.Linker;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
 import java.rmi.server.ObjID;
 import java.security.Security;
 import java.util.Calendar;
@@ -27,15 +27,12 @@ import javax.naming.InitialContext;
 import jdk.jfr.FlightRecorder;
 import jdk.jfr.Recording;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A feature of the JDK that a process cannot have fails the run with the program's line. */
 @OnLinux
 class JdkRefusalScenarioTest {
-  @SuppressWarnings("removal") // old programs still use these
   static final class Uses {
     private Uses() {}
 
@@ -91,10 +88,6 @@ class JdkRefusalScenarioTest {
       return new InitialContext().lookup("dns://app-1/app-1");
     }
 
-    public static void securityManager() {
-      System.setSecurityManager(new SecurityManager());
-    }
-
     public static void property() {
       Security.setProperty("crypto.policy", Security.getProperty("crypto.policy")); // no change
       System.setProperty("java.locale.providers", "CLDR");
@@ -141,11 +134,11 @@ class JdkRefusalScenarioTest {
       }
     }
 
-    public static Object linker() throws ReflectiveOperationException {
+    public static Object linker() {
       try {
-        return Class.forName("java.lang.foreign.Linker").getMethod("nativeLinker").invoke(null);
-      } catch (InvocationTargetException thrown) {
-        return thrown.getCause();
+        return Linker.nativeLinker();
+      } catch (UnsupportedOperationException thrown) {
+        return thrown;
       }
     }
   }
@@ -174,12 +167,6 @@ class JdkRefusalScenarioTest {
   })
   void refusesWithTheLine(String probe, String reason) {
     assertRefused(probe, reason);
-  }
-
-  @Test
-  @EnabledForJreRange(max = JRE.JAVA_23)
-  void refusesASecurityManager() {
-    assertRefused("securityManager", "a security manager");
   }
 
   /** With this property RMI asks no real resolver, should the refusal come too late. */
@@ -255,7 +242,6 @@ class JdkRefusalScenarioTest {
   }
 
   @Test
-  @EnabledForJreRange(min = JRE.JAVA_21)
   void foreignLinkerIsUnsupported() {
     Probes.assertGives(
         Uses.class,

@@ -182,7 +182,7 @@ class ProgramPathsScenarioTest {
         .anyMatch(one -> one.endsWith("realreal"));
   }
 
-  /** From Java 25 on, other programs with shared classes have virtual threads, which cannot. */
+  /** Other programs with shared classes have virtual threads, which cannot. */
   @Test
   void classesThatADistributionLoadsCanWaitInTheirInitializers() {
     JvmProgram launcher = JvmProgram.of("app", 1).app(app.toString()).main(Launcher.class);

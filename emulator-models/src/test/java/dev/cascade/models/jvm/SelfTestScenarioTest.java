@@ -15,9 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnJre;
-import org.junit.jupiter.api.condition.EnabledOnJre;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -84,17 +81,8 @@ class SelfTestScenarioTest {
   }
 
   @Test
-  @DisabledOnJre(
-      value = JRE.JAVA_17,
-      disabledReason = "there the option only stops other processes")
   void refusesAJvmWithoutAgents() throws Exception {
     assertRefused("-XX:-EnableDynamicAgentLoading", "nothing", "loads no agent");
-  }
-
-  @Test
-  @EnabledOnJre(JRE.JAVA_17)
-  void refusesBiasedLocks() throws Exception {
-    assertRefused("-XX:+UseBiasedLocking", "nothing", "UseBiasedLocking");
   }
 
   @Test

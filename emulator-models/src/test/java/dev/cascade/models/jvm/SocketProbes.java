@@ -279,14 +279,7 @@ final class SocketProbes {
   }
 
   public static Object virtualThreads() throws Exception {
-    if (Runtime.version().feature() < 21) {
-      return "none";
-    }
-    ThreadFactory threads =
-        (ThreadFactory)
-            Class.forName("java.lang.Thread$Builder")
-                .getMethod("factory")
-                .invoke(Thread.class.getMethod("ofVirtual").invoke(null));
+    ThreadFactory threads = Thread.ofVirtual().factory();
     try (Pair pair = Pair.of(new Socket());
         DatagramSocket udp = new DatagramSocket(anyPort())) {
       FutureTask<Integer> reader = new FutureTask<>(pair::read);

@@ -229,11 +229,7 @@ final class ThreadProbes {
 
   @Gives("[true]")
   public static Object virtualThreads() throws Exception {
-    if (Runtime.version().feature() < 21) {
-      return List.of(true);
-    }
-    ExecutorService pool =
-        (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
+    ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor();
     Set<Object> seen = ConcurrentHashMap.newKeySet();
     for (Future<Object> one :
         pool.invokeAll(
@@ -241,7 +237,7 @@ final class ThreadProbes {
                 50,
                 () -> {
                   nap(100);
-                  return Thread.class.getMethod("isVirtual").invoke(Thread.currentThread());
+                  return Thread.currentThread().isVirtual();
                 }))) {
       seen.add(one.get());
     }

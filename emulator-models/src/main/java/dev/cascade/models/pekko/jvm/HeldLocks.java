@@ -23,7 +23,7 @@ final class HeldLocks {
   private HeldLocks() {}
 
   static synchronized void watch(Carrier carrier) {
-    CARRIERS.put(idOf(carrier), carrier);
+    CARRIERS.put(carrier.threadId(), carrier);
     if (!isWatching) {
       isWatching = true;
       Thread watcher = new Thread(null, HeldLocks::look, "pekko-held-locks", 0, false);
@@ -33,12 +33,7 @@ final class HeldLocks {
   }
 
   static synchronized void forget(Carrier carrier) {
-    CARRIERS.remove(idOf(carrier));
-  }
-
-  @SuppressWarnings("deprecation") // Java 17 has no threadId
-  private static long idOf(Thread thread) {
-    return thread.getId();
+    CARRIERS.remove(carrier.threadId());
   }
 
   private static void look() {
