@@ -16,7 +16,8 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: {distribution: temurin, java-version: '17'}
+        with: {distribution: temurin, java-version: '25'}
+      - run: .github/install-maven
       - run: mvn -B package -DskipTests
       - uses: actions/upload-artifact@v4
         with: {name: zip, path: emulator-cli/target/cascade-*.zip, if-no-files-found: error}
@@ -31,6 +32,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
         with: {distribution: temurin, java-version: '25'}
+      - run: .github/install-maven
       - uses: actions/download-artifact@v4
         with: {name: zip, path: target/zip}
       - run: packaging/archive target/zip/cascade-*.zip

@@ -19,9 +19,10 @@ jobs:
       - uses: actions/checkout@v4
         with: {fetch-depth: 0, persist-credentials: false} # .ci/check compares with the last release
       - uses: actions/setup-java@v4
-        with: {distribution: temurin, java-version: '17', cache: maven}
+        with: {distribution: temurin, java-version: '25', cache: maven}
+      - run: .github/install-maven
       - uses: actions/setup-node@v4
-        with: {node-version: '22'}
+        with: {node-version: '26'}
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
       - if: failure()

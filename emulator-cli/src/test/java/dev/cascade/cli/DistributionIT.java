@@ -90,7 +90,7 @@ class DistributionIT {
 
   private List<Path> archives() throws IOException {
     try (Stream<Path> all = Files.walk(folder)) {
-      return all.filter(file -> file.toString().endsWith(".jsa")).toList();
+      return all.filter(file -> file.toString().endsWith(".aot")).toList();
     }
   }
 
@@ -102,7 +102,7 @@ class DistributionIT {
     assertThat(list.out()).contains("queue ", "three-services ");
     assertThat(archives()).hasSize(1).allMatch(file -> file.startsWith(home.resolve("cache")));
     Ended doctor = call("doctor");
-    assertThat(doctor.out()).containsPattern("✓ start +with .*\\.jsa");
+    assertThat(doctor.out()).containsPattern("✓ start +with .*\\.aot");
 
     Ended run = call("run", "queue", "-q");
 
