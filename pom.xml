@@ -45,7 +45,9 @@
          than usual, as in the launcher: a third less CPU time for short scenarios. -->
     <test.jit.optimizing>-XX:MaxInlineLevel=7 -XX:FreqInlineSize=120 -XX:InlineSmallCode=800 -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=3600 -XX:Tier4CompileThreshold=90000 -XX:Tier4BackEdgeThreshold=240000</test.jit.optimizing>
     <test.pages></test.pages>
-    <test.jvm>-XX:+UseParallelGC ${test.pages} ${test.jit}</test.jvm>
+    <!-- As in the launcher; without these the JVM warns of agents, of Pekko and of Linux programs. -->
+    <test.quiet>-XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.quiet>
+    <test.jvm>-XX:+UseParallelGC ${test.quiet} ${test.pages} ${test.jit}</test.jvm>
     <!-- Options of the JVMs that these tests start, which live for seconds. -->
     <test.child.jvm>-XX:TieredStopAtLevel=1</test.child.jvm>
     <!-- Two JVMs, each with the next class: most tests keep one core busy. -->
@@ -781,7 +783,7 @@
       </activation>
       <properties>
         <!-- These tests end before the optimizing compiler or a second JVM pays. -->
-        <test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.jvm>
+        <test.jvm>-XX:+UseSerialGC ${test.quiet} -XX:TieredStopAtLevel=1</test.jvm>
         <test.forks>1</test.forks>
       </properties>
     </profile>
