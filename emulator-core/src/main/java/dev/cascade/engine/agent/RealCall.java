@@ -262,7 +262,7 @@ public record RealCall(
           "java.util.(random.\\S+|Random|SplittableRandom).(create\\([J\\[]|split\\(|from\\(|copy).*");
 
   /**
-   * Methods whose reading of the clock decides nothing, by the sources of Resilience4j 2.3.0,
+   * Methods whose reading of the clock decides nothing, by the sources of Resilience4j 2.4.0,
    * Failsafe 3.3.2 and Jackson 2.21, which seeds a hash table. Rules above catch the uses of
    * Failsafe's stamps.
    */
