@@ -8,7 +8,7 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>3.5.16</version>
+    <version>4.2.1</version>
     <relativePath/>
   </parent>
 
@@ -17,8 +17,11 @@
   <version>1</version>
 
   <properties>
+    <java.version>25</java.version>
+    <maven-surefire-plugin.version>3.7.0</maven-surefire-plugin.version>
     <!-- The folder that Cascade's zip unpacks to. Not needed after mvn install in Cascade's source tree. -->
     <cascade.home>${project.basedir}/../..</cascade.home>
+    <argLine>-XX:+EnableDynamicAgentLoading --sun-misc-unsafe-memory-access=allow</argLine>
   </properties>
 
   <repositories>
@@ -29,6 +32,7 @@
   </repositories>
 
   <dependencies>
+    <!-- Boot 4 prefers the name spring-boot-starter-webmvc, but this project also builds with Boot 3.5. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-web</artifactId>

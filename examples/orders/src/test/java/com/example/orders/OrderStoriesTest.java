@@ -11,16 +11,15 @@ import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.testkit.AtEachStep;
 import dev.cascade.testkit.Story;
 import java.util.concurrent.Callable;
-import org.springframework.boot.web.client.RestTemplateBuilder;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.web.client.RestTemplate;
+import org.springframework.web.client.RestClient;
 
 /** These tests find the service's bugs and fail. Run them with: mvn test -Dtest=OrderStoriesTest */
 class OrderStoriesTest {
   static final Postgres DB = Postgres.named("db");
 
-  RestTemplate http = new RestTemplateBuilder().rootUri("http://orders:8080").build();
+  RestClient http = RestClient.create("http://orders:8080");
   JdbcTemplate sql = new JdbcTemplate(new DriverManagerDataSource(DB.postgresUrl()));
 
   static ScenarioBuilder system() {
@@ -35,7 +34,8 @@ class OrderStoriesTest {
 
   @AtEachStep(of = "orders")
   void anOrderIsChargedOnce(Story story) {
-    boolean confirmed = story.attempt(() -> http.postForLocation("/orders?id=o-1&customer=c", null));
+    boolean confirmed = story.attempt(
+        () -> http.post().uri("/orders?id=o-1&customer=c").retrieve().toBodilessEntity());
     story.settle();
     assertThat(countRowsInTable(sql, "charges")).as("charges")
         .isEqualTo(confirmed ? 1 : countRowsInTable(sql, "orders"));
@@ -44,7 +44,7 @@ class OrderStoriesTest {
   @AtEachStep(of = "orders")
   void theLastUnitIsReservedOnce(Story story) {
     sql.update("insert into stock values ('lamp', 1)");
-    Callable<?> reserve = () -> http.postForLocation("/reservations?item=lamp", null);
+    Callable<?> reserve = () -> http.post().uri("/reservations?item=lamp").retrieve().toBodilessEntity();
     var outcomes = story.attemptAtOnce(reserve, reserve);
     story.settle();
     assertThat(outcomes.successes()).as("reservations").isOne();
