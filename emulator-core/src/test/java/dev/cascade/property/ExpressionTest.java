@@ -194,7 +194,7 @@ class ExpressionTest {
         "quantile(seconds(), 'wait_seconds') > 1 | 1:10 | written as a number",
         "gauge(1) > 1 | 1:6 | gauge takes (text), not (number).",
         "gauge('threads') > true | 1:18 | > takes (number, number), not (number, true or false).",
-        "gauge('threads') && true | 1:18 | && takes (true or false, true or false), not (number, true or false).",
+        "gauge('threads') && true | 1:6 | This must be (true or false), not (number).",
         "guage('threads') > 1 | 1:6 | There is no function (guage). Maybe \"gauge\"?",
         "size('threads') > 1 | 1:5 | There is no function (size).",
         "gauge('threads') > | 1:19 | The expression ends too early.",

@@ -15,6 +15,7 @@ public final class CelMessages {
           "found no matching overload for '(.*)' applied to '(\\(.*?\\))'(?: \\(candidates: (.*)\\))?");
   private static final Pattern UNDECLARED =
       Pattern.compile("undeclared reference to '(.*?)' \\(in container '.*'\\)");
+  private static final Pattern MISMATCH = Pattern.compile("expected type '(.+)' but found '(.+)'");
   private static final Pattern SYNTAX =
       Pattern.compile("(?:mismatched|extraneous) input '(.*)' expecting .*");
 
@@ -36,6 +37,11 @@ public final class CelMessages {
     if (undeclared.matches()) {
       String name = undeclared.group(1);
       return "There is no function (%s).%s".formatted(name, Suggestion.maybe(name, functions()));
+    }
+    Matcher mismatch = MISMATCH.matcher(message);
+    if (mismatch.matches()) {
+      return "This must be (%s), not (%s)."
+          .formatted(types(mismatch.group(1)), types(mismatch.group(2)));
     }
     Matcher syntax = SYNTAX.matcher(message);
     if (syntax.matches()) {
