@@ -32,11 +32,21 @@ public final class VertxFutures {
     return name.replace('.', '/').contains(PACKAGE);
   }
 
+  /** Whether it is the interface, whose lambdas hand results to callbacks in Vert.x 5.2. */
+  public static boolean isAdapter(String name) {
+    return name.replace('.', '/').endsWith("vertx/core/Future");
+  }
+
   static void addCalls(ClassNode type) {
-    if (!contains(type.name) || type.name.contains("/Eventually")) { // its callback gets no error
+    boolean isAdapter = isAdapter(type.name);
+    // The callback of Eventually gets no error.
+    if (!(isAdapter || contains(type.name)) || type.name.contains("/Eventually")) {
       return;
     }
     for (MethodNode method : type.methods) {
+      if (isAdapter && !method.name.startsWith("lambda$onComplete$")) {
+        continue;
+      }
       int error = slotOfError(method);
       for (AbstractInsnNode node : method.instructions.toArray()) {
         if (method.name.equals("cause") && node.getOpcode() == ARETURN) {

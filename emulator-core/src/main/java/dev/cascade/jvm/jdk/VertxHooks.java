@@ -32,7 +32,10 @@ public final class VertxHooks {
   public static void vertxCallback(@Nullable Object callback, @Nullable Object thrown) {
     AssertionError error = HandedErrors.uncollectedIn(thrown);
     if (error != null && callback != null) {
-      pass(error, Loaders.sourceNameOf(callback.getClass()));
+      String reader = Loaders.sourceNameOf(callback.getClass());
+      if (!VertxFutures.isAdapter(reader)) {
+        pass(error, reader);
+      }
     }
   }
 
