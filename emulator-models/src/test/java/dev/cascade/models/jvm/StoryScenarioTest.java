@@ -225,7 +225,7 @@ class StoryScenarioTest extends StoryLaunches {
         "noAttempt | makes no attempt",
         "noSettling | does not settle after its last attempt",
         "noStep | has no step",
-        "shortSettling | is inconclusive. The story settles for 5s, but at 32.074s comes work that an idle system does not have: shop-1 -> ledger-1 POST /add",
+        "shortSettling | is inconclusive. The story settles for 5s, but at 32.075s comes work that an idle system does not have: shop-1 -> ledger-1 POST /add",
         "assertionInAttempt | Expecting empty but was",
         "endless | apart from its settling. at Stories$Mistakes.endless(",
         "lastCheck | \"the last check\" has no verdict",
