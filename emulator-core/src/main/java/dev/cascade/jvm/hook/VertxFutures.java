@@ -6,6 +6,7 @@ import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.DUP2;
 import static org.objectweb.asm.Opcodes.DUP2_X1;
 import static org.objectweb.asm.Opcodes.DUP_X2;
+import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
 import static org.objectweb.asm.Opcodes.POP;
 import static org.objectweb.asm.Opcodes.POP2;
 
@@ -38,26 +39,24 @@ public final class VertxFutures {
   }
 
   static void addCalls(ClassNode type) {
-    boolean isAdapter = isAdapter(type.name);
     // The callback of Eventually gets no error.
-    if (!(isAdapter || contains(type.name)) || type.name.contains("/Eventually")) {
+    if (!(isAdapter(type.name) || contains(type.name)) || type.name.contains("/Eventually")) {
       return;
     }
     for (MethodNode method : type.methods) {
-      if (isAdapter && !method.name.startsWith("lambda$onComplete$")) {
-        continue;
-      }
       int error = slotOfError(method);
+      int result = isAdapter(type.name) ? slotOf(method, resultOf(type)) : -1;
       for (AbstractInsnNode node : method.instructions.toArray()) {
         if (method.name.equals("cause") && node.getOpcode() == ARETURN) {
           method.instructions.insertBefore(
               node, Code.of(new InsnNode(DUP), Entry.VERTX_FUTURE_READ.call()));
-        } else if (error >= 0
+        } else if ((error >= 0 || result >= 0)
             && node instanceof MethodInsnNode call
             && call.itf
             && CALLBACKS.contains(call.name)) {
           InsnList report = copyReceiver(call);
-          report.add(Code.of(new VarInsnNode(ALOAD, error), Entry.VERTX_CALLBACK.call()));
+          report.add(error >= 0 ? Code.of(new VarInsnNode(ALOAD, error)) : causeOf(result, type));
+          report.add(Entry.VERTX_CALLBACK.call());
           method.instructions.insertBefore(node, report);
         }
       }
@@ -70,14 +69,30 @@ public final class VertxFutures {
 
   /** The slot of a parameter of type Throwable, or -1. */
   static int slotOfError(MethodNode method) {
+    return slotOf(method, Type.getType(Throwable.class));
+  }
+
+  private static int slotOf(MethodNode method, Type wanted) {
     int slot = Code.isStatic(method.access) ? 0 : 1;
     for (Type parameter : Type.getArgumentTypes(method.desc)) {
-      if (parameter.equals(Type.getType(Throwable.class))) {
+      if (parameter.equals(wanted)) {
         return slot;
       }
       slot += parameter.getSize();
     }
     return -1;
+  }
+
+  /** The type AsyncResult, which lies beside the interface. */
+  private static Type resultOf(ClassNode adapter) {
+    return Type.getObjectType(adapter.name.replaceFirst("Future$", "AsyncResult"));
+  }
+
+  private static InsnList causeOf(int result, ClassNode adapter) {
+    String owner = resultOf(adapter).getInternalName();
+    return Code.of(
+        new VarInsnNode(ALOAD, result),
+        new MethodInsnNode(INVOKEINTERFACE, owner, "cause", "()Ljava/lang/Throwable;"));
   }
 
   /** Each callback takes one or two objects. */

@@ -24,6 +24,7 @@ public final class VertxHooks {
       GuestThread.current().stack().stream()
           .skip(1)
           .findFirst()
+          .filter(caller -> !handsOn(caller))
           .ifPresent(caller -> pass(error, caller.getClassName()));
     }
   }
@@ -37,6 +38,12 @@ public final class VertxHooks {
         pass(error, reader);
       }
     }
+  }
+
+  /** The interface's lambdas read an error only to give it to a callback or another future. */
+  private static boolean handsOn(StackTraceElement caller) {
+    return VertxFutures.isAdapter(caller.getClassName())
+        && caller.getMethodName().startsWith("lambda$");
   }
 
   private static void pass(AssertionError error, String reader) {

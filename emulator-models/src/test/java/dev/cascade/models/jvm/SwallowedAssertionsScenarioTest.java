@@ -157,6 +157,11 @@ class SwallowedAssertionsScenarioTest {
       Tasks.ofVertx(checked -> checked.toCompletionStage());
     }
 
+    static void vertxFromAStage() throws Exception {
+      io.vertx.core.Future.fromCompletionStage(Tasks.stage()).onSuccess(System.out::println);
+      Thread.sleep(10);
+    }
+
     static void scala() {
       Tasks.ofScala().map(String::valueOf, ExecutionContext.fromExecutor(Runnable::run));
     }
@@ -335,6 +340,16 @@ class SwallowedAssertionsScenarioTest {
 
     static void vertxRecover() {
       Tasks.ofVertx(checked -> checked.recover(error -> io.vertx.core.Future.succeededFuture()));
+    }
+
+    static void vertxAndThen() {
+      Tasks.ofVertx(checked -> checked.andThen((value, error) -> System.out.println(error)));
+      Tasks.ofVertx(checked -> checked.andThen(result -> System.out.println(result.failed())));
+    }
+
+    static void vertxTransform() {
+      Tasks.ofVertx(
+          checked -> checked.transform((value, error) -> io.vertx.core.Future.succeededFuture()));
     }
 
     static void vertxCause() {
