@@ -24,8 +24,10 @@ import java.util.stream.Stream;
  * interpolated.
  */
 public final class Substitution {
+  /** A reference, escaped or not; or an escaped bracket, whatever follows it. */
   private static final Pattern REFERENCE =
-      Pattern.compile("(\\$)?\\$(?:\\(([^()\\s]*)\\)|\\{([^{}\\s]*)\\})");
+      Pattern.compile("\\$?\\$(?:\\(([^()\\s]*)\\)|\\{([^{}\\s]*)\\})|\\$\\$[({]");
+
   private static final int MAX_DEPTH = 50;
 
   /** Limit on the total size of expanded references; a few lines could otherwise exhaust memory. */
@@ -113,9 +115,9 @@ public final class Substitution {
     Matcher reference = REFERENCE.matcher(scalar.text());
     StringBuilder text = new StringBuilder();
     while (reference.find()) {
-      String name = reference.group(2);
+      String name = reference.group(1);
       Location at = scalar.location(reference.start());
-      if (reference.group(1) != null) {
+      if (reference.group().startsWith("$$")) {
         reference.appendReplacement(text, Matcher.quoteReplacement(reference.group().substring(1)));
         continue;
       }
@@ -129,7 +131,7 @@ public final class Substitution {
             "The reference ("
                 + reference.group()
                 + ") has the wrong brackets. Maybe $("
-                + reference.group(3)
+                + reference.group(2)
                 + ")?"
                 + advice);
         return broken(scalar);
