@@ -25,6 +25,7 @@ import dev.cascade.jvm.process.Stacks;
 import dev.cascade.jvm.process.Threads;
 import dev.cascade.models.program.Guest;
 import dev.cascade.models.program.LifecycleRules;
+import dev.cascade.models.program.Placeholders;
 import dev.cascade.models.program.ProgramKind;
 import dev.cascade.models.program.Supervisor;
 import dev.cascade.node.Disk;
@@ -177,11 +178,8 @@ final class JvmProcess implements Guest, GuestJvm.Observer {
   }
 
   private String filled(String text) {
-    String host = supervisor.hostName();
-    return text.replace("{host}", host)
-        .replace("{app}", Objects.toString(Jars.appOf(config), "{app}"))
-        .replace("{number}", String.valueOf(numberOf(host)))
-        .replace("{ip}", Objects.requireNonNullElse(supervisor.podAddress(), "{ip}"));
+    String app = Objects.toString(Jars.appOf(config), null);
+    return new Placeholders(supervisor.hostName(), supervisor.podAddress(), app).fill(text);
   }
 
   private Map<String, String> filled(Map<String, String> texts) {

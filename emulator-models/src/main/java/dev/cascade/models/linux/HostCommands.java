@@ -2,6 +2,7 @@ package dev.cascade.models.linux;
 
 import dev.cascade.linux.Command;
 import dev.cascade.linux.Images;
+import dev.cascade.models.program.Placeholders;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -101,10 +102,7 @@ record HostCommands(
     return all;
   }
 
-  /** After a $, the braces belong to a variable of the shell or of JavaScript. */
   private String filled(String text) {
-    return text.replaceAll("(?<!\\$)\\{host}", host)
-        .replaceAll("(?<!\\$)\\{number}", host.substring(host.lastIndexOf('-') + 1))
-        .replaceAll("(?<!\\$)\\{ip}", Objects.requireNonNullElse(podAddress, "{ip}"));
+    return new Placeholders(host, podAddress, null).fill(text);
   }
 }

@@ -2,6 +2,7 @@ package dev.cascade.models.manifest;
 
 import static dev.cascade.models.manifest.Trees.put;
 
+import dev.cascade.models.program.Placeholders;
 import dev.cascade.scenario.config.Tree.Mapping;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,6 @@ final class ContainerEnvironment {
   /** An escaped dollar, or a variable (expand.go in Kubernetes' third_party/forked/golang). */
   private static final Pattern REFERENCE = Pattern.compile("\\$\\$|\\$\\(([^)]{0,256}+)\\)");
 
-  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(host|number|ip)}");
   private static final Pattern LABEL = Pattern.compile("metadata\\.(labels|annotations)\\['(.*)']");
 
   /**
@@ -93,12 +93,12 @@ final class ContainerEnvironment {
   }
 
   private String checked(String text, Node place) {
-    Matcher placeholder = PLACEHOLDER.matcher(text);
-    if (placeholder.find()) {
+    Optional<String> placeholder = Placeholders.firstIn(text);
+    if (placeholder.isPresent()) {
       reading.refuse(
           place,
           "This text contains %s, which would be replaced by a value of the pod here. Maybe give the program its own variable or file in its place?",
-          placeholder.group());
+          placeholder.get());
     }
     return text;
   }

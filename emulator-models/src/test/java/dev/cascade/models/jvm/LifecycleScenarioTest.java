@@ -154,14 +154,14 @@ class LifecycleScenarioTest {
     JvmProgram program =
         app(1, "settings")
             .property("id", "{number}")
-            .environment("NAME", "$(x) ${y} $${z} {host}")
+            .environment("NAME", "$(x) ${host} $${z} {host}")
             .cores(5)
             .opens("java.base/java.nio");
 
     assertThat(Programs.log(program, "{at: 5s, action: join, target: app}"))
         .containsOnlyOnce(
-            "app-1 [1, $(x) ${y} $${z} app-1, 5, true]",
-            "app-2 [2, $(x) ${y} $${z} app-2, 5, true]");
+            "app-1 [1, $(x) ${host} $${z} app-1, 5, true]",
+            "app-2 [2, $(x) ${host} $${z} app-2, 5, true]");
     assertThat(Programs.emulation(program).scenario().merged())
         .doesNotContain(".jar", "test-classes");
   }

@@ -93,6 +93,17 @@ class ManifestShorthandTest {
   }
 
   @Test
+  void bracesAfterADollarAreNoPlaceholder() throws IOException {
+    Node read = read(web.replace("${POD}", "${host}"), "");
+
+    assertThat(problems.all()).isEmpty();
+    assertThat(read.text("config", "environment", "URL")).endsWith("/${host}");
+
+    read(web.replace("${POD}", "{host}"), "");
+    assertThat(problems.errors().toString()).contains("This text contains {host}");
+  }
+
+  @Test
   void ordinaryKeysOverrideTheFile() throws IOException {
     Node read =
         read(
