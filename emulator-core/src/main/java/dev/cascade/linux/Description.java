@@ -5,6 +5,8 @@ import static dev.cascade.os.Errno.ENOTTY;
 
 import dev.cascade.os.fs.Inode;
 import dev.cascade.os.net.IpSocket;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** An open file, pipe, socket or the like, to which several descriptors may refer. */
@@ -38,7 +40,8 @@ abstract class Description {
   /** The process that gets SIGIO, with O_ASYNC; 0 for none. */
   int ownerId;
 
-  private long changes;
+  /** The interests of epolls in it, the oldest first. */
+  final List<Epoll.Interest> watchers = new ArrayList<>();
 
   /** The limits of blocking calls; 0 for none. */
   long readTimeoutNanos;
@@ -63,8 +66,14 @@ abstract class Description {
     return (flags & ACCESS) != READ_ONLY;
   }
 
+  /** Reports a change of its state, which wakes every interest. */
   final void changed() {
-    changes++;
+    changed(IpSocket.ANY_EVENT);
+  }
+
+  /** Wakes the interests in some events, even if these were pending before. */
+  final void changed(int events) {
+    Epoll.wake(this, events);
     machine.changed();
     if (has(ASYNCHRONOUS)) {
       signalOwner();
@@ -90,13 +99,14 @@ abstract class Description {
     flags = (flags & ~ASYNCHRONOUS) | (isOn ? ASYNCHRONOUS : 0);
   }
 
-  /** Grows whenever an event may have begun, for waits that report only edges. */
+  /** Grows from 0 whenever an event may begin without a call of {@link #changed}. */
   long changes(Task task) {
-    return changes;
+    return 0;
   }
 
   final void release() {
     if (--references == 0) {
+      List.copyOf(watchers).forEach(Epoll.Interest::remove);
       close();
     }
   }

@@ -8,65 +8,145 @@ import dev.cascade.os.Errno;
 import dev.cascade.os.net.IpSocket;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** A set of interests; see epoll(7). */
+/**
+ * A set of interests; see epoll(7). As in Linux's fs/eventpoll.c, a wake-up puts an interest on a
+ * list, and a wait reports those of the list that still have events.
+ */
 final class Epoll extends Description {
-  private static final int ADD = 1;
-  private static final int DELETE = 2;
-  private static final int MODIFY = 3;
-  private static final int ONE_SHOT = 1 << 30;
-  private static final int EDGE = 1 << 31;
+  private static final int EPOLL_CTL_ADD = 1;
+  private static final int EPOLL_CTL_DEL = 2;
+  private static final int EPOLL_CTL_MOD = 3;
+  private static final int EPOLLEXCLUSIVE = 1 << 28;
+  private static final int EPOLLWAKEUP = 1 << 29;
+  private static final int EPOLLONESHOT = 1 << 30;
+  private static final int EPOLLET = 1 << 31;
+  private static final int EPOLLEXCLUSIVE_OK_BITS =
+      IpSocket.IN | IpSocket.OUT | Polls.ALWAYS | EPOLLWAKEUP | EPOLLET | EPOLLEXCLUSIVE;
+  private static final int EP_MAX_NESTS = 4;
   private static final int EVENT_BYTES = 12;
 
   private record Key(int number, Description target) {}
 
-  private static final class Interest {
-    final Key key;
-    final int wanted;
-    final long data;
+  /** The interest in one descriptor. */
+  final class Interest {
+    private final Key key;
 
-    /** The changes of its target when it was last reported. */
-    long seenChanges = -1;
+    /** Its events and flags; none once a one-shot interest has been reported. */
+    private int wanted;
 
-    boolean isSpent;
+    private long data;
 
-    Interest(Key key, ByteBuffer event) {
+    /** The {@link Description#changes} of its target when it was last reported. */
+    private long seenChanges = -1;
+
+    private Interest(Key key) {
       this.key = key;
-      this.wanted = event.getInt();
-      this.data = event.getLong();
     }
 
-    int events(Task task) {
-      boolean isOld = (wanted & EDGE) != 0 && seenChanges == key.target.changes(task);
-      return isSpent || isOld || key.target.references == 0
-          ? 0
-          : Polls.eventsOf(key.target, task) & (wanted | Polls.ALWAYS);
+    private Epoll owner() {
+      return Epoll.this;
+    }
+
+    private boolean has(int flag) {
+      return (wanted & flag) != 0;
+    }
+
+    private int events(Task task) {
+      return Polls.eventsOf(key.target, task) & wanted;
+    }
+
+    private void wake() {
+      ready.add(this);
+      changed(IpSocket.IN);
+    }
+
+    void remove() {
+      interests.remove(key);
+      ready.remove(this);
+      key.target.watchers.remove(this);
     }
   }
 
-  /** A reported one goes to the end, so that none starves. */
   private final Map<Key, Interest> interests = new LinkedHashMap<>();
+  private final Set<Interest> ready = new LinkedHashSet<>();
 
   Epoll(Machine machine) {
     super(machine, READ_WRITE);
   }
 
+  /** Wakes the interests in some events. Exclusive ones take turns until a thread is woken. */
+  static void wake(Description target, int events) {
+    boolean isTaken = false;
+    for (Interest one : target.watchers) {
+      if (one.has(Polls.withOlderNames(events)) && !(isTaken && one.has(EPOLLEXCLUSIVE))) {
+        isTaken |= one.has(EPOLLEXCLUSIVE) && one.owner().hasSleeper();
+        one.wake();
+      }
+    }
+  }
+
+  private boolean hasSleeper() {
+    return ready.isEmpty() && machine.tasks.stream().anyMatch(task -> task.awaits(this));
+  }
+
   void control(Task task) {
     Key key = new Key(task.intArgument(2), task.process.descriptors.get(task.intArgument(2)));
     EPERM.failIf(key.target instanceof DiskFile || key.target instanceof SharedFiles.Open);
-    UnsupportedCall.refuseIf(key.target instanceof Epoll, "one epoll within another");
     int operation = task.intArgument(1);
-    EINVAL.failIf(operation < ADD || operation > MODIFY);
-    interests.keySet().removeIf(one -> one.target.references == 0);
-    (operation == ADD ? Errno.EEXIST : Errno.ENOENT)
-        .failIf(interests.containsKey(key) == (operation == ADD));
-    if (operation == DELETE) {
-      interests.remove(key);
-    } else {
-      interests.put(key, new Interest(key, task.memory.getStruct(task.argument(3), EVENT_BYTES)));
+    EINVAL.failIf(equals(key.target) || operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD);
+    if (operation == EPOLL_CTL_DEL) {
+      find(key).remove();
+      return;
     }
+    ByteBuffer event = task.memory.getStruct(task.argument(3), EVENT_BYTES);
+    int wanted = event.getInt();
+    EINVAL.failIf(
+        (wanted & EPOLLEXCLUSIVE) != 0
+            && (operation == EPOLL_CTL_MOD
+                || key.target instanceof Epoll
+                || (wanted & ~EPOLLEXCLUSIVE_OK_BITS) != 0));
+    Interest interest = operation == EPOLL_CTL_ADD ? add(key) : find(key);
+    EINVAL.failIf(interest.has(EPOLLEXCLUSIVE));
+    interest.wanted = wanted | Polls.ALWAYS;
+    interest.data = event.getLong();
+    if (interest.events(task) != 0) {
+      interest.wake();
+    }
+  }
+
+  private Interest find(Key key) {
+    Interest found = interests.get(key);
+    if (found == null) {
+      throw Errno.ENOENT.failure();
+    }
+    return found;
+  }
+
+  private Interest add(Key key) {
+    Errno.ELOOP.failIf(key.target instanceof Epoll inner && !inner.fitsIn(this, depth() + 1));
+    Interest interest = new Interest(key);
+    Errno.EEXIST.failIf(interests.putIfAbsent(key, interest) != null);
+    key.target.watchers.add(interest);
+    return interest;
+  }
+
+  /** The longest chain of epolls around it. */
+  private int depth() {
+    return watchers.stream().mapToInt(one -> one.owner().depth() + 1).max().orElse(0);
+  }
+
+  /** Whether it makes neither a cycle nor too long a chain at a depth within another. */
+  private boolean fitsIn(Epoll outer, int depth) {
+    return !equals(outer)
+        && depth <= EP_MAX_NESTS
+        && interests.keySet().stream()
+            .allMatch(
+                key -> !(key.target instanceof Epoll inner) || inner.fitsIn(outer, depth + 1));
   }
 
   @Override
@@ -76,12 +156,25 @@ final class Epoll extends Description {
 
   @Override
   int events(Task task) {
+    catchUp(task);
+    ready.removeIf(one -> one.events(task) == 0);
+    return ready.isEmpty() ? 0 : IpSocket.IN;
+  }
+
+  /** Finds the events that begin without a wake-up, as those of timers and signals do. */
+  private void catchUp(Task task) {
     for (Interest one : interests.values()) {
-      if (one.events(task) != 0) {
-        return IpSocket.IN;
+      if (one.key.target instanceof Epoll inner) {
+        inner.catchUp(task);
+      }
+      boolean isLevel = !one.has(EPOLLET | EPOLLEXCLUSIVE);
+      long changes = one.key.target.changes(task);
+      if ((isLevel || (changes != 0 && changes != one.seenChanges))
+          && !ready.contains(one)
+          && one.events(task) != 0) {
+        one.wake();
       }
     }
-    return 0;
   }
 
   /** Stores the events for an epoll_wait, and returns their number. */
@@ -89,20 +182,24 @@ final class Epoll extends Description {
     if (events(task) == 0) {
       return 0;
     }
-    List<Interest> ready =
-        interests.values().stream()
-            .filter(one -> one.events(task) != 0)
-            .limit(task.intArgument(2))
-            .toList();
-    ByteBuffer all = Struct.ofSize(ready.size() * EVENT_BYTES);
-    for (Interest one : ready) {
-      all.putInt(one.events(task)).putLong(one.data);
-      one.seenChanges = one.key.target.changes(task);
-      one.isSpent = (one.wanted & ONE_SHOT) != 0;
-      interests.remove(one.key);
-      interests.put(one.key, one);
-    }
+    List<Interest> reported = ready.stream().limit(task.intArgument(2)).toList();
+    ByteBuffer all = Struct.ofSize(reported.size() * EVENT_BYTES);
+    reported.forEach(one -> all.putInt(one.events(task)).putLong(one.data));
     task.memory.put(task.argument(1), Struct.bytesOf(all));
-    return ready.size();
+    for (Interest one : reported) {
+      one.seenChanges = one.key.target.changes(task);
+      ready.remove(one);
+      if (one.has(EPOLLONESHOT)) {
+        one.wanted = 0;
+      } else if (!one.has(EPOLLET)) {
+        ready.add(one); // at the end, so that none starves
+      }
+    }
+    return reported.size();
+  }
+
+  @Override
+  void close() {
+    List.copyOf(interests.values()).forEach(Interest::remove);
   }
 }

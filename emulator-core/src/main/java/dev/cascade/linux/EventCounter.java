@@ -35,6 +35,7 @@ final class EventCounter extends Description {
     }
     long taken = isSemaphore ? 1 : count;
     count -= taken;
+    changed(IpSocket.OUT);
     return Struct.ofLongs(taken);
   }
 
@@ -45,7 +46,7 @@ final class EventCounter extends Description {
     long added = Struct.of(bytes).getLong();
     UnsupportedCall.refuseIf(added < 0 || count + added < 0, "a full event counter");
     count += added;
-    changed();
+    changed(IpSocket.IN);
     return Long.BYTES;
   }
 }

@@ -2,6 +2,7 @@ package dev.cascade.linux;
 
 import static dev.cascade.os.Errno.EPIPE;
 
+import dev.cascade.os.net.IpSocket;
 import dev.cascade.os.tcp.ByteQueue;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -44,7 +45,7 @@ final class Pipe {
   }
 
   byte[] take(int length) {
-    ends.stream().filter(PipeEnd::mayWrite).forEach(PipeEnd::changed);
+    boolean wasFull = !hasRoom();
     for (int left = Math.min(length, unread.size()); left > 0; ) {
       Page first = pages.element();
       int count = Math.min(left, first.writtenBytes - first.readBytes);
@@ -53,6 +54,9 @@ final class Pipe {
       if (first.readBytes == first.writtenBytes) {
         pages.remove();
       }
+    }
+    if (wasFull && hasRoom()) {
+      ends.stream().filter(PipeEnd::mayWrite).forEach(end -> end.changed(IpSocket.OUT));
     }
     return unread.take(length);
   }
@@ -74,7 +78,7 @@ final class Pipe {
     }
     if (count > 0) {
       unread.add(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));
-      ends.stream().filter(PipeEnd::mayRead).forEach(PipeEnd::changed);
+      ends.stream().filter(PipeEnd::mayRead).forEach(end -> end.changed(IpSocket.IN));
     }
     return count;
   }

@@ -74,9 +74,12 @@ final class Polls {
         });
   }
 
-  /** Adds the older names of two events. */
   static int eventsOf(Description open, Task task) {
-    int events = open.events(task);
+    return withOlderNames(open.events(task));
+  }
+
+  /** Adds the older names of two events. */
+  static int withOlderNames(int events) {
     return events
         | ((events & IpSocket.IN) != 0 ? READ_NORMAL : 0)
         | ((events & IpSocket.OUT) != 0 ? WRITE_NORMAL : 0);
@@ -199,7 +202,13 @@ final class Polls {
           int ready = epoll.report(task);
           return ready == 0 ? Wait.GOES_ON : ready;
         };
-    return machine.await(
-        task, new Wait(attempt, afterMillis(task.intArgument(3)), () -> 0, () -> -EINTR.number));
+    long result =
+        machine.await(
+            task,
+            new Wait(attempt, afterMillis(task.intArgument(3)), () -> 0, () -> -EINTR.number));
+    if (result == Wait.GOES_ON) {
+      task.holdDuringWait(epoll);
+    }
+    return result;
   }
 }

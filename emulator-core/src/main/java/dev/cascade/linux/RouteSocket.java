@@ -122,7 +122,7 @@ final class RouteSocket extends Socket {
       answer(kind - GET, MULTIPART, sequence, Routes.list(interfaces, kind, bytes[HEADER_BYTES]));
       answer(DONE, MULTIPART, sequence, List.of(new byte[Integer.BYTES]));
     }
-    changed();
+    changed(IpSocket.IN);
     return bytes.length;
   }
 

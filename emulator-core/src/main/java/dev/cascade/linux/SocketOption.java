@@ -198,7 +198,7 @@ final class SocketOption {
       UnsupportedCall.refuseIf(value != 0, "reports on the headers of packets");
     } else if (isOwnBuffer()) {
       socket.ownOptions.put(key, 2 * option().admitted(value));
-      socket.changed();
+      socket.changed(key.equals(SEND_BUFFER) ? IpSocket.OUT : 0);
     } else {
       UnsupportedCall.refuseIf(
           option() == Option.TCP_USER_TIMEOUT

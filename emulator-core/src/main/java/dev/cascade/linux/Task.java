@@ -87,6 +87,10 @@ final class Task {
     held = description;
   }
 
+  boolean awaits(Description description) {
+    return description.equals(held);
+  }
+
   void endWait() {
     wait = null;
     awaitsWallTime = false;

@@ -8,7 +8,9 @@ import static dev.cascade.os.Errno.EPERM;
 import dev.cascade.os.net.IpSocket;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A Unix socket of the type SOCK_DGRAM, as for syslog and sd_notify. */
@@ -22,6 +24,9 @@ final class UnixDatagrams extends UnixSocket {
   private final Deque<Datagram> unread = new ArrayDeque<>();
   private byte[] lastSource = {};
   private @Nullable UnixDatagrams peer;
+
+  /** The sockets that have connected to it, and may wait for room in its queue. */
+  private final Set<UnixDatagrams> clients = new LinkedHashSet<>();
 
   /** Its datagrams take its own buffer until they are read. */
   private int sentBytes;
@@ -59,6 +64,7 @@ final class UnixDatagrams extends UnixSocket {
   long connect(Task task, byte[] target) {
     UnsupportedCall.refuseIf(peer != null, "a second connect of a Unix socket for datagrams");
     peer = receiver(keyOf(task, target));
+    peer.clients.add(this);
     return 0;
   }
 
@@ -87,8 +93,11 @@ final class UnixDatagrams extends UnixSocket {
 
   private Rights takeFirst() {
     Datagram first = unread.remove();
+    if (unread.size() == QUEUE_LENGTH) {
+      clients.forEach(client -> client.changed(IpSocket.OUT));
+    }
     first.sender.sentBytes -= OVERHEAD_BYTES + first.bytes.length;
-    first.sender.changed();
+    first.sender.changed(IpSocket.OUT);
     return first.rights;
   }
 
@@ -119,7 +128,7 @@ final class UnixDatagrams extends UnixSocket {
     }
     sentBytes += OVERHEAD_BYTES + bytes.length;
     receiver.unread.add(new Datagram(this, bytes, takeOutgoing(receiver)));
-    receiver.changed();
+    receiver.changed(IpSocket.IN);
     return true;
   }
 
@@ -155,6 +164,9 @@ final class UnixDatagrams extends UnixSocket {
   void close() {
     super.close();
     isClosed = true;
+    if (peer != null) {
+      peer.clients.remove(this);
+    }
     dropAll();
   }
 }

@@ -70,7 +70,7 @@ final class UnixStream extends UnixSocket {
     if (backlog == null) {
       throw EINVAL.failure();
     } else if (!backlog.isEmpty()) {
-      changed();
+      machine.changed(); // for a connect that waits
     }
     return backlog.poll();
   }
@@ -98,7 +98,7 @@ final class UnixStream extends UnixSocket {
     accepted.peerId = task.process.id;
     peerId = listener.peerId;
     listener.backlog.add(accepted);
-    listener.changed();
+    listener.changed(IpSocket.IN);
     return 0;
   }
 
@@ -118,7 +118,7 @@ final class UnixStream extends UnixSocket {
     }
     return (unread.size() > 0 ? IpSocket.IN : 0)
         | (isInputShut ? IpSocket.IN | IpSocket.READ_HANG_UP : 0)
-        | (isOutputShut || roomBytes(peer) > 0 ? IpSocket.OUT : 0)
+        | (isOutputShut || isWritable() ? IpSocket.OUT : 0)
         | (isInputShut && isOutputShut ? IpSocket.HANG_UP : 0)
         | (isReset ? IpSocket.ERROR : 0);
   }
@@ -133,7 +133,8 @@ final class UnixStream extends UnixSocket {
       lastLength = 0;
       return isInputShut ? new byte[0] : null;
     }
-    peer().changed();
+    int writes = unread.additions();
+    boolean wasWritable = peer().isWritable();
     Part next = parts.peek();
     long ahead = next == null ? length : next.end - readBytes;
     int count = (int) (isStream() ? Math.min(length, ahead) : ahead);
@@ -143,7 +144,15 @@ final class UnixStream extends UnixSocket {
     if (next != null && !peeks && readBytes + (length == 0 ? 1 : 0) > next.start) {
       arrived = parts.remove().rights;
     }
+    if (peer().isWritable() && (!wasWritable || unread.additions() < writes)) {
+      peer().changed(IpSocket.OUT);
+    }
     return isStream() ? bytes : cut(bytes, length);
+  }
+
+  /** A writer is woken only when three quarters of its buffer are free (unix_writable). */
+  private boolean isWritable() {
+    return 4L * roomBytes(peer()) >= 3L * capacityBytes();
   }
 
   private int roomBytes(UnixStream receiver) {
@@ -169,7 +178,7 @@ final class UnixStream extends UnixSocket {
       other.parts.add(new Part(start, start + size, takeOutgoing(other)));
     }
     other.unread.add(new String(bytes, 0, count, StandardCharsets.ISO_8859_1));
-    other.changed();
+    other.changed(IpSocket.IN);
     return count;
   }
 

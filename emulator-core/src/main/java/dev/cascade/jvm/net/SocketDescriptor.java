@@ -21,7 +21,7 @@ abstract class SocketDescriptor<S extends IpSocket> extends Pollable {
 
   /** Gives it a number in the calling process, or closes it if none is free. */
   final int register() throws IOException {
-    socket.onChange(this::changed);
+    socket.onChange(_ -> changed());
     try {
       return GuestJvm.current().descriptors().add(this);
     } catch (IOException tooMany) {

@@ -81,12 +81,12 @@ final class TcpDescriptor extends SocketDescriptor<TcpSocket> {
     if (socket.lingerNanos() > 0) {
       GuestThread thread = GuestThread.current();
       long end = thread.deadlineAfter(socket.lingerNanos());
-      socket.onChange(thread::wake);
+      socket.onChange(_ -> thread.wake());
       boolean hasTime = true;
       while (hasTime && socket.isLingering()) {
         hasTime = thread.await(end, Thread.State.RUNNABLE);
       }
-      socket.onChange(() -> {});
+      socket.onChange(_ -> {});
     }
   }
 }

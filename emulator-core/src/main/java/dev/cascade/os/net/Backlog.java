@@ -97,7 +97,7 @@ final class Backlog {
 
   private void complete(Connection connection) {
     ready.add(connection);
-    listener.changed();
+    listener.changed(IpSocket.IN);
   }
 
   boolean isEmpty() {

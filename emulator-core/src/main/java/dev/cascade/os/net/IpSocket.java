@@ -6,6 +6,7 @@ import dev.cascade.os.tcp.IpPort;
 import dev.cascade.os.tcp.Label;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,9 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
   public static final int HANG_UP = 16;
   public static final int READ_HANG_UP = 0x2000;
 
+  /** Stands for a change of state, which concerns everybody who waits. */
+  public static final int ANY_EVENT = -1;
+
   /** The parts of a thread's name that differ between hosts, pools and connections. */
   private static final Pattern VARYING =
       Pattern.compile("(?<=\\w)[(\\[:/@].*|\\p{XDigit}{8}-[-\\p{XDigit}]{27}|[^A-Za-z]");
@@ -29,7 +33,7 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
   IpPort local = IpPort.UNBOUND;
   IpPort remote = IpPort.UNBOUND;
 
-  private Runnable onChange = () -> {};
+  private IntConsumer onChange = events -> {};
   private String lastThread = "";
   private String threadKind = "";
 
@@ -77,15 +81,16 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
   abstract void release();
 
   /**
-   * Sets the one listener that runs when events may have begun. It also runs in turns of the host's
-   * kernel, while the process may be paused, so it should only schedule a wake-up.
+   * Sets the one listener that learns which events may have begun, or occur again. It also runs in
+   * turns of the host's kernel, while the process may be paused, so it should only schedule a
+   * wake-up.
    */
-  public final void onChange(Runnable listener) {
+  public final void onChange(IntConsumer listener) {
     onChange = listener;
   }
 
-  final void changed() {
-    onChange.run();
+  final void changed(int events) {
+    onChange.accept(events);
   }
 
   public final IpPort local() {
@@ -102,8 +107,10 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
   }
 
   public final void set(Option option, int value) {
+    int before = events();
     options.put(option, option.admitted(value));
     configure();
+    changed(events() & ~before);
   }
 
   final boolean isOn(Option option) {

@@ -192,14 +192,20 @@ public final class TcpSocket extends IpSocket {
       socket.joinPieces();
     }
     configure();
-    socket.onChange(
-        () -> {
+    changed(events());
+    socket.watch(
+        change -> {
           if (isConnecting) {
             isConnecting = false;
             noteConnect(errorOf(socket));
             configure();
           }
-          changed();
+          changed(
+              switch (change) {
+                case DATA -> IN & events();
+                case ROOM -> OUT;
+                case STATE -> ANY_EVENT;
+              });
         });
   }
 
@@ -281,7 +287,6 @@ public final class TcpSocket extends IpSocket {
       if (!isConnecting) {
         keepAlive(socket);
       }
-      changed();
     }
   }
 
@@ -471,7 +476,7 @@ public final class TcpSocket extends IpSocket {
     if (backlog != null && input) {
       backlog.close();
       backlog = null;
-      changed();
+      changed(ANY_EVENT);
       return true;
     } else if (backlog != null) {
       return true;
@@ -482,7 +487,7 @@ public final class TcpSocket extends IpSocket {
     if (output) {
       connection.shutdownOutput();
     }
-    changed();
+    changed(ANY_EVENT);
     return true;
   }
 
@@ -490,7 +495,7 @@ public final class TcpSocket extends IpSocket {
   public void close() {
     super.close();
     if (lingerNanos() > 0) {
-      connection().onChange(this::changed);
+      connection().onChange(() -> changed(ANY_EVENT));
     }
   }
 

@@ -103,14 +103,14 @@ public final class UdpSocket extends IpSocket {
     }
     usedBytes += OVERHEAD_BYTES + datagram.bytes().length();
     unread.add(datagram);
-    changed();
+    changed(IN);
     return true;
   }
 
   /** The port that it is connected to is closed. */
   void refused() {
     isRefused = true;
-    changed();
+    changed(ERROR);
   }
 
   @Override

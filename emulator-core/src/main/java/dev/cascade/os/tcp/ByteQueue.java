@@ -45,6 +45,11 @@ public final class ByteQueue {
     return copy.array();
   }
 
+  /** The number of additions of which bytes are left. */
+  public int additions() {
+    return parts.size();
+  }
+
   public int size() {
     return size;
   }

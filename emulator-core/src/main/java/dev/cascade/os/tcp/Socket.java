@@ -19,6 +19,7 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +94,15 @@ public final class Socket {
     }
   }
 
+  /** The reasons for which it calls its listener. */
+  public enum Change {
+    DATA,
+    /** Its send buffer was full, and has room. */
+    ROOM,
+    /** It has connected or failed, or a FIN has arrived or been confirmed. */
+    STATE
+  }
+
   /** Labels the segments of one write. */
   public interface Labels {
     Label of(int length, boolean isLast);
@@ -107,7 +117,7 @@ public final class Socket {
   private final Deque<Segment> unsent = new ArrayDeque<>();
   private final Deque<Segment> inFlight = new ArrayDeque<>();
   private final Map<Long, Segment> early = new TreeMap<>();
-  private Runnable onChange = () -> {};
+  private Consumer<Change> onChange = _ -> {};
   private Timers.@Nullable Timer retransmission;
   private Timers.@Nullable Timer nextPiece;
   private Timers.@Nullable Timer finWait;
@@ -168,6 +178,11 @@ public final class Socket {
 
   /** Sets what to call, outside the JVM's turns, when the application has something to learn. */
   public void onChange(Runnable listener) {
+    watch(_ -> listener.run());
+  }
+
+  /** Does the same as {@link #onChange}, for a listener that needs the reason. */
+  public void watch(Consumer<Change> listener) {
     onChange = listener;
   }
 
@@ -503,8 +518,10 @@ public final class Socket {
     transmit();
     passFaultsIfIdle();
     forgetIfDone();
-    if ((wasFull && !isFull()) || (isClosed && isFlushed())) {
-      onChange.run();
+    if (hasSentFin && isFlushed()) {
+      onChange.accept(Change.STATE);
+    } else if (wasFull && !isFull()) {
+      onChange.accept(Change.ROOM);
     }
   }
 
@@ -524,6 +541,8 @@ public final class Socket {
       return;
     }
     long before = expected;
+    boolean wasConnected = isConnected;
+    int readable = unreadBytes();
     if (segment.number() >= expected && unread.size() < receiveBufferBytes) {
       early.put(segment.number(), segment);
     }
@@ -539,8 +558,10 @@ public final class Socket {
     forgetIfDone();
     if (expected >= resetAt) {
       fail(Failure.RESET);
-    } else if (expected > before) {
-      onChange.run();
+    } else if (expected > before && (hasGotFin || !wasConnected)) {
+      onChange.accept(Change.STATE);
+    } else if (unreadBytes() > readable) {
+      onChange.accept(Change.DATA);
     }
   }
 
@@ -624,7 +645,7 @@ public final class Socket {
   /** The application lets go; the kernel still delivers what it has written. */
   public void close() {
     isClosed = true;
-    onChange = () -> {};
+    onChange = _ -> {};
     if (isConnected) {
       shutdownOutput();
       forgetIfDone();
@@ -663,7 +684,7 @@ public final class Socket {
   }
 
   public void abort() {
-    onChange = () -> {};
+    onChange = _ -> {};
     while (nextPiece != null && maySend()) {
       sendNext();
     }
@@ -685,7 +706,7 @@ public final class Socket {
                   .filter(one -> one.part() == Part.DATA)
                   .count());
       freePortIfDone();
-      onChange.run();
+      onChange.accept(Change.STATE);
     }
   }
 

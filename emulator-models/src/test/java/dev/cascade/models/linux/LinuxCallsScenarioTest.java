@@ -61,7 +61,7 @@ class LinuxCallsScenarioTest {
     return Files.isExecutable(Path.of(PERL)) && LinuxPlatform.refusal().isEmpty();
   }
 
-  private static String resource(String name) {
+  static String resource(String name) {
     try (InputStream in = LinuxCallsScenarioTest.class.getResourceAsStream("/linux/" + name)) {
       return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
@@ -69,7 +69,7 @@ class LinuxCallsScenarioTest {
     }
   }
 
-  private static Command perl(String script, String... software) {
+  static Command perl(String script, String... software) {
     return new Command(
         List.of(PERL, "-e", resource("prelude.pl") + "#line 1\n" + script),
         ENVIRONMENT,
@@ -98,7 +98,7 @@ class LinuxCallsScenarioTest {
     return linesOf(emulation(command, 1, null));
   }
 
-  private static List<String> realLinesOf(Command command, Path folder)
+  static List<String> realLinesOf(Command command, Path folder)
       throws IOException, InterruptedException {
     Path output = folder.resolve("output");
     ProcessBuilder builder =
