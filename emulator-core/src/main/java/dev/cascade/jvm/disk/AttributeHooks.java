@@ -55,7 +55,7 @@ public final class AttributeHooks {
     setInt(into, "st_uid", attributes.user());
     setInt(into, "st_gid", attributes.group());
     setLong(into, "st_dev", node.isMounted() ? 2 : 1);
-    setLong(into, "st_ino", node.number);
+    setLong(into, "st_ino", node.serial());
     setLong(into, "st_size", node.size());
     setTime(into, "st_atime", attributes.accessedNanos());
     setTime(into, "st_mtime", attributes.modifiedNanos());

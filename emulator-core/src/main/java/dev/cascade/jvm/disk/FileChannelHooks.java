@@ -96,7 +96,7 @@ public final class FileChannelHooks {
   @Hook(at = INSTEAD, of = "sun/nio/ch/FileKey.create")
   public static Object key(FileDescriptor descriptor) throws IOException {
     Object key = UNSAFE.allocateInstance(Internals.type("sun/nio/ch/FileKey"));
-    UnixCalls.setLong(key, "st_ino", FileHandle.of(descriptor).file.node.number);
+    UnixCalls.setLong(key, "st_ino", FileHandle.of(descriptor).file.node.serial());
     return key;
   }
 

@@ -25,8 +25,10 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -109,6 +111,10 @@ public final class FileTree {
     private void checkName() {
       ENAMETOOLONG.failIf(
           folder != null && name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX);
+    }
+
+    @Nullable Tmpfs tmpfs() {
+      return folder == null ? null : folder.tmpfs;
     }
 
     boolean isDots() {
@@ -246,10 +252,13 @@ public final class FileTree {
     requireRights(folder, EXECUTE);
     return switch (name) {
       case "." -> new Place(folder, name, folder);
-      case ".." -> new Place(folder, name, folder.parent == null ? folder : folder.parent);
+      case ".." ->
+          folder.parent == null && folder.isInMemory()
+              ? place(normal(folder.path() + "/..") + "/.", true, 0)
+              : new Place(folder, name, folder.parent == null ? folder : folder.parent);
       default -> {
         ENOENT.failIf(folder.parent != null && folder.links == 0);
-        yield mounts.isWalked() && mounts.covers(folder.pathOf(name))
+        yield mounts.isWalked() && folder.isOnDisk() && mounts.covers(folder.pathOf(name))
             ? mounted(folder.pathOf(name))
             : new Place(folder, name, folder.entries.getOrDefault(name, deleted.get(name)));
       }
@@ -291,13 +300,19 @@ public final class FileTree {
     boolean mustBeNew = flags.contains(Flag.CREAT) && flags.contains(Flag.EXCL);
     Place place = place(path, !mustBeNew && !flags.contains(Flag.NOFOLLOW));
     if (mustBeNew || (place.node == null && flags.contains(Flag.CREAT))) {
-      Inode created = new RegularFile(volume, mode & ~umask);
-      own(created);
-      add(place, created);
+      Inode created = create(place, folder -> newFile(folder, mode));
       observer.accept(path, true);
       return new OpenFile(this, created, flags);
     }
-    Inode node = place.existing();
+    return open(place.existing(), place::path, flags);
+  }
+
+  /** Opens a file that need not have a name. */
+  public OpenFile open(Inode node, Set<Flag> flags) {
+    return open(node, node::path, flags);
+  }
+
+  private OpenFile open(Inode node, Supplier<String> path, Set<Flag> flags) {
     ELOOP.failIf(node.kind == Inode.Kind.LINK);
     if (OpenFile.writes(flags)) {
       EISDIR.failIf(node.kind == Inode.Kind.FOLDER);
@@ -309,16 +324,53 @@ public final class FileTree {
         && node instanceof RegularFile file) {
       file.load();
     }
-    if (flags.contains(Flag.TRUNC) && node instanceof RegularFile file) {
-      host.change(place.path(), () -> file.resize(0));
+    if (flags.contains(Flag.TRUNC)) {
+      resize(node, path.get(), 0);
     }
     return new OpenFile(this, node, flags);
   }
 
+  void resize(Inode node, String path, long size) {
+    switch (node) {
+      case RegularFile file -> host.change(path, () -> file.resize(size));
+      case Tmpfs.File file -> file.resize(size);
+      default -> {}
+    }
+  }
+
+  /** Keeps a file of any kind, as O_PATH does. That needs no rights. */
+  public OpenFile hold(Inode node) {
+    return new OpenFile(this, node, Set.of());
+  }
+
+  /** Creates a file without a name on the file system of a folder, as O_TMPFILE does. */
+  public OpenFile openNameless(Inode where, Set<Flag> flags, int mode) {
+    ENOTDIR.failIf(where.kind != Inode.Kind.FOLDER);
+    if (!(where instanceof Folder folder)) {
+      throw EROFS.failure();
+    }
+    requireRights(folder, WRITE | EXECUTE);
+    Inode made = newFile(folder, mode);
+    made.giveTo(user);
+    made.parent = folder;
+    made.name = "#" + made.serial;
+    made.isLinkable = !flags.contains(Flag.EXCL);
+    OpenFile open = new OpenFile(this, made, flags);
+    volume.count(made);
+    return open;
+  }
+
+  private Inode newFile(Folder folder, int mode) {
+    return folder.tmpfs == null
+        ? new RegularFile(volume, mode & ~umask)
+        : folder.tmpfs.files.apply(mode & ~umask);
+  }
+
   public void makeFolder(String path, int mode) {
     Place place = place(path, false);
-    ENOSPC.failIf(place.node == null && host.freeBytes(BLOCK_BYTES) < BLOCK_BYTES);
-    add(place, own(new Folder(volume, mode & ~umask)));
+    ENOSPC.failIf(
+        place.node == null && place.tmpfs() == null && host.freeBytes(BLOCK_BYTES) < BLOCK_BYTES);
+    create(place, _ -> new Folder(volume, mode & ~umask));
   }
 
   /** Creates a folder and its parents, as far as they are missing. */
@@ -334,24 +386,28 @@ public final class FileTree {
 
   public void symbolicLink(String target, String path) {
     ENOENT.failIf(target.isEmpty());
-    add(place(path, false), own(new Inode.Link(volume, target)));
+    create(place(path, false), _ -> new Inode.Link(volume, target));
   }
 
   /** Creates a named pipe. */
   public void makePipe(String path, int mode) {
-    add(place(path, false), own(new Inode.Endpoint(Inode.Kind.PIPE, volume, mode & ~umask)));
+    create(place(path, false), _ -> new Inode.Endpoint(Inode.Kind.PIPE, volume, mode & ~umask));
   }
 
   /** Creates the name of a Unix socket. */
   public Inode makeSocket(String path) {
-    Inode made = own(new Inode.Endpoint(Inode.Kind.SOCKET, volume, 0777 & ~umask));
-    add(place(path, false), made);
-    return made;
+    return create(
+        place(path, false), _ -> new Inode.Endpoint(Inode.Kind.SOCKET, volume, 0777 & ~umask));
   }
 
   @CanIgnoreReturnValue
-  private Inode own(Inode made) {
+  private Inode create(Place place, Function<Folder, Inode> maker) {
+    EEXIST.failIf(place.node != null);
+    requireRights(place.writable(), WRITE);
+    Inode made = maker.apply(place.writable());
+    made.tmpfs = place.tmpfs();
     made.giveTo(user);
+    change(place.path(), made, () -> bind(place, made));
     return made;
   }
 
@@ -363,20 +419,20 @@ public final class FileTree {
   }
 
   public void link(String existing, String path) {
-    Inode node = find(existing, false);
+    link(find(existing, false), path);
+  }
+
+  public void link(Inode node, String path) {
     Place place = place(path, false);
     EEXIST.failIf(place.node != null);
     EROFS.failIf(place.folder == null);
     place.checkName();
-    EXDEV.failIf(node.isMounted());
+    EXDEV.failIf(node.isMounted() || !Objects.equals(node.tmpfs, place.tmpfs()));
     EPERM.failIf(node.kind == Inode.Kind.FOLDER);
-    add(place, node);
-  }
-
-  private void add(Place place, Inode node) {
-    EEXIST.failIf(place.node != null);
+    ENOENT.failIf(node.links == 0 && !node.isLinkable);
     requireRights(place.writable(), WRITE);
-    change(place.writable().pathOf(place.name), node, () -> bind(place, node));
+    change(place.path(), node, () -> bind(place, node));
+    node.isLinkable = false;
   }
 
   /** Acts as rmdir or as unlink. */
@@ -397,9 +453,7 @@ public final class FileTree {
   public void rename(String source, String target) {
     Place from = place(source, false);
     Place to = place(target, false);
-    EXDEV.failIf(mounts.isWalked() && (from.folder == null) != (to.folder == null));
-    EBUSY.failIf(from.isDots() || to.isDots());
-    EROFS.failIf(from.folder == null);
+    requireOneFileSystem(from, to);
     Inode node = from.existing();
     EINVAL.failIf(to.writable().isWithin(node));
     ENOTEMPTY.failIf(from.writable().isWithin(to.node));
@@ -426,6 +480,39 @@ public final class FileTree {
         });
   }
 
+  /** Swaps the files of two names, as RENAME_EXCHANGE does. */
+  public void exchange(String first, String second) {
+    Place one = place(first, false);
+    Place other = place(second, false);
+    requireOneFileSystem(one, other);
+    Inode moved = one.existing();
+    Inode replaced = other.existing();
+    EINVAL.failIf(other.writable().isWithin(moved) || one.writable().isWithin(replaced));
+    requireRights(one.writable(), WRITE);
+    requireRights(other.writable(), WRITE);
+    change(
+        other.path(),
+        moved,
+        () -> {
+          replaced.users++; // it has no name for a moment
+          Runnable undoOther = bind(other, moved);
+          Runnable undoOne = bind(one, replaced);
+          volume.release(replaced);
+          replaced.changedNanos = volume.wallNanos;
+          return () -> {
+            undoOne.run();
+            undoOther.run();
+          };
+        });
+  }
+
+  private void requireOneFileSystem(Place from, Place to) {
+    EXDEV.failIf(mounts.isWalked() && (from.folder == null) != (to.folder == null));
+    EXDEV.failIf(!Objects.equals(from.tmpfs(), to.tmpfs()));
+    EBUSY.failIf(from.isDots() || to.isDots());
+    EROFS.failIf(from.folder == null);
+  }
+
   public void setAttributes(Inode node, UnaryOperator<Inode.Attributes> change) {
     EROFS.failIf(node.isMounted());
     Inode.Attributes before = node.attributes;
@@ -440,6 +527,11 @@ public final class FileTree {
 
   /** Makes a journaled change, which returns its undoing. */
   private void change(String path, Inode node, Supplier<Runnable> change) {
+    if (node.isInMemory()) {
+      var _ = change.get();
+      node.changedNanos = volume.wallNanos;
+      return;
+    }
     host.change(
         path,
         () -> {

@@ -1,9 +1,7 @@
 package dev.cascade.os.fs;
 
 import dev.cascade.os.Errno;
-import dev.cascade.random.Hash64;
 import java.nio.charset.StandardCharsets;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -50,8 +48,21 @@ public abstract class Inode {
   }
 
   public final Kind kind;
+
+  /** No other file of its host ever has the same. */
   public final long number;
+
   public final long createdNanos;
+
+  /** Its {@code st_ino}, which a deleted file may have had before. */
+  long serial;
+
+  /** Null outside a file system in memory. */
+  @Nullable Tmpfs tmpfs;
+
+  /** Whether it may get a name although it has none, as after O_TMPFILE. */
+  boolean isLinkable;
+
   Attributes attributes;
   long changedNanos;
 
@@ -81,17 +92,31 @@ public abstract class Inode {
     this.kind = kind;
     this.name = path;
     this.number = number;
+    this.serial = number;
     this.createdNanos = wallNanos;
     this.changedNanos = wallNanos;
     this.attributes = new Attributes(mode, 0, 0, wallNanos, wallNanos);
   }
 
-  /** Whether it lies outside the host's disk. */
+  /** Whether it lies neither on the host's disk nor in memory, so that no program can change it. */
   public final boolean isMounted() {
     return !(this instanceof RegularFile
         || this instanceof Folder
         || this instanceof Link
-        || this instanceof Endpoint);
+        || this instanceof Endpoint
+        || this instanceof Tmpfs.File);
+  }
+
+  public final boolean isInMemory() {
+    return tmpfs != null;
+  }
+
+  public final boolean isOnDisk() {
+    return !isMounted() && !isInMemory();
+  }
+
+  public final long serial() {
+    return serial;
   }
 
   public final String path() {
@@ -173,13 +198,16 @@ public abstract class Inode {
     return links > 0 || users > 0;
   }
 
+  /** Follows each change of {@link #exists}. */
+  void existenceChanged() {}
+
   long blocks() {
     return 0;
   }
 
   /** The space that it takes, without its holes. */
   public final long usedBytes() {
-    return isMounted() ? Region.wholeBlocks(size()) : blocks() * Volume.BLOCK_BYTES;
+    return isOnDisk() ? blocks() * Volume.BLOCK_BYTES : Region.wholeBlocks(size());
   }
 
   long contentBytes() {
@@ -194,11 +222,11 @@ public abstract class Inode {
   /** A directory. */
   static final class Folder extends Inode {
     final Map<String, Inode> entries = new TreeMap<>();
-    private final long hashSeed;
+    private final Volume volume;
 
     Folder(Volume volume, int mode) {
       super(Kind.FOLDER, volume, mode);
-      this.hashSeed = volume.hashSeed;
+      this.volume = volume;
     }
 
     /** Gives a name to a file, or to none. */
@@ -217,7 +245,7 @@ public abstract class Inode {
     }
 
     String pathOf(String entry) {
-      return (parent == null ? "" : path()) + "/" + entry;
+      return (name.equals("/") ? "" : path()) + "/" + entry;
     }
 
     boolean isWithin(@Nullable Inode other) {
@@ -238,9 +266,7 @@ public abstract class Inode {
 
     @Override
     public List<String> names() {
-      return entries.keySet().stream()
-          .sorted(Comparator.comparingLong(entry -> Hash64.mix(hashSeed ^ Hash64.of(entry))))
-          .toList();
+      return volume.inListingOrder(entries.keySet());
     }
 
     @Override

@@ -11,6 +11,7 @@ public final class MappedFile {
     this.volume = volume;
     this.mirror = new Mirror(volume, file, region);
     file.mirror = mirror;
+    file.keepsSerial = true;
     volume.mapped.add(file);
     mirror.add(0, region.bytes, false);
   }

@@ -84,12 +84,23 @@ public final class OpenFile {
     if (data.length == 0) {
       return 0;
     }
-    if (!(node instanceof RegularFile file)) {
+    if (node.isMounted()) {
       node.accept(data);
       return data.length;
     }
-    long start = has(Flag.APPEND) ? file.size() : at == HERE ? position : at;
+    long start = has(Flag.APPEND) ? node.size() : at == HERE ? position : at;
     EFBIG.failIf(start > SIZE_MAX - data.length);
+    int count = data.length;
+    if (node instanceof Tmpfs.File file) {
+      file.write(start, data);
+    } else {
+      count = store((RegularFile) node, start, data);
+    }
+    position = at == HERE ? start + count : position;
+    return count;
+  }
+
+  private int store(RegularFile file, long start, byte[] data) {
     long freeBytes = tree.host.freeBytes(file.cached.has(start / BLOCK_BYTES) ? 0 : BLOCK_BYTES);
     int count = file.fitting(start, data.length, freeBytes / BLOCK_BYTES);
     ENOSPC.failIf(count == 0);
@@ -97,7 +108,6 @@ public final class OpenFile {
         file.path(),
         () -> new String(data, 0, count, StandardCharsets.ISO_8859_1),
         () -> file.write(start, data, count));
-    position = at == HERE ? start + count : position;
     return count;
   }
 
@@ -109,25 +119,23 @@ public final class OpenFile {
   /** Begins the sync that O_SYNC or O_DSYNC adds to the latest write. */
   public Optional<Volume.Sync> syncOfWrite(long at, int count) {
     long start = startOfWrite(at, count);
-    return node.isMounted()
+    return !node.isOnDisk()
         ? Optional.empty()
         : Optional.of(tree.volume.beginSync(node, start, start + count, has(Flag.SYNC)));
   }
 
-  /** Begins an fsync, or an fdatasync; empty for a read-only mount. */
+  /** Begins an fsync, or an fdatasync; empty outside the disk. */
   public Optional<Volume.Sync> sync(boolean withAttributes) {
     EINVAL.failIf(node.kind == Inode.Kind.DEVICE);
-    return node.isMounted()
+    return !node.isOnDisk()
         ? Optional.empty()
         : Optional.of(tree.volume.beginSync(node, 0, Long.MAX_VALUE, withAttributes));
   }
 
   public void resize(long size) {
-    if (size < 0 || !writes(flags) || !(node instanceof RegularFile file)) {
-      throw EINVAL.failure();
-    }
+    EINVAL.failIf(size < 0 || !writes(flags) || node.kind != Inode.Kind.FILE || node.isMounted());
     EFBIG.failIf(size > SIZE_MAX);
-    tree.host.change(file.path(), () -> file.resize(size));
+    tree.resize(node, node.path(), size);
   }
 
   public void close() {

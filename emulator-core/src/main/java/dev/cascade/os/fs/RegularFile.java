@@ -53,6 +53,9 @@ final class RegularFile extends Inode {
   /** The memory of its shared mappings. */
   @Nullable Mirror mirror;
 
+  /** Whether a mapping may outlast it unseen. The loader knows a library by its serial. */
+  boolean keepsSerial;
+
   private final Volume volume;
   private final Blocks stored = new Blocks();
 
@@ -77,6 +80,7 @@ final class RegularFile extends Inode {
     super(Kind.FILE, volume, mode);
     this.volume = volume;
     this.lastResize = number;
+    this.serial = volume.serialFor(this);
   }
 
   /** Creates a safe copy of a real file, which takes no memory until it is loaded. */
@@ -116,6 +120,11 @@ final class RegularFile extends Inode {
   @Override
   long blocks() {
     return cached.allocated();
+  }
+
+  @Override
+  void existenceChanged() {
+    volume.settleSerial(this);
   }
 
   @Override

@@ -2,13 +2,18 @@ package dev.cascade.os.fs;
 
 import dev.cascade.engine.host.FileTable.LostWrites;
 import dev.cascade.engine.host.HostFiles;
+import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +49,12 @@ public final class Volume implements HostFiles {
   long truncations;
 
   /** Stands for the seed of the hash by which ext4 orders a folder's names. */
-  final long hashSeed;
+  private final long hashSeed;
+
+  /** The regular files by their serials, and the serials that deleted ones have left. */
+  private final Map<Long, RegularFile> bySerial = new TreeMap<>();
+
+  private final NavigableSet<Long> freeSerials = new TreeSet<>();
 
   /** The files with unsynced writes. */
   private final Set<RegularFile> dirty = new LinkedHashSet<>();
@@ -136,6 +146,28 @@ public final class Volume implements HostFiles {
     return ++numbers;
   }
 
+  /** Sorts the names of a folder as ext4 lists them. */
+  public List<String> inListingOrder(Collection<String> names) {
+    return names.stream()
+        .sorted(Comparator.comparingLong(name -> Hash64.mix(hashSeed ^ Hash64.of(name))))
+        .toList();
+  }
+
+  /** As in ext4, a new file gets the lowest free inode. */
+  long serialFor(RegularFile made) {
+    return freeSerials.isEmpty() ? made.number : freeSerials.first();
+  }
+
+  /** A crash can bring a file back while the next holder of its serial is still open. */
+  void settleSerial(RegularFile file) {
+    if (file.exists()) {
+      bySerial.put(file.serial, file);
+      freeSerials.remove(file.serial);
+    } else if (bySerial.remove(file.serial, file) && !file.keepsSerial) {
+      freeSerials.add(file.serial);
+    }
+  }
+
   /** Puts the change with the latest number into the journal. */
   void log(@Nullable String path, Runnable onCommit, Runnable onLoss) {
     journal.add(numbers, nowNanos, path, onCommit, onLoss);
@@ -154,7 +186,10 @@ public final class Volume implements HostFiles {
   /** Updates the sums after a change of a file's content, names or users. */
   void count(Inode node) {
     boolean exists = node.exists() && !node.isMounted();
-    long newBlocks = exists ? node.blocks() : 0;
+    if (exists != (node.countedMemoryBytes > 0)) {
+      node.existenceChanged();
+    }
+    long newBlocks = exists && node.isOnDisk() ? node.blocks() : 0;
     long newBytes =
         exists ? INODE_BYTES + (long) node.links * ENTRY_BYTES + node.contentBytes() : 0;
     blocks += newBlocks - node.countedBlocks;
