@@ -142,7 +142,10 @@ public final class Conversation {
       postgres.gist().ifPresent(found.gist::append);
     }
     HttpDecoder http = http();
-    if (http != null && !isFromClient) {
+    if (http != null && http.followsEarlyAnswer()) {
+      found.httpRequestsEnded++;
+      isInHttpRequest = false;
+    } else if (http != null && !isFromClient) {
       direction.httpStatus = http.status();
       if (http.isAtFinalHead()) {
         found.httpStatuses.add(http.status());

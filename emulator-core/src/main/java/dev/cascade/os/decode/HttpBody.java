@@ -33,7 +33,7 @@ final class HttpBody {
   }
 
   private static String textOf(String head, String rest) {
-    String length = field(head, "content-length");
+    String length = field(head, "content-length").replaceFirst("\\s*,.*", "");
     String body = rest;
     if (field(head, "transfer-encoding").matches("(?i).*chunked")) {
       body = withoutChunks(rest);

@@ -8,7 +8,9 @@ import dev.cascade.os.tcp.Label;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,7 +58,10 @@ final class HttpDecoder implements Decoder {
   private static final long ABSENT = -1;
   private static final long CHUNKED = -2;
 
-  private record Request(String method, Label name, boolean mayOmitBody) {}
+  private record Request(String method, Label name) {}
+
+  /** A body that waits for a 100, with its length or {@link #CHUNKED}. */
+  private record Announced(Label name, long bodyBytes) {}
 
   /**
    * The body's length, or {@link #ABSENT} or {@link #CHUNKED}; whether it waits for a 100; and the
@@ -72,8 +77,16 @@ final class HttpDecoder implements Decoder {
   private @Nullable Label untilClose;
   private boolean isOver;
 
-  /** The request whose body waits for a 100, and may never come. */
-  private @Nullable Message announced;
+  /** Null once the body's first bytes have come. */
+  private @Nullable Announced announced;
+
+  /**
+   * Whether the last request got its final response before its body began. Clients then send the
+   * body all the same, or go on to their next request.
+   */
+  private boolean isAnsweredEarly;
+
+  private boolean followsEarlyAnswer;
 
   /** That of the last request. */
   private MessageEffect effect = MessageEffect.NONE;
@@ -89,6 +102,13 @@ final class HttpDecoder implements Decoder {
   /** Whether the last message begins a final response. */
   boolean isAtFinalHead() {
     return isAtFinalHead;
+  }
+
+  /**
+   * Whether the last message begins a request, and so ends one that was answered before its body.
+   */
+  boolean followsEarlyAnswer() {
+    return followsEarlyAnswer;
   }
 
   /** Whether the server's next bytes continue its response. */
@@ -108,16 +128,39 @@ final class HttpDecoder implements Decoder {
   public @Nullable Message decode(ByteBuffer bytes, boolean isFromClient) {
     Label unfinished = chunked.get(isFromClient);
     isAtFinalHead = false;
+    followsEarlyAnswer = false;
     if (isOver) {
       return null;
     } else if (unfinished != null) {
       return chunk(bytes, unfinished, isFromClient);
     } else if (isFromClient) {
-      Message body = announced;
-      announced = null;
-      return body == null ? request(bytes) : body;
+      return announced == null ? request(bytes) : afterHead(bytes, announced);
     }
     return untilClose == null ? reply(bytes) : message(Long.MAX_VALUE, untilClose, false);
+  }
+
+  private @Nullable Message afterHead(ByteBuffer bytes, Announced body) {
+    boolean isOmitted = isAnsweredEarly && beginsRequest(bytes.duplicate(), body.bodyBytes());
+    announced = null;
+    if (isOmitted) {
+      return request(bytes);
+    } else if (body.bodyBytes() == CHUNKED) {
+      chunked.put(true, body.name());
+      return chunk(bytes, body.name(), true);
+    }
+    return message(body.bodyBytes(), body.name(), true);
+  }
+
+  /** Waits for a whole line, unless the bytes are just as many as those of the body. */
+  private static boolean beginsRequest(ByteBuffer bytes, long bodyBytes) {
+    try {
+      return hasMethod(bytes.duplicate()) && REQUEST.matcher(line(bytes)).matches();
+    } catch (BufferUnderflowException incomplete) {
+      if (bytes.limit() == bodyBytes || bytes.limit() == VISIBLE_BYTES) {
+        return false;
+      }
+      throw incomplete;
+    }
   }
 
   private @Nullable Message request(ByteBuffer bytes) {
@@ -131,9 +174,11 @@ final class HttpDecoder implements Decoder {
             ? Names.plain(head.action(), Role.DRAWN)
             : nameOf(start.group(1), start.group(2).isEmpty() ? "/" : start.group(2));
     effect = effectOf(start, head);
-    open.add(new Request(start.group(1), name, head.expectsContinue()));
-    if (head.expectsContinue() && head.bodyBytes() > 0) {
-      announced = message(head.bodyBytes(), name, true);
+    followsEarlyAnswer = isAnsweredEarly;
+    isAnsweredEarly = false;
+    open.add(new Request(start.group(1), name));
+    if (head.expectsContinue() && (head.bodyBytes() > 0 || head.bodyBytes() == CHUNKED)) {
+      announced = new Announced(name, head.bodyBytes());
       return message(bytes.position(), name.part(), true);
     }
     return withBody(bytes, head, name, true);
@@ -163,11 +208,16 @@ final class HttpDecoder implements Decoder {
     return AWS_CHANGE.matcher(action).matches() ? MessageEffect.CHANGES : MessageEffect.UNKNOWN;
   }
 
-  /** Each part of a response has its outcome, but only the last part of a request its effect. */
+  /**
+   * Each part of a response has its outcome, but only the last part of a request its effect. A body
+   * that follows its response awaits no other, so it is named as a part to its end.
+   */
   private Message message(long sizeBytes, Label name, boolean isFromClient) {
     if (isFromClient) {
       return Names.request(
-          sizeBytes, name, name.type().equals(Label.PART) ? MessageEffect.NONE : effect);
+          sizeBytes,
+          isAnsweredEarly ? name.part() : name,
+          name.type().equals(Label.PART) ? MessageEffect.NONE : effect);
     }
     return Names.answer(
         sizeBytes, name, finalStatus < 400 ? MessageOutcome.OK : MessageOutcome.REFUSED);
@@ -206,14 +256,17 @@ final class HttpDecoder implements Decoder {
     isAtFinalHead = status >= 200 || status == 101;
     finalStatus = isAtFinalHead ? status : 0;
     if (!isAtFinalHead) {
-      open.addFirst(
-          new Request(request.method(), request.name(), request.mayOmitBody() && status != 100));
+      open.addFirst(request);
       return new Message(
           bytes.position(), type, text, Role.ROUTINE, MessageEffect.NONE, MessageOutcome.NONE);
     }
     Label name = Label.decoded(type, text, status < 400 ? request.name().role() : Role.DRAWN);
     boolean isTunnel = status == 101 || (request.method().equals("CONNECT") && status < 300);
-    isOver = isTunnel || request.mayOmitBody();
+    isOver = isTunnel;
+    if (announced != null && open.isEmpty()) {
+      isAnsweredEarly = true;
+      effect = status < 300 ? effect : MessageEffect.NONE;
+    }
     if (isTunnel || status == 204 || status == 304 || request.method().equals("HEAD")) {
       return message(bytes.position(), name, false);
     }
@@ -246,7 +299,8 @@ final class HttpDecoder implements Decoder {
 
   /** Reads fields up to the empty line; null if they leave the body's end in doubt. */
   private static @Nullable Head head(ByteBuffer bytes) {
-    long body = ABSENT;
+    List<String> lengths = new ArrayList<>();
+    String codings = null;
     boolean expectsContinue = false;
     String action = null;
     for (String line = line(bytes); !line.isEmpty(); line = line(bytes)) {
@@ -255,19 +309,24 @@ final class HttpDecoder implements Decoder {
         return null;
       }
       String value = field[1].strip();
-      boolean isLength = field[0].equals("content-length");
-      if (isLength || field[0].equals("transfer-encoding")) {
-        if (body != ABSENT
-            || !(isLength ? LENGTH.matcher(value).matches() : value.endsWith("chunked"))) {
-          return null;
-        }
-        body = isLength ? Long.parseLong(value) : CHUNKED;
+      if (field[0].equals("content-length")) {
+        lengths.addAll(List.of(value.split("[ \t]*+,[ \t]*+", -1)));
+      } else if (field[0].equals("transfer-encoding")) {
+        codings = value;
       }
       expectsContinue |= field[0].equals("expect");
       Matcher aws = AWS_ACTION.matcher(line);
       action = aws.matches() ? aws.group(1) : action;
     }
-    return new Head(body, expectsContinue, action);
+    if (codings != null) { // the last coding counts, and overrides a length
+      return codings.endsWith("chunked") ? new Head(CHUNKED, expectsContinue, action) : null;
+    } else if (lengths.isEmpty()) {
+      return new Head(ABSENT, expectsContinue, action);
+    }
+    // A length may be repeated, in one field or in several (RFC 9110, section 8.6).
+    return lengths.stream().distinct().count() == 1 && LENGTH.matcher(lengths.getFirst()).matches()
+        ? new Head(Long.parseLong(lengths.getFirst()), expectsContinue, action)
+        : null;
   }
 
   /** Reads a line. Binary data ends it at once, with a text that is no valid line. */

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name null if no decoder knows them
  * @param httpRequestsBegun a connection's first request begins only as its first line ends
- * @param httpRequestsEnded the requests whose last byte is here
+ * @param httpRequestsEnded the requests whose last byte is here; one that was answered before its
+ *     body ends with the head of the next
  * @param httpStatuses those of the final responses whose head ends here
  */
 public record Passage(

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A client sends statements in rounds, each ended by a Sync or a Query. The ReadyForQuery that
  * answers a round carries the names of its results: clients wait for it, and until then an implicit
- * commit can fail.
+ * commit can fail. While the server awaits the rows of a COPY, it ignores Sync and Flush; see "COPY
+ * Operations" there.
  */
 final class PostgresDecoder implements SqlDecoder {
   private static final int CANCEL_REQUEST = 80_877_102;
@@ -39,6 +40,11 @@ final class PostgresDecoder implements SqlDecoder {
   private static final Label LOGIN = Names.plain("SQL login", Role.FOLDED);
   private static final SqlStatement END_OF_ROUND =
       new SqlStatement("", Names.HIDDEN, SqlAction.NONE);
+
+  /** A Sync after an Execute. It ends no round if that Execute turns out to await rows. */
+  private static final SqlStatement SYNC_BEFORE_ROWS =
+      new SqlStatement("SYNC", Names.HIDDEN, SqlAction.NONE);
+
   private static final Pattern ROWS = Pattern.compile("([A-Z]+)(?: 0)? (\\d+)");
 
   private enum Phase {
@@ -59,6 +65,12 @@ final class PostgresDecoder implements SqlDecoder {
   private Label results = LOGIN;
   private @Nullable String errorCode;
   private boolean isExtended;
+
+  /** Whether the client has ended the rows of a COPY since its last Query or Execute. */
+  private boolean hasEndedRows;
+
+  /** Whether the server has asked for rows, and neither side has ended them. */
+  private boolean isCopying;
 
   /** Whether the client has asked for results before the end of its round. */
   private boolean isFlushing;
@@ -170,6 +182,7 @@ final class PostgresDecoder implements SqlDecoder {
         open.add(portals.getOrDefault(name(body(bytes, size)), SqlStatement.UNKNOWN));
         run(open.getLast().action());
         isExtended = true;
+        hasEndedRows = false;
         yield open.getLast().name();
       }
       case 'C' -> { // Close
@@ -178,7 +191,10 @@ final class PostgresDecoder implements SqlDecoder {
         yield Names.HIDDEN;
       }
       case 'S', 'F' -> { // Sync, FunctionCall
-        open.add(END_OF_ROUND);
+        if (isCopying) {
+          yield Names.HIDDEN;
+        }
+        open.add(type == 'S' && !hasEndedRows ? SYNC_BEFORE_ROWS : END_OF_ROUND);
         if (type == 'F') {
           run(SqlAction.MAY_WRITE);
         } else if (isFlushing && hasImplicitChange) { // the client has waited, and commits only now
@@ -193,8 +209,8 @@ final class PostgresDecoder implements SqlDecoder {
         yield Names.HIDDEN;
       }
       case 'D' -> Names.HIDDEN; // Describe
-      // A server ignores Sync during COPY, so that rounds can no longer be counted.
-      case 'd', 'c', 'f' -> isExtended ? null : copy(type == 'c');
+      case 'd' -> Names.plain("COPY", Role.DRAWN).part();
+      case 'c', 'f' -> endRows(type == 'c'); // CopyDone, CopyFail
       case 'p' -> LOGIN;
       case 'X' -> Names.plain("SQL logout", Role.FOLDED);
       default -> null;
@@ -202,11 +218,27 @@ final class PostgresDecoder implements SqlDecoder {
   }
 
   /** The rows of a COPY count only once it is done. */
-  private Label copy(boolean isDone) {
+  private Label endRows(boolean isDone) {
     if (isDone) {
-      effects.addAll(session.run(SqlAction.WRITES));
+      run(SqlAction.WRITES);
     }
-    return Names.plain("COPY", Role.DRAWN).part();
+    hasImplicitChange &= isDone && isExtended;
+    hasEndedRows = true;
+    isCopying = false;
+    isFlushing = false;
+    return Names.plain(isDone ? "COPY end" : "COPY abort", Role.DRAWN);
+  }
+
+  private Label askForRows() {
+    if (hasOpenStatement()) {
+      SqlStatement copy = open.remove();
+      while (SYNC_BEFORE_ROWS.equals(open.peek())) {
+        open.remove();
+      }
+      open.addFirst(copy);
+      isCopying = !hasEndedRows && open.size() == 1; // else the client is past its rows
+    }
+    return Names.HIDDEN;
   }
 
   private Label query(List<SqlStatement> statements) {
@@ -215,6 +247,7 @@ final class PostgresDecoder implements SqlDecoder {
     open.addAll(statements);
     open.add(END_OF_ROUND);
     isExtended = false;
+    hasEndedRows = false;
     return statements.stream().map(SqlStatement::name).reduce(Names.HIDDEN, Label::followedBy);
   }
 
@@ -238,14 +271,19 @@ final class PostgresDecoder implements SqlDecoder {
       case 's' -> completed("suspended", "");
       case 'E' -> error(strings(body(bytes, size)));
       case 'Z' -> ready(bytes);
+      case 'G' -> askForRows(); // CopyInResponse
       case 'A' -> Names.plain("SQL notification", Role.DRAWN);
       // Rows, descriptions, notices, steps of the login, and confirmations of Parse and Bind.
-      default -> "123DGHKNRSTVcdntv".indexOf(type) >= 0 ? Names.HIDDEN : null;
+      default -> "123DHKNRSTVcdntv".indexOf(type) >= 0 ? Names.HIDDEN : null;
     };
   }
 
   private boolean hasOpenStatement() {
-    return !open.isEmpty() && !open.element().equals(END_OF_ROUND);
+    return !open.isEmpty() && !endsRound(open.element());
+  }
+
+  private static boolean endsRound(SqlStatement sent) {
+    return sent.equals(END_OF_ROUND) || sent.equals(SYNC_BEFORE_ROWS);
   }
 
   private Label completed(String outcome, String tag) {
@@ -268,6 +306,7 @@ final class PostgresDecoder implements SqlDecoder {
   /** Shows only the SQLSTATE, as an error's text quotes values. */
   private Label error(List<String> fields) {
     isRefused = true;
+    isCopying = false;
     if (errorCode == null) {
       errorCode =
           fields.stream()
@@ -281,7 +320,9 @@ final class PostgresDecoder implements SqlDecoder {
     if (isLast) { // the open statement may have taken effect
       return Names.detailed(Names.plain("SQL session failed", Role.DRAWN), errorCode);
     }
-    return isFlushing && !open.contains(END_OF_ROUND) ? takeResults() : Names.HIDDEN;
+    return isFlushing && open.stream().noneMatch(PostgresDecoder::endsRound)
+        ? takeResults()
+        : Names.HIDDEN;
   }
 
   private Label ready(ByteBuffer status) {

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class RedisDecoder implements Decoder {
   private static final Pattern NAME = Pattern.compile("[A-Za-z][\\w.]*");
+
+  /**
+   * An inline command that may open a connection, if Redis has it. Other protocols have such words
+   * too: memcached in small letters, HTTP before its version, and many before a bare line feed.
+   */
+  private static final Pattern FIRST_INLINE =
+      Pattern.compile("(?s)(?!.* HTTP/)([A-Z_]++)(?=\\s) *+(\\S*+).*\r\n");
 
   /** Logins, and what pools, replicas and sentinels repeat. */
   private static final Pattern ROUTINE =
@@ -78,8 +86,13 @@ final class RedisDecoder implements Decoder {
     } else if (phase == Phase.SNAPSHOT && !isFromClient) {
       return snapshot(bytes);
     }
+    if (open.size() > Names.REMEMBERED_MAX) {
+      return null;
+    } else if (isFromClient && values.isBetweenValues() && bytes.get(0) != '*') {
+      return inline(bytes);
+    }
     RespValues.Piece piece = RespValues.peek(bytes);
-    if (piece == null || open.size() > Names.REMEMBERED_MAX) {
+    if (piece == null) {
       return null;
     }
     phase = phase == Phase.UNKNOWN ? Phase.COMMANDS : phase;
@@ -88,8 +101,32 @@ final class RedisDecoder implements Decoder {
     } else if (!isFromClient) {
       return reply(piece.sizeBytes());
     }
+    return command(piece.sizeBytes());
+  }
+
+  /** To the server, each request that is no array is a line of words. It skips an empty one. */
+  private @Nullable Message inline(ByteBuffer bytes) {
+    String line = inlineLine(bytes);
+    phase = phase == Phase.UNKNOWN ? Phase.COMMANDS : phase;
+    if (line.isBlank()) {
+      return Names.request(line.length(), Names.HIDDEN, MessageEffect.NONE);
+    }
+    requests.addInline(line);
+    return command(line.length());
+  }
+
+  /** Reads up to the next line feed, and keeps that. */
+  private static String inlineLine(ByteBuffer bytes) {
+    StringBuilder line = new StringBuilder();
+    do {
+      line.append((char) (bytes.get() & 0xff));
+    } while (line.charAt(line.length() - 1) != '\n');
+    return line.toString();
+  }
+
+  private @Nullable Message command(long size) {
     Label name = request();
-    return name == null ? null : Names.request(piece.sizeBytes(), name, run(name.type()));
+    return name == null ? null : Names.request(size, name, run(name.type()));
   }
 
   private MessageEffect run(String command) {
@@ -109,6 +146,12 @@ final class RedisDecoder implements Decoder {
   }
 
   private static boolean beginsCommand(ByteBuffer bytes) {
+    if (bytes.get(0) >= 'A' && bytes.get(0) <= 'Z') {
+      Matcher line = FIRST_INLINE.matcher(inlineLine(bytes));
+      return line.matches()
+          && (line.group(1).startsWith("EVAL")
+              || RedisCommands.effectOf(line.group(1), line.group(2)) != MessageEffect.UNKNOWN);
+    }
     RespValues.Piece array = bytes.get(0) == '*' ? RespValues.peek(bytes) : null;
     RespValues.Piece name = array != null && array.parts() > 0 ? RespValues.peek(bytes) : null;
     return name != null && name.type() == '$' && NAME.matcher(name.text()).matches();

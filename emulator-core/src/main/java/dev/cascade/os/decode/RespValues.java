@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,10 @@ final class RespValues {
 
   /** The texts that are kept of a value. */
   private static final int TEXTS_MAX = 3;
+
+  /** A word of an inline command, which may end in quotes; see sdssplitargs in Redis's sds.c. */
+  private static final Pattern WORD =
+      Pattern.compile("(?=\\S)([^\\s\"']*+)(?:\"((?:\\\\.|[^\"])*+)\"?|'((?:\\\\'|[^'])*+)'?)?");
 
   /** The pieces that the present value still lacks. */
   private long missing;
@@ -95,6 +101,23 @@ final class RespValues {
       texts.add(piece.text);
     }
     return isBetweenValues();
+  }
+
+  /**
+   * Takes the line of an inline command as an array of its first words. Escapes stay as they are.
+   */
+  void addInline(String line) {
+    List<String> words =
+        WORD.matcher(line)
+            .results()
+            .limit(TEXTS_MAX)
+            .map(
+                word ->
+                    word.group(1)
+                        + Objects.toString(word.group(2), Objects.toString(word.group(3), "")))
+            .toList();
+    var unused = add(new Piece('*', 0, 0, "", false));
+    words.forEach(word -> texts.add(shortened(word)));
   }
 
   boolean isBetweenValues() {

@@ -5,7 +5,6 @@ import dev.cascade.os.tcp.Label;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /**
  * A statement, named by its verb and first table. No literal or comment gets into the name.
@@ -35,7 +34,6 @@ record SqlStatement(String verb, Label name, SqlAction action) {
       List.of(
           "BEGIN START SET RESET SHOW SAVEPOINT RELEASE DISCARD DEALLOCATE DECLARE CLOSE LISTEN UNLISTEN CREATE ALTER DROP COMMENT GRANT REVOKE ANALYZE VACUUM EXPLAIN USE FLUSH"
               .split(" "));
-  private static final Pattern CATALOG = Pattern.compile("(?i)pg_|information_schema\\.");
 
   /**
    * Returns the statements of a text, at least one; the text may be only the start of a longer one.
@@ -112,7 +110,7 @@ record SqlStatement(String verb, Label name, SqlAction action) {
         };
     return new SqlStatement(
         verb,
-        Names.on(verb, target, CATALOG.matcher(target).lookingAt() ? Role.ROUTINE : Role.DRAWN),
+        Names.on(verb, target, SqlCatalogs.has(target, isMySql) ? Role.ROUTINE : Role.DRAWN),
         action);
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The recorded bytes come from the serializers of kafka-clients 4.1.0, and from the JDBC driver
- * 42.7.11 with PostgreSQL 15. The titles of those of MySQL name their programs.
+ * 42.7.11 with PostgreSQL 15. The titles of the others name their programs.
  */
 class ConversationTest {
   private static final String GET = ">GET /a HTTP/1.1||";
@@ -49,7 +49,8 @@ class ConversationTest {
             MySqlWrites.unusual(),
             Writes.recorded("mysql.txt"),
             Writes.recorded("kafka.txt"),
-            Writes.recorded("postgres.txt"))
+            Writes.recorded("postgres.txt"),
+            Writes.recorded("unusual.txt"))
         .flatMap(some -> some);
   }
 
@@ -111,6 +112,9 @@ class ConversationTest {
             "FOLDED replicated PING",
             "<" + resp("DEL", "k"),
             "DRAWN replicated DEL k"),
+        Writes.of("memcached", ">get a|", "unknown"),
+        Writes.of("a protocol of bare lines", ">GET a\n", "unknown"),
+        Writes.of("a word that Redis lacks", ">TAKE a|", "unknown"),
         Writes.of("a text that only begins like a command of Redis", ">*2|two lines|", "unknown"));
   }
 
@@ -159,7 +163,25 @@ class ConversationTest {
             "<HTTP/1.1 417|Content-Length: 0||",
             "DRAWN 417 to PUT /a",
             GET,
-            "unknown"),
+            "DRAWN GET /a"),
+        Writes.of(
+            "a body that does not wait, and gets no 100",
+            ">PUT /a HTTP/1.1|Expect: 100-continue|Content-Length: 2||AB",
+            "DRAWN PUT /a",
+            "<HTTP/1.1 204||",
+            "DRAWN 204 to PUT /a",
+            GET,
+            "DRAWN GET /a"),
+        Writes.of(
+            "a refused body that could begin a request",
+            ">PUT /a HTTP/1.1|Expect: 100-continue|Content-Length: 3||",
+            "ROUTINE part of PUT /a",
+            "<HTTP/1.1 401|Content-Length: 0||",
+            "DRAWN 401 to PUT /a",
+            ">GET",
+            "ROUTINE part of PUT /a",
+            GET,
+            "DRAWN GET /a"),
         Writes.of(
             "health checks",
             ">GET /health HTTP/1.1||GET /readyz HTTP/1.1||",
@@ -177,9 +199,15 @@ class ConversationTest {
             GET,
             "unknown"),
         Writes.of(
-            "two lengths",
-            ">PUT /a HTTP/1.1|Content-Length: 1|Transfer-Encoding: chunked||",
-            "unknown"),
+            "a list of one length, and chunks that override a length",
+            ">PUT /a HTTP/1.1|Content-Length: 1, 1||x",
+            "DRAWN PUT /a",
+            "<HTTP/1.1 200|Transfer-Encoding: gzip|Content-Length: 99|Transfer-Encoding: chunked||0||",
+            "DRAWN 200 to PUT /a",
+            GET,
+            "DRAWN GET /a"),
+        Writes.of(
+            "two lengths", ">GET /a HTTP/1.1|Content-Length: 1|Content-Length: 2||", "unknown"),
         Writes.of("HTTP/2", ">PRI * HTTP/2.0||SM||", "unknown"));
   }
 
@@ -321,6 +349,44 @@ class ConversationTest {
             ">" + postgres('Q', "insert into a values ('" + filler + "')\0"),
             "DRAWN INSERT a")
         .check(new Random(4), 20_000);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "POSTGRES, pg_orders, DRAWN",
+    "POSTGRES, pg_stat_orders, DRAWN",
+    "POSTGRES, pg_temp.orders, DRAWN",
+    "POSTGRES, shop.pg_class, DRAWN",
+    "POSTGRES, PG_CLASS, ROUTINE",
+    "POSTGRES, pg_catalog.pg_later, ROUTINE",
+    "MYSQL, pg_class, DRAWN",
+    "MYSQL, information_schema.tables, ROUTINE"
+  })
+  void onlyTheServersOwnTablesAreRoutine(
+      SqlWords.Dialect dialect, String table, Caption.Role role) {
+    assertThat(SqlStatement.allOf("select * from " + table, true, dialect))
+        .map(one -> one.name().role())
+        .containsExactly(role);
+  }
+
+  @Test
+  void inlineCommandIsNamedAsItsArrayIs() {
+    Random random = new Random(6);
+    for (int i = 0; i < 300; i++) {
+      String quote = List.of("", "'", "\"").get(random.nextInt(3));
+      String key = "k".repeat(1 + random.nextInt(60)) + (quote.isEmpty() ? "" : " k");
+      String gap = List.of(" ", "\t", "   ").get(random.nextInt(3));
+      String line = String.join(gap, "", "set", quote + key + quote, quote + "secret" + quote);
+      Label array = new Conversation(List.of()).next(Writes.bytesOf(resp("set", key)), true).name();
+
+      Writes.of(
+              line,
+              ">PING|",
+              "FOLDED PING",
+              ">" + line + (random.nextBoolean() ? "|" : "\n"),
+              "DRAWN " + array.text())
+          .check(random, 1 + random.nextInt(100));
+    }
   }
 
   @ParameterizedTest

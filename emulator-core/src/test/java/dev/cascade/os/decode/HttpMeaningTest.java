@@ -90,6 +90,20 @@ class HttpMeaningTest {
             "<HTTP/1.1 204 OK||",
             "OK 204 [204]"),
         Writes.of(
+            "a refused body that is sent, and one that is not",
+            ">PUT /a HTTP/1.1|Expect: 100-continue|Content-Length: 1||",
+            "[] begins 1 ends 0",
+            "<HTTP/1.1 401 No|Content-Length: 0||",
+            "REFUSED 401 [401]",
+            ">a",
+            "[] begins 0 ends 0",
+            ">PUT /a HTTP/1.1|Expect: 100-continue|Transfer-Encoding: chunked||",
+            "[] begins 1 ends 1",
+            "<HTTP/1.1 401 No|Content-Length: 0||",
+            "REFUSED 401 [401]",
+            ">DELETE /a HTTP/1.1||",
+            "[CHANGES] begins 1 ends 2"),
+        Writes.of(
             "a pipeline",
             ">DELETE /a HTTP/1.1||GET /a HTTP/1.1||",
             "[CHANGES, READS] begins 2 ends 2",
@@ -129,6 +143,7 @@ class HttpMeaningTest {
   @ParameterizedTest
   @CsvSource({
     "HTTP/1.1 500 No|Content-Length: 2||abHTTP, ab",
+    "'HTTP/1.1 500 No|Content-Length: 2, 2||abHTTP', ab",
     "HTTP/1.1 500 No|Content-Length: 9||ab, ab",
     "HTTP/1.1 100 Continue||HTTP/1.1 500 No||ab, ab",
     "HTTP/1.1 500 No|transfer-encoding: Chunked||1|a|2;x|bc|0||, abc",

@@ -288,6 +288,24 @@ class MeaningTest {
     }
   }
 
+  /** A title ends with the effects of the client's writes and the outcomes of the server's. */
+  @Test
+  void unusualConversationsMeanWhatTheirTitlesSay() throws IOException {
+    for (Writes writes : Writes.recorded("unusual.txt").toList()) {
+      conversation = new Conversation(List.of());
+      List<String> words = new ArrayList<>();
+      for (Writes.Write write : writes.all()) {
+        Meaning meaning = conversation.next(write.bytes(), write.isFromClient()).meaning();
+        meaning.effects().forEach(effect -> words.add(effect.name()));
+        if (meaning.outcome() != MessageOutcome.NONE) {
+          words.add(meaning.outcome().name());
+        }
+      }
+
+      assertThat(writes.title()).endsWith(" => " + String.join(" ", words));
+    }
+  }
+
   @Test
   void recordedMySqlSessionsStageUntilTheyCommit() throws IOException {
     for (Writes writes : Writes.recorded("mysql.txt").limit(2).toList()) {
