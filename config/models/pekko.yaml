@@ -78,11 +78,10 @@ checks: []
 # (one of error, warn, info, debug, trace)
 # log:
 
-# Methods, such as com.example.Audit.record, whose real threads, sockets and files are allowed.
-# Nodes with any are not isolated. (a list, each a text)
+# Refused. Leave it out: a node's threads, sockets and files are emulated. (a list, each a text)
 allow: []
 
-# Further settings of an isolated node's JVM, as for the model jvm. Its main, arguments, cores,
+# Further settings of each node's JVM, as for the model jvm. Its main, arguments, cores,
 # restartAfter and grace are those above. (a mapping)
 # jvm:
 
@@ -207,6 +206,6 @@ allow: []
 #   that path wherever {host} is allowed. (a text)
 #   app:
 
-# Whether each node is a JVM program, with its own static fields, sockets and files. If absent, it
-# is one wherever JVM programs run. The value false is deprecated. (true or false)
+# If true, or with the key jvm, nodes get none of the command's -D options and variables, and see no
+# real files. The value false is refused. (true or false)
 # isolated:

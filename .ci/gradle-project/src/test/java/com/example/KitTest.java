@@ -1,11 +1,11 @@
 package com.example;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.apache.pekko.actor.typed.ActorSystem;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
 
-import com.typesafe.config.ConfigFactory;
-import dev.cascade.engine.RunFailure;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.models.code.JavaCode;
 import dev.cascade.models.pekko.PekkoNodes;
@@ -22,11 +22,9 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.Version;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -61,17 +59,24 @@ class KitTest {
     return Emulation.of(Scenario.named("gradle").duration(ofSeconds(20)).entry(entry));
   }
 
-  private static RunFailure failureOfNode(Runnable code) {
-    Behavior<Object> guardian =
-        Behaviors.setup(
-            context -> {
+  public static final class Application {
+    public static void main(String[] arguments) {
+      if (!Version.current().equals("1.1.5")) {
+        throw new IllegalStateException("The node runs Pekko " + Version.current());
+      }
+      ActorSystem.create(Behaviors.ignore(), "app");
+    }
+  }
+
+  private static void search(Runnable code) {
+    TopologyEntry<?> app =
+        Processes.process(
+            "app",
+            env -> {
               code.run();
               return Behaviors.ignore();
             });
-    return emulation(PekkoNodes.of("app", 1, ConfigFactory.load(), () -> guardian).entry())
-        .run()
-        .end()
-        .failure();
+    EmulationAssertions.assertThat(emulation(app)).under(FaultKind.crashes("app")).holdsIn(1);
   }
 
   @Test
@@ -105,30 +110,25 @@ class KitTest {
 
   @Test
   void nodeRunsOnTheProjectsPekko() {
-    List<Instant> seen = new ArrayList<>();
+    RunResult run = emulation(PekkoNodes.of("app", 1, Application.class).entry()).run();
 
-    assertThat(failureOfNode(() -> seen.add(NOW.get()))).isNull();
-    assertThat(seen.get(0)).isBetween(START, START.plusSeconds(1));
-    assertThat(Version.current()).isEqualTo("1.1.5");
+    assertThat(run.end().failure()).isNull();
   }
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void nodeReachesNoServerThroughNettysNativeTransport() throws IOException {
+  void processReachesNoServerThroughNettysNativeTransport() throws IOException {
     try (ServerSocketChannel server = ServerSocketChannel.open()) {
       server.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
       int port = server.socket().getLocalPort();
 
-      RunFailure failure =
-          failureOfNode(
+      assertThatThrownBy(() -> search(
               () ->
                   ManagedChannelBuilder.forAddress("127.0.0.1", port)
                       .proxyDetector(address -> null)
                       .usePlaintext()
                       .build()
-                      .getState(true));
-
-      assertThat(failure.message()).contains("channel.epoll.", "uses the real network");
+                      .getState(true))).hasMessageContainingAll("channel.epoll.", "uses the real network");
       assertThat(server.accept()).isNull();
     }
   }
@@ -136,7 +136,6 @@ class KitTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void staticInitializerGetsNoNativeSocketEither() {
-    assertThat(failureOfNode(() -> StaticChannel.CHANNEL.toString()).message())
-        .contains("LinuxSocket.newSocketStream");
+    assertThatThrownBy(() -> search(() -> StaticChannel.CHANNEL.toString())).hasMessageContaining("LinuxSocket.newSocketStream");
   }
 }

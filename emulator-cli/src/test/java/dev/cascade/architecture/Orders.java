@@ -67,7 +67,6 @@ final class Orders {
   static final Map<String, String> EXCEPTIONS = new TreeMap<>();
 
   static {
-    EXCEPTIONS.put("dev.cascade.models.pekko.jvm.Threads", "answers for the carrier of a thread");
     EXCEPTIONS.put("dev.cascade.engine.copy.DeepCopy", "answers for the copy of an object");
     EXCEPTIONS.put("dev.cascade.engine.check.StateReduction", "answers whether a state is kept");
     EXCEPTIONS.put("dev.cascade.engine.host.Directory", "answers for hosts by name");
@@ -92,16 +91,10 @@ final class Orders {
     EXCEPTIONS.put("dev.cascade.engine.agent.ObjectGraph", "remembers what was visited");
     EXCEPTIONS.put(
         "dev.cascade.engine.agent.RealThreads", "answers whether a thread reaches an object");
-    EXCEPTIONS.put("dev.cascade.engine.agent.ChangeWatch", "remembers what was visited");
     EXCEPTIONS.put("dev.cascade.engine.agent.SharedState", "remembers what was visited");
-    EXCEPTIONS.put(
-        "dev.cascade.engine.agent.UnisolatedNodes", "answers for the last reading of a call");
     EXCEPTIONS.put("dev.cascade.engine.agent.CallTable", "remembers what was looked up");
     EXCEPTIONS.put(
         "dev.cascade.engine.agent.Sentry", "answers whether a generator is a copy's own");
-    EXCEPTIONS.put("dev.cascade.models.pekko.jvm.PekkoRedirects", "remembers what was parsed");
-    EXCEPTIONS.put(
-        "dev.cascade.models.pekko.jvm.StableHashes", "answers for the hash of an object");
     EXCEPTIONS.put("dev.cascade.models.service.Server", "answers for endpoints by path");
   }
 

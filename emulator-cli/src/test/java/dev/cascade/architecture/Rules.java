@@ -115,12 +115,6 @@ final class Rules {
               "dev.cascade.engine.agent.ClockAndChance",
               "recognizes the real clock, to replace it"),
           Map.entry("dev.cascade.engine.agent.EarlyReferences", "the same for method references"),
-          Map.entry(
-              "dev.cascade.engine.agent.ChangeWatch",
-              "recognizes a replaced object, to warn of it"),
-          Map.entry(
-              "dev.cascade.models.pekko.jvm.Differences",
-              "recognizes a seeded SecureRandom, to warn of it"),
           Map.entry("dev.cascade.engine.agent.RealClock", "recognizes real times, to warn of them"),
           Map.entry(
               "dev.cascade.run.WallClock",
@@ -140,15 +134,7 @@ final class Rules {
           Map.entry("dev.cascade.cluster.Node", "times how long a real JVM has been unreachable"),
           Map.entry("dev.cascade.cluster.Children", "one thread that reads a child's stderr"),
           Map.entry("dev.cascade.cluster.Parent", "one thread that waits for the parent's end"),
-          Map.entry(NODES + ".jvm.Jvm", "a seeded Random and a main Thread for users' code"),
-          Map.entry(
-              NODES + ".jvm.Carrier", "keeps the stack of a waiting task; one runs at a time"),
           Map.entry(NODES + ".NodeMain", "starts the emulated threads of drivers"),
-          Map.entry(NODES + ".jvm.Threads", "lets carriers take turns"),
-          Map.entry(NODES + ".jvm.Pool", "adapts tasks with Executors.callable"),
-          Map.entry(NODES + ".jvm.HeldLocks", "sees that a carrier's lock stops the run"),
-          Map.entry(
-              NODES + ".jvm.ThreadRedirects", "recognizes real threads and pools, to replace them"),
           Map.entry("dev.cascade.jvm.Launcher", "a program's first Threads, which carriers run"),
           Map.entry(
               "dev.cascade.jvm.process.PlatformCarrier",
@@ -450,13 +436,11 @@ final class Rules {
                     + " ban names what to use instead, and a class that only looks things up is named"
                     + " in Orders.EXCEPTIONS with its reason"));
     ALL.put(
-        "Pekko's internals stay in the engine and in the JVM of Pekko nodes",
+        "Pekko's internals stay in the engine and in the adapter of Pekko nodes",
         noClasses()
             .that(
                 resideInAPackage("dev.cascade..")
-                    .and(
-                        resideOutsideOfPackages(
-                            ENGINE, NODES + ".jvm", NODES + ".adapter", NODES + ".tcp")))
+                    .and(resideOutsideOfPackages(ENGINE, NODES + ".adapter")))
             .should()
             .dependOnClassesThat(
                 resideInAnyPackage(

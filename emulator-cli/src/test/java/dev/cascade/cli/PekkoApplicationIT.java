@@ -94,19 +94,6 @@ class PekkoApplicationIT {
         .doesNotContainPattern("written for release 0\\.[1-4]");
   }
 
-  @Tag("long")
-  @Test
-  void aSearchOfUnisolatedNodesNamesAStaticFieldInAJar() throws IOException {
-    String scenario =
-        PekkoShop.scenario().replaceFirst("( +)application:", "$1isolated: false\n$0");
-
-    Cli.Said said =
-        new Cli(folder).keeping("explore", file(scenario), "--runs", "1", "--models", models);
-
-    assertThat(said.out() + said.err())
-        .containsIgnoringWhitespaces("may be false: com.example.Shop.openings.", "isolated: false");
-  }
-
   @Test
   void anErrorIsShownAtTheLineOfItsValue() throws IOException {
     assertThat(validate(PekkoShop.scenario().replace(".guardian", ".x"), models).out())
@@ -131,28 +118,9 @@ class PekkoApplicationIT {
   }
 
   @Test
-  void unisolatedNodesRefuseAnotherPekkoAlsoWithoutItsManifests() throws IOException {
-    Path fat = Files.createDirectory(folder.resolve("fat"));
-    Files.writeString(fat.resolve("version.conf"), "pekko.version = \"1.1.5\"");
-
-    assertThat(validate(PekkoShop.scenario(), models + "," + fat).code()).isZero();
-    assertThat(validate(unisolated(), models + "," + fat).out())
-        .containsIgnoringWhitespaces("have Pekko 1.1.5", "JUnit");
-  }
-
-  @Test
   void withoutJarsTheOptionIsSuggested() throws IOException {
     assertThat(new Cli(folder).call("validate", file(PekkoShop.scenario())).out())
         .containsIgnoringWhitespaces("Maybe add --models");
-  }
-
-  @Test
-  void allowedCallsKeepAllEntriesOfAClusterUnisolated() throws IOException {
-    String late =
-        "    - {name: late, model: pekko, config: {joins: shop, allow: [a.B.c], application: {main: com.example.Shop}}}\n  method:";
-
-    assertThat(run(PekkoShop.scenario().replace("  method:", late)))
-        .matches(said -> said.code() == 0);
   }
 
   @ParameterizedTest
@@ -176,10 +144,6 @@ class PekkoApplicationIT {
                     models)
                 .out())
         .containsIgnoringWhitespaces("Maybe \"start\"?");
-  }
-
-  private static String unisolated() throws IOException {
-    return PekkoShop.scenario().replace("application:", "isolated: false\n        application:");
   }
 
   private static String with(String application) throws IOException {

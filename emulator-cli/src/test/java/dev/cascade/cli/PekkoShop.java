@@ -19,8 +19,7 @@ final class PekkoShop {
       import org.apache.pekko.actor.typed.*;
       import org.apache.pekko.actor.typed.javadsl.Behaviors;
       public class Shop extends Thread { // inherits static methods of the JDK
-        static int openings;
-        public static Behavior<String> guardian() { openings++; return Behaviors.ignore(); }
+        public static Behavior<String> guardian() {  return Behaviors.ignore(); }
         public static String title() { return "shop"; }
         public static void main(String[] arguments) {
           if (arguments.length > 0) {

@@ -100,10 +100,9 @@ public final class Guard {
 
   /** A thread that works while another one waits for it; no API. */
   public interface Deputy {
-    /** Returns the thread itself or its handler of exceptions, if that is one; else null. */
+    /** Returns a thread's handler of exceptions, if that is one; else null. */
     static @Nullable Deputy of(Thread thread) {
-      Object candidate = thread instanceof Deputy ? thread : thread.getUncaughtExceptionHandler();
-      return candidate instanceof Deputy deputy ? deputy : null;
+      return thread.getUncaughtExceptionHandler() instanceof Deputy deputy ? deputy : null;
     }
 
     /** Whether a thread works for another one now. */
@@ -372,7 +371,7 @@ public final class Guard {
   }
 
   /** The failed assertion behind an exception, unless it is one of Pekko's own. */
-  public static @Nullable AssertionError assertionIn(Throwable thrown) {
+  private static @Nullable AssertionError assertionIn(Throwable thrown) {
     Throwable inner = thrown instanceof ActorInitializationException ? thrown.getCause() : thrown;
     return inner instanceof AssertionError assertion
             && Stream.of(assertion.getStackTrace())

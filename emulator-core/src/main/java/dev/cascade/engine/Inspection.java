@@ -1,6 +1,5 @@
 package dev.cascade.engine;
 
-import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.Activity;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.FailingStarts;
@@ -57,7 +56,6 @@ public final class Inspection {
   private final RunningStory story;
   private final FailingStarts failingStarts;
   private final VoidStates voidStates = new VoidStates();
-  private final UnisolatedNodes unisolatedNodes = new UnisolatedNodes();
   private final SortedMap<Address, ProgramLife> programs = new TreeMap<>();
   private final boolean isOnlyShard;
   private final boolean isStrict;
@@ -107,10 +105,6 @@ public final class Inspection {
   /** Signs of times and threads that plain processes have from outside the run. */
   public List<Usage> realCalls() {
     return shard.guard().realCalls();
-  }
-
-  public UnisolatedNodes unisolatedNodes() {
-    return unisolatedNodes;
   }
 
   Scrutiny scrutiny() {

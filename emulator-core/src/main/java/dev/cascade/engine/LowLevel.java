@@ -1,6 +1,5 @@
 package dev.cascade.engine;
 
-import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.HttpCalls;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
@@ -90,9 +89,6 @@ public interface LowLevel {
 
   /** Tells a search that a thread is the first of its process at a place. */
   void reachedPlace(String place, boolean isOwn);
-
-  /** Returns the run's record of the nodes that share their classes. */
-  UnisolatedNodes unisolatedNodes();
 
   /** The time at which last checks begin. */
   long quietNanos();

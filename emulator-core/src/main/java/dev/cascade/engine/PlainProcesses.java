@@ -164,11 +164,6 @@ final class PlainProcesses implements Sentry.Emulator {
   }
 
   @Override
-  public boolean isWholeJvm() {
-    return false;
-  }
-
-  @Override
   public boolean isInTurn() {
     return shard.currentHost() != null;
   }
@@ -186,7 +181,6 @@ final class PlainProcesses implements Sentry.Emulator {
           case RANDOM -> "Use env.random(purpose)";
           case THREAD -> "Use a child actor, or the context's executor";
           case NETWORK -> "Use env.send or env.request";
-          case FILE -> "Use env.bufferedDisk";
           case BLOCKING -> "Use a timer, or pipeToSelf";
         };
     return "%s. If the call cannot affect the result, first call env.allow(\"%s\")."

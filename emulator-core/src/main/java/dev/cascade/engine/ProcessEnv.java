@@ -1,6 +1,5 @@
 package dev.cascade.engine;
 
-import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.HttpCalls;
 import dev.cascade.engine.check.LastCheck;
@@ -372,11 +371,6 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
         && isEnding()
         && shard.inspection().scrutiny().invariants().stream()
             .anyMatch(one -> one.condition() instanceof LastCheck.Assertions);
-  }
-
-  @Override
-  public boolean isSearch() {
-    return shard.inspection().scrutiny().isStrict();
   }
 
   @Override
@@ -815,11 +809,6 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
   @Override
   public void markProgramHost() {
     shard.programHosts.add(self.hostKey());
-  }
-
-  @Override
-  public UnisolatedNodes unisolatedNodes() {
-    return shard.inspection().unisolatedNodes();
   }
 
   @Override

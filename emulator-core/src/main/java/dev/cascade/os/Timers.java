@@ -4,13 +4,11 @@ import dev.cascade.engine.LowLevel;
 import dev.cascade.node.Alarm;
 import dev.cascade.node.Env;
 import java.util.TreeSet;
-import java.util.concurrent.Executor;
 
 /** Many timers behind one alarm of a process. */
 public final class Timers {
   private final Env<Object> env;
   private final Alarm alarm;
-  private final Executor each;
   private final TreeSet<Timer> pending = new TreeSet<>();
   private long started;
   private long alarmNanos = Long.MAX_VALUE;
@@ -45,15 +43,9 @@ public final class Timers {
 
   /** Creates timers for a process that runs each {@link Step} which it gets. */
   public Timers(Env<Object> env) {
-    this(env, Runnable::run, Runnable::run);
-  }
-
-  /** Creates timers whose due tasks run together in one executor, and each of them in another. */
-  public Timers(Env<Object> env, Executor turns, Executor each) {
-    this.each = each;
     this.env = env;
     ((LowLevel) env).markProgramHost(); // the cause of the alarm is not that of each timer
-    this.alarm = env.alarm(new Step(() -> turns.execute(this::fire)));
+    this.alarm = env.alarm(new Step(this::fire));
   }
 
   public Timer after(long nanos, Runnable task) {
@@ -63,15 +55,6 @@ public final class Timers {
       ringAt(timer.dueNanos);
     }
     return timer;
-  }
-
-  /** Whether the process was paused while its alarm rang. */
-  public boolean isOverdue() {
-    return alarmNanos < env.monotonicNanos();
-  }
-
-  public boolean isEmpty() {
-    return pending.isEmpty();
   }
 
   public void cancelAll() {
@@ -86,7 +69,7 @@ public final class Timers {
         && pending.first().number < before) {
       Timer first = pending.first();
       first.cancel();
-      each.execute(first.task);
+      first.task.run();
     }
     ringAt(pending.isEmpty() ? Long.MAX_VALUE : pending.first().dueNanos);
   }

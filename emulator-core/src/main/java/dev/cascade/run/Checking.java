@@ -4,7 +4,6 @@ import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.RunFailure;
-import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.BlindSpots;
 import dev.cascade.engine.check.CostUse;
 import dev.cascade.engine.check.ExplainedCondition;
@@ -183,26 +182,10 @@ final class Checking {
         Stream.of(
                 scenario.faults() == null ? List.<Usage>of() : usages.all(),
                 costs,
-                unisolated(),
                 mishaps.counts())
             .flatMap(List::stream)
             .toList(),
         inspection.patterns().sightings());
-  }
-
-  /** A run that is cut short has these too, since they may explain a false alarm. */
-  private List<Usage> unisolated() {
-    List<Usage> all = new ArrayList<>();
-    if (isSearch()) {
-      UnisolatedNodes nodes = inspection.unisolatedNodes();
-      nodes
-          .sharedFields()
-          .forEach(name -> all.add(Usage.of(Usage.Topic.SHARED_FIELD, "", name, true)));
-      nodes
-          .differences()
-          .forEach(text -> all.add(Usage.of(Usage.Topic.DIFFERENCE, "", text, true)));
-    }
-    return all;
   }
 
   private List<String> unused(SeriesStore store) {
@@ -225,9 +208,6 @@ final class Checking {
     uses.values().removeIf(count -> count > 0);
     return Stream.of(
             unwatchedCalls.stream(),
-            isSearch()
-                ? Stream.<String>empty()
-                : inspection.unisolatedNodes().differences().stream(),
             uncheckedOutages(),
             mishaps.counts().stream().map(ProgramMishaps::warning),
             Stream.concat(costProblems(), CostUse.warningsOf(costUses)).distinct(),

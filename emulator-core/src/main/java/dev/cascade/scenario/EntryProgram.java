@@ -11,7 +11,7 @@ public record EntryProgram<C>(ProgramModel<C> model, C config) {
   /** Returns the programs of an entry; none for a plain model. */
   @SuppressWarnings("unchecked") // a model deploys the programs of its own settings
   public static <C> List<EntryProgram<?>> of(TopologyEntry<C> entry) {
-    if (entry.model() instanceof ProgramModel<C> model && model.runsProgram(entry.config())) {
+    if (entry.model() instanceof ProgramModel<C> model) {
       return List.of(new EntryProgram<>(model, entry.config()));
     }
     return entry.model() instanceof DeploysPrograms<?> cluster

@@ -141,9 +141,7 @@ record FaultSpaceCheck(Scenario scenario, SourceLocations where, Problems proble
   }
 
   private static <C> boolean runsProgram(TopologyEntry<C> entry, boolean needsJvm) {
-    return entry.model() instanceof ProgramModel<C> model
-        && model.runsProgram(entry.config())
-        && (model.runsJvms() || !needsJvm);
+    return entry.model() instanceof ProgramModel<C> model && (model.runsJvms() || !needsJvm);
   }
 
   private void checkEffects(MethodStep step, Section section) {

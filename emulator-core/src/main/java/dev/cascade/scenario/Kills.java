@@ -42,10 +42,6 @@ public final class Kills {
         .flatMap(name -> topology.modelOfPlace(name.split("/", 2)[0]));
   }
 
-  private static <C> boolean isProgram(TopologyEntry<C> entry) {
-    return entry.model() instanceof ProgramModel<C> model && model.runsProgram(entry.config());
-  }
-
   Optional<Fault> read(Mapping step, List<String> otherKeys) {
     Optional<Fault.Crash> crash = spec.binder().bindRest(step, Fault.Crash.class, otherKeys);
     if (crash.isEmpty() || crash.get().target().process() != null) {
@@ -54,7 +50,7 @@ public final class Kills {
     Target hosts = crash.get().target();
     String program = topology.entryOfPlace(String.valueOf(hosts.name())).orElse("");
     if (topology.entries().stream()
-        .anyMatch(entry -> entry.name().equals(program) && isProgram(entry))) {
+        .anyMatch(entry -> entry.name().equals(program) && entry.model() instanceof ProgramModel)) {
       return Optional.of(
           new Fault.Crash(TargetCopy.of(hosts).process(program).build(), crash.get().duration()));
     }

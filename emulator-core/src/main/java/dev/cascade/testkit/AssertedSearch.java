@@ -173,7 +173,6 @@ final class AssertedSearch implements AutoCloseable {
   private Search.Outcome run(boolean expectsViolation) {
     Search.Outcome outcome =
         search.run(one -> attempt(one, expectsViolation), () -> isCheckOver.getAsBoolean());
-    warnings.printAll(outcome.coverage().isolationWarnings());
     SearchRun failed = outcome.tally().failed();
     if (failed != null) {
       throw new FailedRun(Objects.requireNonNull(failed.failed()).withDrawnSteps())

@@ -246,7 +246,6 @@ public final class FaultSearchAssert {
     Search search = new Search(scenario, schedule, List.of(), null);
     try (OutsideCheck outside = new OutsideCheck(search)) {
       RunResult run = runOnce(search.variant(new Plan(seed, List.of())));
-      new Warnings().printAll(OutsideCheck.isolationWarnings(run));
       requireHolds(scenario, run, faults);
       return outside.warningsOf(run);
     }

@@ -183,7 +183,6 @@ public record SearchAnswer(
 
   private List<String> warnings() {
     List<String> all = new ArrayList<>(coverage.unused());
-    all.addAll(coverage.isolationWarnings());
     if (tally.hits().isEmpty()) {
       all.addAll(coverage.warnings());
     }

@@ -20,6 +20,7 @@ import dev.cascade.run.folder.RunFolders;
 import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -136,12 +137,12 @@ public final class ReportCommand implements Callable<Integer> {
     try {
       return WhyText.lines(
           WhyCommand.explain(folder, violations.first()), folder.results().answer());
-    } catch (OtherHistoryException other) {
+    } catch (OtherHistoryException | ScenarioException unrepeatable) {
       if (why) {
-        throw other;
+        throw unrepeatable;
       }
       // Nobody asked for explanations, and the rest of the page comes from the folder alone.
-      output.screen().err().println("cascade: " + other.getMessage());
+      output.screen().err().println("cascade: " + unrepeatable.getMessage());
       output.screen().err().println("  The page explains no violation.");
       output.screen().err().flush();
       return Map.of();

@@ -43,7 +43,6 @@ final class CallRewriter extends MethodVisitor {
               + "Ljava/lang/invoke/CallSite;",
           false);
 
-  private final String type;
   private final String caller;
   private final int freeLocal;
   private final boolean hasInvokeDynamic;
@@ -53,10 +52,8 @@ final class CallRewriter extends MethodVisitor {
 
   private @Nullable String justCreated;
 
-  private CallRewriter(
-      MethodVisitor next, String type, String caller, int freeLocal, boolean hasInvokeDynamic) {
+  private CallRewriter(MethodVisitor next, String caller, int freeLocal, boolean hasInvokeDynamic) {
     super(Opcodes.ASM9, next);
-    this.type = type;
     this.caller = caller;
     this.freeLocal = freeLocal;
     this.hasInvokeDynamic = hasInvokeDynamic;
@@ -79,11 +76,7 @@ final class CallRewriter extends MethodVisitor {
             return RealCall.isHarmless(caller)
                 ? next
                 : new CallRewriter(
-                    next,
-                    type,
-                    caller,
-                    locals.getOrDefault(name + descriptor, 0),
-                    hasInvokeDynamic);
+                    next, caller, locals.getOrDefault(name + descriptor, 0), hasInvokeDynamic);
           }
         },
         0);
@@ -117,7 +110,7 @@ final class CallRewriter extends MethodVisitor {
   @Override
   public void visitMethodInsn(
       int opcode, String owner, String name, String descriptor, boolean isInterface) {
-    Treatment treatment = CallTable.current().treatment(type, owner, name + descriptor);
+    Treatment treatment = CallTable.current().treatment(owner, name + descriptor);
     boolean isRedirected = treatment.redirect() != CallTable.NONE && !caller.endsWith(".<clinit>");
     boolean isNew = name.equals("<init>") && unconstructed.removeLastOccurrence(owner);
     justCreated = null;
@@ -238,8 +231,7 @@ final class CallRewriter extends MethodVisitor {
     Treatment treatment =
         target == null
             ? null
-            : CallTable.current()
-                .treatment(type, target.getOwner(), target.getName() + target.getDesc());
+            : CallTable.current().treatment(target.getOwner(), target.getName() + target.getDesc());
     if (target == null || treatment == null || treatment.isNone()) {
       super.visitInvokeDynamicInsn(name, descriptor, bootstrap, arguments);
       return;

@@ -16,7 +16,7 @@ final class CallTable {
   private static final int METHOD_REF = 10; // constant pool tags, JVMS §4.4
   private static final int INTERFACE_METHOD_REF = 11;
 
-  private static volatile CallTable current = new CallTable(List.of(), false);
+  private static volatile CallTable current = new CallTable(List.of());
 
   /** The hooks of a call; rules are given by their index. */
   record Treatment(int rule, int redirect, boolean seedsReceiver, boolean seedsResult) {
@@ -30,26 +30,18 @@ final class CallTable {
   /** Redirects by rising priority; append only, as rewritten classes hold their indices. */
   private final List<Redirect> redirects;
 
-  private final boolean coversRuntime;
-
   /** Bounded by the types that loaded classes name. */
   private final Map<String, Candidates> byOwner = new ConcurrentHashMap<>();
 
-  private CallTable(List<Redirect> redirects, boolean coversRuntime) {
+  private CallTable(List<Redirect> redirects) {
     this.redirects = redirects;
-    this.coversRuntime = coversRuntime;
   }
 
   /** Adds redirects that go before the present ones; the first of them that matches counts. */
   CallTable with(List<Redirect> added) {
     List<Redirect> all = new ArrayList<>(redirects);
     added.forEach(one -> all.add(redirects.size(), one));
-    return new CallTable(all, all.stream().anyMatch(Redirect::needsWholeJvm));
-  }
-
-  /** Whether all of Pekko and Scala is rewritten too. */
-  boolean coversRuntime() {
-    return coversRuntime;
+    return new CallTable(all);
   }
 
   static CallTable current() {
@@ -69,8 +61,8 @@ final class CallTable {
   }
 
   /** Whether a class refers to any method that needs a hook. */
-  boolean concerns(String type, byte[] bytes) {
-    return refersTo(bytes, (owner, method) -> !treatment(type, owner, method).isNone());
+  boolean concerns(byte[] bytes) {
+    return refersTo(bytes, (owner, method) -> !treatment(owner, method).isNone());
   }
 
   /** Tests the owner, and the name with the descriptor, of each method that a class refers to. */
@@ -92,8 +84,8 @@ final class CallTable {
     return false;
   }
 
-  /** Looks up a call that a type makes; the first rule that matches counts. */
-  Treatment treatment(String type, String owner, String method) {
+  /** Looks up a call; the first rule that matches counts. */
+  Treatment treatment(String owner, String method) {
     Candidates candidates = byOwner.computeIfAbsent(owner, this::candidates);
     int rule = NONE;
     for (int index : candidates.rules()) {
@@ -103,10 +95,7 @@ final class CallTable {
     }
     int redirect = NONE;
     for (int index : candidates.redirects()) {
-      Redirect one = redirects.get(index);
-      if ((one.within() == null || type.equals(one.within()))
-          && one.method().matcher(method).lookingAt()
-          && (!one.sparesRuntime() || Origins.needsPolls(type))) {
+      if (redirects.get(index).method().matcher(method).lookingAt()) {
         redirect = index;
       }
     }

@@ -1,6 +1,5 @@
 package dev.cascade.engine.agent;
 
-import static dev.cascade.engine.agent.Redirect.everywhere;
 import static java.lang.invoke.MethodHandles.publicLookup;
 
 import java.lang.invoke.MethodHandle;
@@ -16,47 +15,37 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Redirects the JDK's clocks and random numbers to the {@link Sentry.Emulator} of the turn. */
 final class ClockAndChance {
   /** The first that matches a call answers it. */
   static final List<Redirect> ALL =
-      Stream.of(
-              everywhere(
-                  "java.lang.System",
-                  "nanoTime",
-                  (call, all) -> noted(call, emulator().nanoTime())),
-              everywhere(
-                  "java.lang.System", "currentTimeMillis", (call, all) -> noted(call, millis())),
-              everywhere("java.time.[\\w.]+", "now\\(Ljava/time/Clock", ClockAndChance::withClock),
-              everywhere("java.time.[\\w.]+", "now\\(", ClockAndChance::now),
-              everywhere(
-                  "java.time.(Clock|InstantSource)", "instant|millis", ClockAndChance::withClock),
-              everywhere(
-                  "java.util.Date", "<init>\\(\\)", (call, all) -> Date.from(emulator().now())),
-              everywhere(
-                  "java.util.GregorianCalendar",
-                  "<init>\\(\\)",
-                  (call, all) -> setToNow(new GregorianCalendar(0, 0, 1))),
-              everywhere(
-                  "java.util.GregorianCalendar",
-                  "<init>\\(L",
-                  (call, all) -> setToNow(call.proceed(all))),
-              everywhere(
-                  "java.util.Calendar",
-                  "getInstance",
-                  (call, all) -> setToNow(call.instead(ClockAndChance::ofCalendar, all))),
-              everywhere(
-                  "java.lang.(Strict)?Math",
-                  "random",
-                  drawing((call, all) -> random().nextDouble())),
-              everywhere("java.util.UUID", "randomUUID", drawing((call, all) -> uuid())),
-              everywhere("java.util.Collections", "shuffle", drawing(ClockAndChance::shuffle)),
-              everywhere(RealCall.GENERATORS, "next[A-Z]|ints|longs|doubles", ClockAndChance::draw))
-          .map(Redirect::alsoInPlainProcesses)
-          .toList();
+      List.of(
+          Redirect.of("java.lang.System", "nanoTime", (call, all) -> emulator().nanoTime()),
+          Redirect.of("java.lang.System", "currentTimeMillis", (call, all) -> millis()),
+          Redirect.of("java.time.[\\w.]+", "now\\(Ljava/time/Clock", ClockAndChance::withClock),
+          Redirect.of("java.time.[\\w.]+", "now\\(", ClockAndChance::now),
+          Redirect.of(
+              "java.time.(Clock|InstantSource)", "instant|millis", ClockAndChance::withClock),
+          Redirect.of("java.util.Date", "<init>\\(\\)", (call, all) -> Date.from(emulator().now())),
+          Redirect.of(
+              "java.util.GregorianCalendar",
+              "<init>\\(\\)",
+              (call, all) -> setToNow(new GregorianCalendar(0, 0, 1))),
+          Redirect.of(
+              "java.util.GregorianCalendar",
+              "<init>\\(L",
+              (call, all) -> setToNow(call.proceed(all))),
+          Redirect.of(
+              "java.util.Calendar",
+              "getInstance",
+              (call, all) -> setToNow(call.instead(ClockAndChance::ofCalendar, all))),
+          Redirect.of(
+              "java.lang.(Strict)?Math", "random", drawing((call, all) -> random().nextDouble())),
+          Redirect.of("java.util.UUID", "randomUUID", drawing((call, all) -> uuid())),
+          Redirect.of("java.util.Collections", "shuffle", drawing(ClockAndChance::shuffle)),
+          Redirect.of(RealCall.GENERATORS, "next[A-Z]|ints|longs|doubles", ClockAndChance::draw));
 
   private ClockAndChance() {}
 
@@ -66,14 +55,6 @@ final class ClockAndChance {
 
   private static Sentry sentry() {
     return Objects.requireNonNull(Sentry.current());
-  }
-
-  private static long noted(RedirectedCall call, long reading) {
-    UnisolatedNodes.Node node = emulator().unisolated();
-    if (node != null) {
-      node.readClock(call, reading);
-    }
-    return reading;
   }
 
   private static long millis() {

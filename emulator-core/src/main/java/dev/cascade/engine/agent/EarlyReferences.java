@@ -43,7 +43,7 @@ final class EarlyReferences {
 
   /** Adds the references of a loaded class. */
   void add(Class<?> type, byte[] file) {
-    if (!Origins.isUsers(type) || !CallTable.current().concerns(type.getName(), file)) {
+    if (!Origins.isUsers(type) || !CallTable.current().concerns(file)) {
       return;
     }
     ClassFiles.reader(file)
@@ -74,15 +74,13 @@ final class EarlyReferences {
     String place = type.getName() + "." + method;
     int rule =
         CallTable.current()
-            .treatment(type.getName(), target.getOwner(), target.getName() + target.getDesc())
+            .treatment(target.getOwner(), target.getName() + target.getDesc())
             .rule();
     if (CLOCKS.matcher(reference).matches()) {
       clockMakers.add(type.getNestHost().getName());
       if (clockTypes.add(function)) {
         redirects.add(
-            Redirect.everywhere(
-                    Pattern.quote(function), Pattern.quote(functionMethod + "("), this::read)
-                .alsoInPlainProcesses());
+            Redirect.of(Pattern.quote(function), Pattern.quote(functionMethod + "("), this::read));
       }
     } else if (rule != CallTable.NONE
         // A real clock goes unnoticed otherwise, so a method that may have returned counts too.

@@ -79,14 +79,6 @@ public final class Hooks {
     }
   }
 
-  /** Follows the application's use of a static field. */
-  public static void usedStatic(Class<?> owner, String field, boolean isAssigned) {
-    UnisolatedNodes.Node node = UnisolatedNodes.current();
-    if (node != null) {
-      StaticField.of(owner, field).ifPresent(used -> node.use(used, isAssigned));
-    }
-  }
-
   /** Precedes a comparison or subtraction, and returns its first operand. */
   public static long comparing(long first, long second, String caller) {
     if (first > LEAST_TIME || second > LEAST_TIME) {

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Rewrites the classes of users and their libraries, both loaded ones and later ones. */
@@ -19,7 +18,6 @@ public final class Instrumenting implements ClassFileTransformer {
 
   private static boolean isTransforming;
   private static boolean isInstalled;
-  private static volatile UnaryOperator<byte[]> nodeHooks = UnaryOperator.identity();
   private static @Nullable String failure; // why it cannot be installed
   private static volatile @Nullable String gap; // a class that could not be rewritten, and why
 
@@ -32,40 +30,7 @@ public final class Instrumenting implements ClassFileTransformer {
    */
   public static synchronized void install() {
     if (!isInstalled) {
-      extend(List.of(), false);
-    }
-  }
-
-  /**
-   * The same with the redirects of nodes, which apply to Pekko and Scala too. The first list stays.
-   */
-  public static synchronized void installForNodes(
-      List<Redirect> redirects, UnaryOperator<byte[]> hooks) {
-    nodeHooks = hooks;
-    if (!isInstalled || !CallTable.current().coversRuntime()) {
-      extend(redirects, true);
-    }
-  }
-
-  /**
-   * Names an entry point of unisolated nodes, so that its static fields are watched in a jar too.
-   */
-  public static synchronized void addApplication(Class<?> entryPoint) {
-    if (ApplicationCode.add(entryPoint) && CallTable.current().coversRuntime()) {
-      Agent.use(
-          jvm -> {
-            List<Class<?>> added = new ArrayList<>();
-            for (Class<?> type : jvm.getAllLoadedClasses()) {
-              if (jvm.isModifiableClass(type)
-                  && ApplicationCode.contains(type)
-                  && !Origins.isInFolder(type.getProtectionDomain())
-                  && canBeLinked(type)) {
-                added.add(type);
-              }
-            }
-            retransform(jvm, added);
-          },
-          Instrumenting::unableInJvm);
+      extend(false);
     }
   }
 
@@ -73,7 +38,7 @@ public final class Instrumenting implements ClassFileTransformer {
   public static synchronized void installForPlainProcesses() {
     if (failure == null && (!isInstalled || !CallTable.current().hasRedirects())) {
       try {
-        extend(List.of(), true);
+        extend(true);
       } catch (IllegalStateException unable) {
         failure = String.valueOf(unable.getCause());
       }
@@ -89,14 +54,12 @@ public final class Instrumenting implements ClassFileTransformer {
             undetected(where) + " Until then, a process that makes such calls may pass falsely.");
   }
 
-  private static void extend(List<Redirect> redirects, boolean emulates) {
+  private static void extend(boolean emulates) {
     Agent.use(
         jvm -> {
           isInstalled = false; // until the loaded classes are rewritten
           // Loads what transform() needs: no transformer sees the classes that one of them loads.
-          var unused = ApplicationCode.contains("", Instrumenting.class.getProtectionDomain());
           ClassFiles.of(Instrumenting.class)
-              .map(StaticsRewriter::rewrite)
               .ifPresent(
                   file ->
                       LoopRewriter.rewrite(
@@ -118,7 +81,7 @@ public final class Instrumenting implements ClassFileTransformer {
                     .with(ClockAndChance.ALL)
                     .with(List.of(QueueWorkers.FEEDING));
           }
-          table.with(redirects).makeCurrent();
+          table.makeCurrent();
           if (!isTransforming) {
             jvm.addTransformer(TRANSFORMER, true);
             isTransforming = true;
@@ -146,10 +109,8 @@ public final class Instrumenting implements ClassFileTransformer {
     List<Class<?>> concerned = new ArrayList<>();
     files.forEach(
         (type, file) -> {
-          if ((CallTable.current().concerns(type.getName(), file)
+          if ((CallTable.current().concerns(file)
                   || getsPolls(type.getName(), type.getProtectionDomain(), file)
-                  || nodeHooks.apply(file) != file
-                  || StaticsRewriter.concerns(type.getName(), type.getProtectionDomain(), file)
                   || ComparisonRewriter.concerns(type.getName(), file))
               && canBeLinked(type)) {
             concerned.add(type);
@@ -234,14 +195,10 @@ public final class Instrumenting implements ClassFileTransformer {
       if (type == null || !Origins.isChecked(loader, type, domain)) {
         return null;
       }
-      byte[] file = CallTable.current().concerns(type, bytes) ? CallRewriter.rewrite(bytes) : bytes;
+      byte[] file = CallTable.current().concerns(bytes) ? CallRewriter.rewrite(bytes) : bytes;
       if (ComparisonRewriter.concerns(type, bytes)) {
         file = ComparisonRewriter.rewrite(type, file);
       }
-      if (StaticsRewriter.concerns(type, domain, bytes)) {
-        file = StaticsRewriter.rewrite(file);
-      }
-      file = nodeHooks.apply(file);
       if (getsPolls(type, domain, bytes)) {
         file = LoopRewriter.rewrite(file, Origins.isInFolder(domain));
       }

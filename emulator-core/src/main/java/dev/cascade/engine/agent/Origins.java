@@ -93,7 +93,7 @@ public final class Origins {
     return name.startsWith("org.apache.pekko.") || name.startsWith("scala.");
   }
 
-  /** Whether it belongs to their part that, outside a node, works for the engine. */
+  /** Whether it belongs to their part that works for the engine. */
   static boolean isRuntime(String name) {
     return isFramework(name) && !startsWithAny(name, UTILITIES);
   }
@@ -123,7 +123,7 @@ public final class Origins {
         && !isIsolated(loader)
         && !isCascades(name, domain)
         && !startsWithAny(name, UNCHECKED)
-        && (CallTable.current().coversRuntime() || !isRuntime(name))
+        && !isRuntime(name)
         // A loader may hide its parent's classes, as Gradle's does, so it must be asked.
         && find(Hooks.class.getName(), loader) == Hooks.class;
   }

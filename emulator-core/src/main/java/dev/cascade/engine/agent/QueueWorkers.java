@@ -1,37 +1,17 @@
 package dev.cascade.engine.agent;
 
-import java.util.concurrent.BlockingQueue;
-
 /** Finds a library's real threads that work on a queue; {@link RealThreads} finds the user's. */
 public final class QueueWorkers {
   static final Redirect FEEDING =
-      Redirect.everywhere(
-              "java.util.concurrent.\\w*Blocking\\w+",
-              "add|offer|put",
-              (call, all) -> {
-                ClockAndChance.emulator().feeding(all[0], call.caller());
-                return call.proceed(all);
-              })
-          .alsoInPlainProcesses();
+      Redirect.of(
+          "java.util.concurrent.\\w*Blocking\\w+",
+          "add|offer|put",
+          (call, all) -> {
+            ClockAndChance.emulator().feeding(all[0], call.caller());
+            return call.proceed(all);
+          });
 
   private QueueWorkers() {}
-
-  /**
-   * Does the same for a call that a redirect of nodes has taken over, but that a plain process
-   * makes.
-   */
-  static void noteUnanswered(RedirectedCall call, Object[] values) {
-    Sentry sentry = Sentry.current();
-    Sentry.Emulator emulator = sentry == null ? null : sentry.emulator();
-    if (values.length > 1
-        && values[0] instanceof BlockingQueue
-        && emulator != null
-        && emulator.isInTurn()
-        && FEEDING.method().matcher(call.name()).lookingAt()
-        && !Origins.isRuntime(call.caller())) {
-      emulator.feeding(values[0], call.caller());
-    }
-  }
 
   /** Whether one waits at a queue of this class; the JDK does not tell at which instance. */
   public static boolean isAnyWaitingAt(Class<?> queue) {

@@ -44,7 +44,6 @@ public record RealCall(
     RANDOM("which draws numbers that the run's seed does not decide", "Use host.random()"),
     THREAD("which runs code on a real thread or timer", "Use host.scheduler()"),
     NETWORK("which uses the real network", "Use host.httpClient()"),
-    FILE("which changes a real file that all hosts and runs share", "Keep the data in memory"),
     BLOCKING("which would block the emulation", "Use sendAsync, callbacks and host.scheduler()");
 
     private final String harm;
@@ -73,8 +72,8 @@ public record RealCall(
   }
 
   private static final String CONCURRENT = "java.util.concurrent.[\\w.]+";
-  public static final String STAGES = "java.util.concurrent.Complet(ableFuture|ionStage)";
-  public static final String GENERATORS =
+  static final String STAGES = "java.util.concurrent.Complet(ableFuture|ionStage)";
+  static final String GENERATORS =
       "java.util.(Random|SplittableRandom|concurrent.ThreadLocalRandom|random.RandomGenerator.*)"
           + "|java.security.SecureRandom";
 
@@ -234,22 +233,6 @@ public record RealCall(
                   "java.math.BigInteger",
                   "[^(]+\\(.*Random;\\)",
                   (by, all) -> isForeign(by, all[all.length - 1]))
-              .strict(),
-          always(
-                  Kind.FILE,
-                  "java.io.(FileOutputStream|FileWriter|RandomAccessFile|PrintWriter|PrintStream)",
-                  "<init>\\(Ljava/(io/File|lang/String);")
-              .strict(),
-          always(
-                  Kind.FILE,
-                  "java.nio.file.Files",
-                  "write|newOutputStream|newBufferedWriter|create|delete|move|copy.*CopyOption")
-              .strict(),
-          always(Kind.FILE, "java.io.File", "mkdir|create|delete|renameTo").strict(),
-          always(
-                  Kind.FILE,
-                  "java.nio.channels.(AsynchronousFile|File|SeekableByte)Channel",
-                  "write|transferFrom")
               .strict());
 
   /** Constructors and methods that seed their receiver. */
@@ -339,7 +322,7 @@ public record RealCall(
   }
 
   /** A generator with a fixed seed that others made is foreign too: copies and runs share it. */
-  public static boolean isForeign(Sentry by, @Nullable Object generator) {
+  static boolean isForeign(Sentry by, @Nullable Object generator) {
     return generator != null && isOfJdk(generator) && !by.owns(generator);
   }
 

@@ -9,21 +9,20 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One place in the code whose call a {@link Redirect} answers. */
-public final class RedirectedCall {
+final class RedirectedCall {
   /** Treats a call that names a subclass of a future, lock, queue or pool as one of the JDK's. */
   static final Redirect INHERITED =
-      Redirect.everywhere(
-              "(?!(java|scala|org\\.apache\\.pekko)\\.).*",
-              // Linking loads the types of a method, which a library may lack.
-              "(?=\\w+\\(([IJ]|Ljava/[^;]+;)*\\)([VZIJ]|Ljava/))"
-                  + "((get|join|take\\w*)\\(\\)Ljava/lang/Object|put\\w*\\(Ljava/lang/Object;\\)V"
-                  + "|(get|poll\\w*|offer\\w*)\\(.*TimeUnit|acquire|await|try(Acquire|\\w*Lock)"
-                  + "|(execute|submit|schedule\\w*|invoke(All|Any))\\(Ljava/(util|lang/Runnable)"
-                  + "|getQueueLength|hasQueuedThreads|\\w+(Async|Timeout)\\(.*CompletableFuture;$)",
-              (call, all) -> call.asInherited(all))
-          .alsoInPlainProcesses();
+      Redirect.of(
+          "(?!(java|scala|org\\.apache\\.pekko)\\.).*",
+          // Linking loads the types of a method, which a library may lack.
+          "(?=\\w+\\(([IJ]|Ljava/[^;]+;)*\\)([VZIJ]|Ljava/))"
+              + "((get|join|take\\w*)\\(\\)Ljava/lang/Object|put\\w*\\(Ljava/lang/Object;\\)V"
+              + "|(get|poll\\w*|offer\\w*)\\(.*TimeUnit|acquire|await|try(Acquire|\\w*Lock)"
+              + "|(execute|submit|schedule\\w*|invoke(All|Any))\\(Ljava/(util|lang/Runnable)"
+              + "|getQueueLength|hasQueuedThreads|\\w+(Async|Timeout)\\(.*CompletableFuture;$)",
+          (call, all) -> call.asInherited(all));
 
-  private static final Redirect UNCHANGED = Redirect.everywhere("", "", RedirectedCall::proceed);
+  private static final Redirect UNCHANGED = Redirect.of("", "", RedirectedCall::proceed);
 
   private final MethodHandle original;
   private final Redirect redirect;
@@ -31,12 +30,10 @@ public final class RedirectedCall {
   private final String call;
   private final String name;
   private final String caller;
-  private final boolean needsWholeJvm;
 
   // Made on first use; threads may race, and make equal ones.
   private @Nullable MethodHandle spread;
   private @Nullable MethodHandle alternative;
-  private @Nullable Class<?> declarer;
   private @Nullable RedirectedCall inherited;
 
   RedirectedCall(MethodHandle original, int redirect, int rule, String call, String caller) {
@@ -46,31 +43,17 @@ public final class RedirectedCall {
     this.call = call;
     this.name = call.substring(call.lastIndexOf('.') + 1);
     this.caller = caller;
-    this.needsWholeJvm = this.redirect.needsWholeJvm() || Origins.isRuntime(caller);
   }
 
   /** Finds a method that does the work of the called one. */
-  public interface Finder {
+  interface Finder {
     /** The type is that of the call, with its receiver as the first parameter. */
     MethodHandle find(String name, MethodType type) throws ReflectiveOperationException;
   }
 
   /** The class and method that make the call. */
-  public String caller() {
+  String caller() {
     return caller;
-  }
-
-  /** The name of the called method. */
-  public String name() {
-    return name;
-  }
-
-  /** Whether the called method is a public one of this class, whichever type the call names. */
-  public boolean isDeclaredBy(Class<?> type) {
-    if (declarer == null) {
-      declarer = method().<Class<?>>map(MethodHandleInfo::getDeclaringClass).orElse(Void.class);
-    }
-    return type.equals(declarer);
   }
 
   private Optional<MethodHandleInfo> method() {
@@ -98,10 +81,7 @@ public final class RedirectedCall {
     Class<?> owner = method.getDeclaringClass();
     CallTable.Treatment treatment =
         CallTable.current()
-            .treatment(
-                caller.substring(0, caller.lastIndexOf('.')),
-                owner.getName(),
-                name + method.getMethodType().toMethodDescriptorString());
+            .treatment(owner.getName(), name + method.getMethodType().toMethodDescriptorString());
     return new RedirectedCall(
         Modifier.isStatic(method.getModifiers())
             ? original
@@ -113,7 +93,7 @@ public final class RedirectedCall {
   }
 
   /** Makes the call, unless a {@link RealCall} forbids it. */
-  public Object proceed(Object[] values) throws Throwable {
+  Object proceed(Object[] values) throws Throwable {
     if (rule != CallTable.NONE) {
       Hooks.calling(values, rule, call, caller);
     }
@@ -126,7 +106,7 @@ public final class RedirectedCall {
   }
 
   /** Calls another method, which must be the same each time. */
-  public Object instead(Finder finder, Object[] values) throws Throwable {
+  Object instead(Finder finder, Object[] values) throws Throwable {
     MethodHandle target = alternative;
     if (target == null) {
       target = spreading(finder.find(name, original.type()));
@@ -145,14 +125,10 @@ public final class RedirectedCall {
   boolean isAnswered() {
     Sentry sentry = Sentry.current();
     Sentry.Emulator emulator = sentry == null ? null : sentry.emulator();
-    return emulator != null && emulator.isInTurn() && (emulator.isWholeJvm() || !needsWholeJvm);
+    return emulator != null && emulator.isInTurn();
   }
 
   @Nullable Object inTurn(Object[] values) throws Throwable {
-    if (!isAnswered()) {
-      QueueWorkers.noteUnanswered(this, values);
-      return proceed(values);
-    }
-    return redirect.answer().to(this, values);
+    return isAnswered() ? redirect.answer().to(this, values) : proceed(values);
   }
 }

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,35 +40,23 @@ public final class Sentry {
 
     Random random();
 
-    /** Whether it also has threads and a Pekko of its own, unlike a plain process. */
-    boolean isWholeJvm();
-
-    /** Returns the record of this start, if it is an unisolated node's. */
-    default UnisolatedNodes.@Nullable Node unisolated() {
-      return null;
-    }
-
     /** Whether a host's code is running, and not the engine's. */
-    default boolean isInTurn() {
-      return true;
-    }
+    boolean isInTurn();
 
     /** Whether the running code has allowed a method's real calls. */
-    default boolean allows(String caller) {
-      return false;
-    }
+    boolean allows(String caller);
 
     /** Learns of a refusal at once, before any code can swallow it. */
-    default void refused(IllegalStateException refusal) {}
+    void refused(IllegalStateException refusal);
 
     /** Learns that a static initializer hands work to a real thread, which is not refused. */
-    default void initializerUsesThread(String caller) {}
+    void initializerUsesThread(String caller);
 
     /** Learns the operands of a comparison or subtraction, which may be times. */
-    default void comparing(double first, double second, String caller) {}
+    void comparing(double first, double second, String caller);
 
     /** Learns that a method is about to add to a blocking queue. */
-    default void feeding(Object queue, String caller) {}
+    void feeding(Object queue, String caller);
 
     /** Says what to do about a call that no redirect answers, in whole sentences. */
     String advice(RealCall.Kind kind, String caller);
@@ -91,7 +78,7 @@ public final class Sentry {
   }
 
   /** The sentry of the copy that this thread is running; null if there is none. */
-  public static @Nullable Sentry current() {
+  static @Nullable Sentry current() {
     return IN_TURN.get();
   }
 
@@ -100,12 +87,8 @@ public final class Sentry {
     IN_TURN.set(sentry);
   }
 
-  public @Nullable Emulator emulator() {
+  @Nullable Emulator emulator() {
     return emulator;
-  }
-
-  public boolean hasFailed() {
-    return failure != null;
   }
 
   /** Whether the first failure is a refusal, and not an exception of the code. */
@@ -178,15 +161,14 @@ public final class Sentry {
     if (!equals(caller)) {
       throw (caller == null ? this : caller)
           .refuse(
-              ("The %s of %s is used by %s%s. Maybe a field is shared between copies or runs, or the"
+              ("The %s of %s is used by %s. Maybe a field is shared between copies or runs, or the"
                       + " code has a thread of its own? Use it only in that host's tasks.")
                   .formatted(
                       service,
                       host,
                       caller == null
                           ? "the thread (" + Thread.currentThread().getName() + ")"
-                          : "the code on " + caller.host,
-                      emulator == null ? "" : place()));
+                          : "the code on " + caller.host));
     }
   }
 
@@ -235,9 +217,7 @@ public final class Sentry {
     if (emulator == null) {
       return !rule.isStrict() && !Origins.isFramework(caller);
     }
-    // A plain process has its disk from Env, and may write a real trace.
-    return emulator.isWholeJvm()
-        || (emulator.isInTurn() && rule.kind() != RealCall.Kind.FILE && !Origins.isRuntime(caller));
+    return emulator.isInTurn() && !Origins.isRuntime(caller);
   }
 
   /** The innermost line of the user's code or of a library in this turn, in brackets; or empty. */
@@ -253,21 +233,6 @@ public final class Sentry {
                     .orElse(""));
   }
 
-  /** The same for the stack of another thread. */
-  public static String place(StackTraceElement[] stack) {
-    return Stream.of(stack)
-        .dropWhile(frame -> !frame.getClassName().equals(RedirectedCall.class.getName()))
-        .filter(
-            frame ->
-                frame.getModuleName() == null
-                    && frame.getFileName() != null
-                    && !frame.getClassName().startsWith(Sentry.class.getPackageName())
-                    && !Origins.isFramework(frame.getClassName()))
-        .findFirst()
-        .map(frame -> " (%s:%s)".formatted(frame.getFileName(), frame.getLineNumber()))
-        .orElse("");
-  }
-
   private boolean applies(RealCall rule, @Nullable Object[] values) {
     try {
       return rule.applies().test(this, values);
@@ -278,7 +243,7 @@ public final class Sentry {
   }
 
   /** A class is initialized once in a JVM, so a verdict on that would depend on earlier tests. */
-  public static boolean isInitializingClass() {
+  static boolean isInitializingClass() {
     return StackWalker.getInstance()
         .walk(
             frames ->

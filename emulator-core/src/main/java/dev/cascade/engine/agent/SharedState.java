@@ -113,7 +113,7 @@ public final class SharedState {
     Class<?> type = one.getClass();
     if (Origins.isCascades(type.getName(), type.getProtectionDomain())
         && !(held.holder() != null && one instanceof RandomStream)) {
-      ObjectGraph.fieldsOf(type, false).forEach(field -> add(ChangeWatch.read(field, one), null));
+      ObjectGraph.fieldsOf(type, false).forEach(field -> add(read(field, one), null));
     } else if (Origins.isUsers(type)
         && !type.isArray()
         && !(one instanceof Collection || one instanceof Map)) {
@@ -144,7 +144,7 @@ public final class SharedState {
     if (!Modifier.isFinal(field.getModifiers()) || !field.trySetAccessible()) {
       note("the field " + nameOf(field));
     } else {
-      add(ChangeWatch.read(field, owner), nameOf(field));
+      add(read(field, owner), nameOf(field));
     }
   }
 
@@ -168,5 +168,13 @@ public final class SharedState {
         || Stream.of(Constable.class, ClassLoader.class, Logger.class, PrintStream.class)
             .anyMatch(kind -> kind.isAssignableFrom(type))
         || IMMUTABLE.matcher(type.getName()).lookingAt();
+  }
+
+  private static @Nullable Object read(Field field, @Nullable Object owner) {
+    try {
+      return field.trySetAccessible() ? field.get(owner) : null;
+    } catch (IllegalAccessException | LinkageError failedInitializer) {
+      return null;
+    }
   }
 }

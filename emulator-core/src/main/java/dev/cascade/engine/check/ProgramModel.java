@@ -44,11 +44,6 @@ public interface ProgramModel<C> extends Model<C>, UsersWrites {
    */
   void prepare();
 
-  /** Whether an entry with these settings is such a program. */
-  default boolean runsProgram(C config) {
-    return true;
-  }
-
   /**
    * The key below which its settings have the {@link #FOLDER}; empty if they have it themselves.
    */

@@ -44,10 +44,6 @@ public record Usage(Topic topic, String owner, String subject, long asked, long 
     ALLOWED,
     /** A {@link CostUse.Need}, which its owner names. The subject is the error, if it is unmet. */
     COST,
-    /** A mutable static field that two unisolated nodes have used. */
-    SHARED_FIELD,
-    /** A warning about a call whose result in an unisolated node may not be the real one. */
-    DIFFERENCE,
     /** The label of a kind of {@link Mishap}, and their number. The subject describes the first. */
     MISHAP
   }

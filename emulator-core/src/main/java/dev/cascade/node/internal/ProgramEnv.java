@@ -15,9 +15,6 @@ public interface ProgramEnv {
   /** The processes that run real programs: on all hosts, and in the pods of a warm start. */
   List<Address> jvmPrograms();
 
-  /** Whether the run has faults to survive, as in a search and its repeats. */
-  boolean isSearch();
-
   /** Whether the system should come to rest now, as a last check follows. */
   boolean awaitsLastCheck();
 }

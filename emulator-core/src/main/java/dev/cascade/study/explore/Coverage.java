@@ -185,11 +185,6 @@ public final class Coverage {
     return all;
   }
 
-  /** Returns the warnings about unisolated nodes, which concern a violation as much as a pass. */
-  public List<String> isolationWarnings() {
-    return OutsideCheck.ofUnisolated(this::subjects);
-  }
-
   /** Returns a run with a dead thread or an unplanned exit, whose log a pass keeps. */
   public Optional<SearchRun> runWithMishap() {
     return mishaps.example();

@@ -3,7 +3,6 @@ package dev.cascade.study.explore;
 import dev.cascade.engine.agent.ClockOrigins;
 import dev.cascade.engine.agent.Instrumenting;
 import dev.cascade.engine.agent.RealThreads;
-import dev.cascade.engine.agent.UnisolatedNodes;
 import dev.cascade.engine.check.Usage;
 import dev.cascade.run.Design;
 import dev.cascade.run.RunResult;
@@ -15,7 +14,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -82,20 +80,6 @@ public final class OutsideCheck implements AutoCloseable {
             "A process reads a JDK clock%s. One run cannot show whether that is compared with a real time; holdsIn checks it. If that gives no warning, call env.allow(\"%s\")."
                 .formatted(place, CLOCKS));
       }
-    }
-    return warnings;
-  }
-
-  /** Returns the warnings about unisolated nodes in a single run. */
-  public static List<String> isolationWarnings(RunResult run) {
-    return ofUnisolated(topic -> subjects(run, topic));
-  }
-
-  static List<String> ofUnisolated(Function<Usage.Topic, List<String>> subjects) {
-    List<String> warnings = new ArrayList<>(subjects.apply(Usage.Topic.DIFFERENCE));
-    List<String> fields = subjects.apply(Usage.Topic.SHARED_FIELD);
-    if (!fields.isEmpty()) {
-      warnings.add(0, UnisolatedNodes.sharing(fields));
     }
     return warnings;
   }

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * @param lines takes the log lines that are printed
  * @param cluster the entry that forms their cluster
  * @param founders the nodes that this entry has at the start
- * @param entries all entries of Pekko nodes
  * @param store the address of their store; null if they have none
  */
 record Deployment(
@@ -22,7 +21,6 @@ record Deployment(
     NodeLog log,
     String cluster,
     int founders,
-    List<String> entries,
     @Nullable Address store) {
   static int numberOf(String host) {
     return Integer.parseInt(host.substring(host.lastIndexOf('-') + 1));

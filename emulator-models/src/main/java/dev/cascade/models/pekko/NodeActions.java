@@ -1,34 +1,61 @@
 package dev.cascade.models.pekko;
 
-import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Action;
+import dev.cascade.node.Address;
+import dev.cascade.node.Caption;
 import dev.cascade.node.JoinHost;
 import dev.cascade.node.Operation;
 import dev.cascade.node.RollingRestart;
 import dev.cascade.node.WireMessage;
 import dev.cascade.os.RestartOrder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /** Operator actions on Pekko nodes. */
 public final class NodeActions {
   /** The keys of an action that has none. */
   public record None() {}
 
-  /** The keys of the action behind {@link PekkoNodes#ask}. */
-  public record Asking(@JsonPropertyDescription("Number of the test's question.") int question) {}
-
-  private record Simple<P>(
-      String name,
-      String summary,
-      String verb,
-      Class<P> parameters,
-      BiConsumer<Operation<PekkoConfig>, P> deed)
-      implements Action<PekkoConfig, P> {
+  private interface Sigterm extends WireMessage {
     @Override
-    public Optional<String> describe(String target, P keys) {
-      return Optional.of(verb + " " + target);
+    default Caption caption() {
+      return Caption.folded("SIGTERM");
+    }
+  }
+
+  /** SIGTERM, for good. */
+  record Leave() implements Sigterm {}
+
+  private record Restart(List<Address> next, long untilNanos) implements Sigterm, RestartOrder {}
+
+  public static final Action<PekkoConfig, None> LEAVE = new Leaving();
+
+  public static final Action<PekkoConfig, RollingRestart.Keys> ROLLING_RESTART = new Rolling();
+
+  public static final Action<PekkoConfig, JoinHost.Keys> JOIN = new JoinHost<>(PekkoModel.TEMPLATE);
+
+  private NodeActions() {}
+
+  private record Leaving() implements Action<PekkoConfig, None> {
+    @Override
+    public String name() {
+      return "leave";
+    }
+
+    @Override
+    public String summary() {
+      return "Sends SIGTERM to nodes, which then stay down.";
+    }
+
+    @Override
+    public Class<None> parameters() {
+      return None.class;
+    }
+
+    @Override
+    public Optional<String> describe(String target, None keys) {
+      return Optional.of("sent SIGTERM to " + target);
     }
 
     @Override
@@ -37,37 +64,11 @@ public final class NodeActions {
     }
 
     @Override
-    public void perform(Operation<PekkoConfig> operation, P keys) {
-      deed.accept(operation, keys);
+    public void perform(Operation<PekkoConfig> operation, None keys) {
+      operation
+          .programs(operation.entry())
+          .forEach(node -> operation.command(node, new Leave(), Duration.ZERO));
     }
-  }
-
-  public static final Action<PekkoConfig, None> LEAVE =
-      new Simple<>(
-          "leave",
-          "Sends SIGTERM to nodes, which then stay down.",
-          "sent SIGTERM to",
-          None.class,
-          (operation, none) -> tell(operation, new NodeProcess.Leave()));
-
-  public static final Action<PekkoConfig, RollingRestart.Keys> ROLLING_RESTART = new Rolling();
-
-  public static final Action<PekkoConfig, JoinHost.Keys> JOIN = new JoinHost<>(PekkoModel.TEMPLATE);
-
-  static final Action<PekkoConfig, Asking> ASK =
-      new Simple<>(
-          "ask",
-          "Runs code of a test in nodes.",
-          "ran code of the test in",
-          Asking.class,
-          (operation, keys) -> tell(operation, new NodeProcess.Question(keys.question())));
-
-  private NodeActions() {}
-
-  private static void tell(Operation<PekkoConfig> operation, WireMessage command) {
-    operation
-        .programs(operation.entry())
-        .forEach(node -> operation.command(node, command, Duration.ZERO));
   }
 
   private record Rolling() implements RollingRestart<PekkoConfig> {
@@ -86,7 +87,7 @@ public final class NodeActions {
 
     @Override
     public void perform(Operation<PekkoConfig> operation, Keys keys) {
-      RestartOrder.begin(operation, keys, NodeProcess.Restart::new);
+      RestartOrder.begin(operation, keys, Restart::new);
     }
   }
 }

@@ -10,7 +10,6 @@ import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.models.heartbeat.Heartbeats;
 import dev.cascade.models.jvm.AdaptedProgram;
 import dev.cascade.models.jvm.ProgramAdapter;
-import dev.cascade.models.pekko.adapter.IsolatedHooks;
 import dev.cascade.models.pekko.adapter.StoreHooks;
 import dev.cascade.models.pekko.adapter.SystemHooks;
 import dev.cascade.models.pekko.link.ProgramLink;
@@ -21,14 +20,12 @@ import dev.cascade.os.Timers;
 import dev.cascade.os.net.HostNetwork;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the JVM programs of one host isolated nodes. */
-final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
-  static final LibraryHooks HOOKS =
-      new LibraryHooks(List.of(SystemHooks.class, StoreHooks.class, IsolatedHooks.class));
+/** Makes the JVM programs of one host Pekko nodes. */
+final class NodeAdapter implements ProgramAdapter {
+  static final LibraryHooks HOOKS = new LibraryHooks(List.of(SystemHooks.class, StoreHooks.class));
 
   private static final Adapter CLASSES =
       new Adapter(
@@ -40,6 +37,9 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
 
   /** Pekko's reasons for an end that is no failure of the node. */
   private static final List<String> REMOVALS = List.of("ClusterDowning", "ClusterLeaving");
+
+  /** A file that keeps a node down after it has left, also across reboots. */
+  private static final String HAS_LEFT = "pekko-node-has-left";
 
   private final Supervisor supervisor;
   private final Env<Object> env;
@@ -92,7 +92,7 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
             test);
     isFirstStart = false;
     started.add(link);
-    if (!IsolatedNodes.areDemanded(deployment.config())) {
+    if (!NodeProgram.isIsolated(deployment.config())) {
       started.part(ProcessFiles.class).showRealFiles();
     }
     started.part(ProcessSockets.class).decodeWith(link.frames()::decoder);
@@ -103,8 +103,8 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
 
   @Override
   public boolean handle(Object message) {
-    if (message instanceof NodeProcess.Leave) {
-      env.disk(Disk.Lifetime.MACHINE).write(NodeProcess.HAS_LEFT, true);
+    if (message instanceof NodeActions.Leave) {
+      env.disk(Disk.Lifetime.MACHINE).write(HAS_LEFT, true);
       supervisor.terminate();
       return true;
     }
@@ -150,7 +150,7 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
 
   @Override
   public boolean staysDown() {
-    return env.disk(Disk.Lifetime.MACHINE).read(NodeProcess.HAS_LEFT, Boolean.class).isPresent();
+    return env.disk(Disk.Lifetime.MACHINE).read(HAS_LEFT, Boolean.class).isPresent();
   }
 
   @Override
@@ -160,20 +160,19 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
     }
   }
 
-  @Override
-  public void booted() {
+  void booted() {
     hasSystem = true;
     supervisor.booted();
   }
 
-  @Override
-  public void ready() {
+  /** The node is Up, or has started without a cluster. */
+  void ready() {
     isUp = true;
     supervisor.passOrderOn();
   }
 
-  @Override
-  public void exitCalled() {
+  /** Its ActorSystem has ended. */
+  void exitCalled() {
     String reason = Objects.requireNonNull(observer).exitReason();
     isRemoved = REMOVALS.contains(reason);
     if (!isRemoved) {
@@ -184,19 +183,17 @@ final class NodeAdapter implements ProgramAdapter, NodeObserver.Lifecycle {
     }
   }
 
-  @Override
-  public void execute(Runnable task) {
+  /** Runs the adapter's code in the JVM. */
+  void execute(Runnable task) {
     Objects.requireNonNull(jvm).part(ProgramLink.class).execute(task);
   }
 
-  @Override
-  public void fail(RuntimeException cause) {
+  /** Ends the run without a verdict. */
+  void fail(RuntimeException cause) {
     Objects.requireNonNull(jvm).fail(new CannotEmulateException(cause));
   }
 
-  @Override
-  public boolean record(Supplier<String> line) {
-    line.get().lines().forEach(supervisor::printed);
-    return true;
+  void log(String text) {
+    text.lines().forEach(supervisor::printed);
   }
 }

@@ -9,7 +9,7 @@ import java.lang.reflect.Modifier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 
-/** Starts an isolated node, which loads it anew: the application, and then the drivers. */
+/** Starts a node, which loads it anew: the application, and then the drivers. */
 final class NodeMain {
   /** The time for the guardian's set-up and the rest of main, before drivers begin; a guess. */
   private static final long SETTLING_NANOS = 100_000_000;
@@ -26,7 +26,7 @@ final class NodeMain {
   }
 
   private void run(String[] arguments) throws Throwable {
-    Node.isolate(link, () -> link.after(SETTLING_NANOS, this::startDrivers));
+    Node.begin(link, () -> link.after(SETTLING_NANOS, this::startDrivers));
     startThread();
     String guardian = link.start().guardian();
     try {
@@ -40,7 +40,7 @@ final class NodeMain {
         throw link.start().isFirst() ? link.fail("The main thread", thrown) : thrown;
       }
       link.reportAssertion(thrown);
-      link.events().logged("ERROR", "main", () -> "The main thread has failed.", thrown);
+      link.events().logged("ERROR", "main", "The main thread has failed.", thrown);
     }
   }
 

@@ -4,7 +4,6 @@ import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.engine.check.Swallowed;
 import dev.cascade.engine.check.Usage;
-import dev.cascade.models.pekko.jvm.ActorRule;
 import dev.cascade.models.pekko.link.NodeEvents;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
@@ -19,7 +18,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
@@ -70,29 +68,9 @@ final class NodeObserver implements NodeEvents {
               List.of("path", "exception"),
               "An actor has thrown an exception to its parent."));
 
-  /** The process around the JVM. */
-  interface Lifecycle {
-    void booted();
-
-    /** The node is Up, or has started without a cluster. */
-    void ready();
-
-    /** Its ActorSystem has ended. */
-    void exitCalled();
-
-    /** Runs the adapter's code in the JVM. */
-    void execute(Runnable task);
-
-    /** Ends the run without a verdict. */
-    void fail(RuntimeException cause);
-
-    /** Takes each log line, and returns false if it follows from a failure of the run. */
-    boolean record(Supplier<String> line);
-  }
-
   private final Env<Object> env;
   private final Deployment deployment;
-  private final Lifecycle lifecycle;
+  private final NodeAdapter adapter;
   private final Metrics.Counter dropped;
   private final Metrics.Counter deadLetters;
   private final Metrics.Counter errors;
@@ -104,10 +82,10 @@ final class NodeObserver implements NodeEvents {
   private @Nullable Object view;
   private String exitReason = "Exit";
 
-  NodeObserver(Env<Object> env, Deployment deployment, Lifecycle lifecycle) {
+  NodeObserver(Env<Object> env, Deployment deployment, NodeAdapter adapter) {
     this.env = env;
     this.deployment = deployment;
-    this.lifecycle = lifecycle;
+    this.adapter = adapter;
     deployment
         .config()
         .actors()
@@ -122,13 +100,13 @@ final class NodeObserver implements NodeEvents {
   @Override
   public void booted() {
     env.event("node-started");
-    lifecycle.booted();
+    adapter.booted();
   }
 
   @Override
   public void hasNoCluster() {
     show(MembershipView.Outsider.INSTANCE);
-    lifecycle.ready();
+    adapter.ready();
   }
 
   @Override
@@ -142,7 +120,7 @@ final class NodeObserver implements NodeEvents {
               deployment.founderAddresses(),
               seedNodes,
               () -> !members.isEmpty(),
-              seeds -> lifecycle.execute(() -> join.accept(seeds)));
+              seeds -> adapter.execute(() -> join.accept(seeds)));
     }
   }
 
@@ -194,7 +172,7 @@ final class NodeObserver implements NodeEvents {
     env.event("member", "member", member.host(), "status", status);
     publishView();
     if (status.equals(UP) && member.host().equals(env.host().name())) {
-      lifecycle.ready();
+      adapter.ready();
     }
   }
 
@@ -258,7 +236,7 @@ final class NodeObserver implements NodeEvents {
   public void failed(String path, String exception, Throwable cause, boolean isGuardian) {
     env.event("actor-failed", "path", path, "exception", exception);
     if (isGuardian) { // restarts would hide that the application never runs
-      lifecycle.fail(
+      adapter.fail(
           new IllegalStateException(
               "The guardian has failed, which ends its ActorSystem: " + cause, cause));
     }
@@ -279,26 +257,25 @@ final class NodeObserver implements NodeEvents {
   }
 
   @Override
-  public void logged(
-      String severity, String logger, Supplier<String> text, @Nullable Throwable cause) {
+  public void logged(String severity, String logger, String text, @Nullable Throwable cause) {
     Level level = Level.valueOf(severity);
     if (level == Level.ERROR) {
       errors.increment();
     }
-    Supplier<String> line = () -> NodeLog.line(level, logger, text.get(), cause);
-    boolean isNews = lifecycle.record(line);
+    String line = NodeLog.line(level, logger, text, cause);
+    adapter.log(line);
     Level lowest = deployment.config().log();
     if (lowest == null
-        ? level == Level.ERROR && isNews && deployment.log().isFirst(logger, cause)
+        ? level == Level.ERROR && deployment.log().isFirst(logger, cause)
         : level.toInt() >= lowest.toInt()) {
-      Sentry.outsideTurn(() -> deployment.lines().accept(NodeLog.stamped(env, line.get())));
+      Sentry.outsideTurn(() -> deployment.lines().accept(NodeLog.stamped(env, line)));
     }
   }
 
   @Override
   public void ended(String reason) {
     exitReason = reason;
-    lifecycle.exitCalled();
+    adapter.exitCalled();
   }
 
   /** Follows the JVM's last turn. */

@@ -2,10 +2,8 @@ package dev.cascade.models.pekko;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.jvm.JvmConfig;
 import dev.cascade.models.jvm.ProgramAdapter;
-import dev.cascade.models.pekko.jvm.ActorRule;
 import dev.cascade.node.Guess;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -53,48 +51,23 @@ public record PekkoConfig(
             "Lowest level of the log lines that are printed. If absent, only the first error of each kind is.")
         @Nullable Level log,
     @JsonPropertyDescription(
-            "Methods, such as com.example.Audit.record, whose real threads, sockets and files are allowed. Nodes with any are not isolated.")
+            "Refused. Leave it out: a node's threads, sockets and files are emulated.")
         List<String> allow,
-    @JsonUnwrapped PekkoExtras extras)
+    @JsonPropertyDescription(
+            "Further settings of each node's JVM, as for the model jvm. Its main, arguments, cores, restartAfter and grace are those above.")
+        @Nullable JvmConfig jvm,
+    @JsonPropertyDescription(
+            "If true, or with the key jvm, nodes get none of the command's -D options and variables, and see no real files. The value false is refused.")
+        @Nullable Boolean isolated)
     implements ProgramAdapter.Config {
-
-  /** The settings of release 0.5. */
-  public PekkoConfig(
-      @Nullable ApplicationConfig application,
-      int cores,
-      List<ActorRule> actors,
-      @Nullable String joins,
-      boolean ownJoining,
-      @Nullable String store,
-      boolean restarts,
-      Duration restartAfter,
-      Duration grace,
-      List<ClusterCheck> checks,
-      @Nullable Level log,
-      List<String> allow) {
-    this(
-        application,
-        cores,
-        actors,
-        joins,
-        ownJoining,
-        store,
-        restarts,
-        restartAfter,
-        grace,
-        checks,
-        log,
-        allow,
-        new PekkoExtras(null, null));
-  }
 
   public PekkoConfig {
     actors = List.copyOf(actors);
     checks = List.copyOf(checks);
     allow = List.copyOf(allow);
-    if ((extras.jvm() != null || Boolean.TRUE.equals(extras.isolated())) && !allow.isEmpty()) {
+    if (jvm != null && (jvm.lastCheck() || !jvm.equals(NodeProgram.withoutOwnKeys(jvm)))) {
       throw new IllegalArgumentException(
-          "An isolated node has emulated threads, sockets and files, so none can be allowed. Maybe leave out allow?");
+          "The jvm of a node has no main, arguments, cores, restartAfter, grace or lastCheck. Maybe put the first two into application, and the next three beside it?");
     }
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (%s) must be at least 1.".formatted(cores));
@@ -103,14 +76,5 @@ public record PekkoConfig(
       throw new IllegalArgumentException(
           "The restartAfter and the grace must be longer than zero.");
     }
-  }
-
-  @Override
-  public @Nullable JvmConfig jvm() {
-    return extras.jvm();
-  }
-
-  @Nullable Boolean isolated() {
-    return extras.isolated();
   }
 }

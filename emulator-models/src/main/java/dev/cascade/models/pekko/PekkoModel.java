@@ -4,9 +4,7 @@ import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.node.Action;
 import dev.cascade.node.Address;
 import dev.cascade.node.EventInfo;
-import dev.cascade.node.Facility;
 import dev.cascade.node.HostInfo;
-import dev.cascade.node.HostSpec;
 import dev.cascade.node.Invariant;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Offer;
@@ -14,53 +12,35 @@ import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.World;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/**
- * Nodes of a real Pekko application. A file names its code; an entry of {@link PekkoNodes} holds
- * it.
- */
+/** Nodes of a real Pekko application. Each is a JVM program. */
 public final class PekkoModel implements ProgramModel<PekkoConfig> {
   static final String TEMPLATE = "node";
 
+  private static final String DELETED =
+      "Pekko nodes that share their classes were removed in release 0.8. Leave out \"%s\" and run the scenario anew: each node is then a JVM program, with another history (docs/upgrading.md).";
+
   private final String name;
-  private final @Nullable Application given;
-  private final IsolatedNodes isolated;
+  private final NodeProgram program;
   private final Consumer<String> lines;
   private final NodeLog log = new NodeLog();
-  private final Questions questions = new Questions();
   private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
-
-  /** Bounded by the variants of a scenario that one command reads. */
-  private final Map<ApplicationConfig, NamedApplication> named = new LinkedHashMap<>();
 
   /** The model of scenario files. */
   public PekkoModel() {
-    this("pekko", null, IsolatedNodes.ofFile(), line -> System.err.println(line));
+    this("pekko", NodeProgram.ofFile(), line -> System.err.println(line));
   }
 
-  PekkoModel(
-      String name, @Nullable Application given, IsolatedNodes isolated, Consumer<String> lines) {
-    this.isolated = isolated;
+  PekkoModel(String name, NodeProgram program, Consumer<String> lines) {
+    this.program = program;
     this.lines = lines;
     this.name = name;
-    this.given = given;
-  }
-
-  Questions questions() {
-    if (given == null) {
-      throw PekkoNodes.refuseLambda();
-    }
-    return questions;
   }
 
   @Override
@@ -80,31 +60,16 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
 
   @Override
   public void place(Placement<PekkoConfig> placement) {
-    Deployment deployment =
-        deploymentOf(placement, placement.replicas(), List.of(placement.entry()));
-    if (given == null && IsolatedNodes.areWanted(placement.config())) {
-      isolated.place(placement, null, deployment);
-    } else {
-      placeUnisolated(placement, deployment);
-    }
+    program.place(placement, null, deploymentOf(placement, placement.replicas()));
   }
 
   @Override
   public void place(Placement<PekkoConfig> placement, Surroundings others) {
-    Deployment deployment =
-        deploymentOf(
-            placement,
-            others.replicas(clusterOf(placement)),
-            List.copyOf(others.configs(PekkoConfig.class).keySet()));
-    if (IsolatedNodes.areWanted(placement.config(), others) && runsProgram(placement.config())) {
-      isolated.place(placement, others, deployment);
-    } else {
-      placeUnisolated(placement, deployment);
-    }
+    program.place(
+        placement, others, deploymentOf(placement, others.replicas(clusterOf(placement))));
   }
 
-  private Deployment deploymentOf(
-      Placement<PekkoConfig> placement, int founders, List<String> entries) {
+  private Deployment deploymentOf(Placement<PekkoConfig> placement, int founders) {
     String store = placement.config().store();
     return new Deployment(
         placement.config(),
@@ -112,26 +77,7 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
         log,
         clusterOf(placement),
         founders,
-        entries,
         store == null ? null : Address.of(store + "-1", store));
-  }
-
-  private void placeUnisolated(Placement<PekkoConfig> placement, Deployment deployment) {
-    PekkoConfig config = placement.config();
-    placement.template(
-        TEMPLATE,
-        HostSpec.cores(config.cores()),
-        boot ->
-            boot.start(
-                placement.entry(),
-                NodeProcess.spec(
-                    deployment, given != null ? given : named(config).application(), questions)));
-    placement.replicas(TEMPLATE);
-  }
-
-  @Override
-  public boolean runsProgram(PekkoConfig config) {
-    return given == null && isolated.runs(config);
   }
 
   @Override
@@ -146,23 +92,17 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
 
   @Override
   public void prepare() {
-    isolated.program().prepare();
+    program.model().prepare();
   }
 
   @Override
   public String fingerprint(PekkoConfig config) {
-    return runsProgram(config) ? isolated.fingerprint(config) : "";
+    return program.fingerprint(config);
   }
 
   @Override
   public PekkoConfig withSharedClasses(PekkoConfig config) {
-    return runsProgram(config) ? isolated.withSharedClasses(config) : config;
-  }
-
-  private synchronized NamedApplication named(PekkoConfig config) {
-    return named.computeIfAbsent(
-        Objects.requireNonNull(config.application()),
-        application -> new NamedApplication(application, loader, null));
+    return program.withSharedClasses(config);
   }
 
   private void checkApplication(String entry, PekkoConfig config, Surroundings others) {
@@ -175,13 +115,11 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
       return;
     }
     try {
-      boolean isIsolated = IsolatedNodes.areWanted(config, others);
-      (isIsolated ? isolated.warningsOf(config, loader) : named(config).warnings())
+      program
+          .warningsOf(config, loader)
           .forEach((where, text) -> others.warning(entry, where, text));
-      if (isIsolated) {
-        isolated.check(entry, config, others);
-      }
-    } catch (NamedApplication.MistakeException mistake) {
+      program.check(entry, config, others);
+    } catch (ApplicationCheck.MistakeException mistake) {
       others.problem(entry, mistake.where, String.valueOf(mistake.getMessage()));
     }
   }
@@ -200,27 +138,14 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
 
   @Override
   public void check(String entry, PekkoConfig config, Surroundings others) {
-    if (given == null) {
+    // Stored scenarios and runs have these keys.
+    if (!config.allow().isEmpty()) {
+      others.problem(entry, "allow", DELETED.formatted("allow"));
+    } else if (Boolean.FALSE.equals(config.isolated())) {
+      others.problem(entry, "isolated", DELETED.formatted("isolated: false"));
+    } else {
       checkApplication(entry, config, others);
-    } else if (config.jvm() != null || Boolean.TRUE.equals(config.isolated())) {
-      others.problem(
-          entry,
-          "config",
-          "Nodes from a lambda cannot be isolated. Maybe PekkoNodes.of(name, count, Main.class)?");
     }
-    others
-        .configs(PekkoConfig.class)
-        .forEach(
-            (other, its) -> {
-              if (other.equals(config.joins())
-                  && IsolatedNodes.areWanted(its, others)
-                      != IsolatedNodes.areWanted(config, others)) {
-                others.problem(
-                    entry,
-                    "joins",
-                    "Isolated nodes and others cannot form one cluster. Maybe name both applications by their class, without allow, or give both isolated: false?");
-              }
-            });
     if (config.joins() != null && others.model(config.joins()).isPresent()) {
       PekkoConfig joined = others.configs(PekkoConfig.class).get(config.joins());
       if (joined == null || joined.joins() != null) {
@@ -239,25 +164,13 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
   }
 
   @Override
-  public List<Facility> unused(String entry, PekkoConfig config, Surroundings others) {
-    return given == null && IsolatedNodes.areWanted(config, others)
-        ? List.of()
-        : List.of(Facility.DISK);
-  }
-
-  @Override
   public boolean talksMainlyToPeers(PekkoConfig config) {
     return true;
   }
 
   @Override
   public List<Action<PekkoConfig, ?>> actions() {
-    List<Action<PekkoConfig, ?>> actions =
-        new ArrayList<>(List.of(NodeActions.LEAVE, NodeActions.ROLLING_RESTART, NodeActions.JOIN));
-    if (given != null) {
-      actions.add(NodeActions.ASK);
-    }
-    return actions;
+    return List.of(NodeActions.LEAVE, NodeActions.ROLLING_RESTART, NodeActions.JOIN);
   }
 
   @Override
@@ -267,18 +180,13 @@ public final class PekkoModel implements ProgramModel<PekkoConfig> {
 
   @Override
   public List<MetricInfo> metrics() {
-    return given != null
-        ? NodeObserver.METRICS
-        : Stream.concat(NodeObserver.METRICS.stream(), isolated.program().metrics().stream())
-            .toList();
+    return Stream.concat(NodeObserver.METRICS.stream(), program.model().metrics().stream())
+        .toList();
   }
 
   @Override
   public List<EventInfo> events() {
-    return given != null
-        ? NodeObserver.EVENTS
-        : Stream.concat(NodeObserver.EVENTS.stream(), isolated.program().events().stream())
-            .toList();
+    return Stream.concat(NodeObserver.EVENTS.stream(), program.model().events().stream()).toList();
   }
 
   @Override

@@ -53,9 +53,7 @@ public interface PekkoNode {
   void publish(Object state);
 
   /** Whether clients should begin no more work; see {@code Env.isEnding}. */
-  default boolean isEnding() {
-    return false;
-  }
+  boolean isEnding();
 
   /** See {@link Env#invoke(SequentialOperation)}. */
   <R> Invocation<R> invoke(SequentialOperation<?, R> operation);

@@ -1,30 +1,18 @@
 package dev.cascade.models.pekko;
 
-import com.typesafe.config.Config;
-import dev.cascade.engine.RunFailure;
-import dev.cascade.engine.agent.Instrumenting;
-import dev.cascade.fault.Target;
 import dev.cascade.models.jvm.JvmConfig;
 import dev.cascade.models.jvm.JvmModel;
 import dev.cascade.models.jvm.JvmProgram;
-import dev.cascade.models.pekko.jvm.ActorRule;
 import dev.cascade.node.Cost;
-import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.Behavior;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
@@ -33,39 +21,28 @@ import org.slf4j.event.Level;
  * <pre>{@code
  * Scenario.named("bank").entry(PekkoNodes.of("bank", 3, Bank.class).entry())
  * }</pre>
- *
- * <p>Its factories throw an {@link IllegalStateException} if this JVM or Pekko cannot be emulated.
  */
 public final class PekkoNodes {
-  /** The steps in which {@link #ask} advances a run. */
-  private static final Duration POLL = Duration.ofMillis(10);
 
   private final String name;
   private final int nodes;
 
-  /** Null for an application that is named by its class. */
-  private final @Nullable Application application;
-
-  private final IsolatedNodes isolated;
+  private final NodeProgram program;
   private final Consumer<String> lines;
   private final PekkoConfig config;
 
   private PekkoNodes(
-      String name,
-      int nodes,
-      @Nullable Application application,
-      IsolatedNodes isolated,
-      Consumer<String> lines,
-      PekkoConfig config) {
+      String name, int nodes, NodeProgram program, Consumer<String> lines, PekkoConfig config) {
+
     this.name = name;
     this.nodes = nodes;
-    this.application = application;
-    this.isolated = isolated;
+
+    this.program = program;
     this.lines = lines;
     this.config = config;
   }
 
-  /** Isolated nodes: each is a JVM program that starts with this class's main method. */
+  /** Nodes that are each a JVM program, which starts with this class's main method. */
   public static PekkoNodes of(String name, int nodes, Class<?> main, String... arguments) {
     return of(JvmProgram.of(name, nodes).main(main, arguments));
   }
@@ -75,13 +52,12 @@ public final class PekkoNodes {
     TopologyEntry<JvmConfig> entry = program.entry();
     JvmConfig jvm = entry.config();
     if (jvm.jars().isEmpty()) {
-      Rewrites.checkStatedVersion();
+      PekkoVersions.checkStatedVersion();
     }
     return new PekkoNodes(
         entry.name(),
         entry.replicas(),
-        null,
-        IsolatedNodes.ofTest((JvmModel) entry.model()),
+        NodeProgram.ofTest((JvmModel) entry.model()),
         line -> System.err.println(line),
         PekkoConfigCopy.of(Settings.defaults(PekkoConfig.class))
             .application(
@@ -90,58 +66,13 @@ public final class PekkoNodes {
             .cores(jvm.cores())
             .restartAfter(jvm.restartAfter())
             .grace(jvm.grace())
-            .extras(new PekkoExtras(IsolatedNodes.withoutOwnKeys(jvm), true))
+            .jvm(NodeProgram.withoutOwnKeys(jvm))
+            .isolated(true)
             .build());
   }
 
   /**
-   * Nodes that each start a typed ActorSystem with a new guardian. They share the test's objects
-   * and static fields.
-   *
-   * @deprecated the JDK's pools and waits are only imitated in them, and can differ without a
-   *     warning. Name the application by its class: {@link #of(String, int, Class, String...)}.
-   */
-  @Deprecated(since = "0.7")
-  public static PekkoNodes of(
-      String name, int nodes, Config config, Supplier<? extends Behavior<?>> guardian) {
-    Instrumenting.addApplication(guardian.getClass());
-    return startedBy(name, nodes, Application.typed(config, guardian));
-  }
-
-  /**
-   * Nodes whose own code creates their ActorSystem, typed or classic: {@code node ->
-   * Bank.main(args)}. That code is the main thread of each start, and may wait.
-   *
-   * @deprecated the JDK's pools and waits are only imitated in them, and can differ without a
-   *     warning. Name the application by its class: {@link #of(String, int, Class, String...)}.
-   */
-  @Deprecated(since = "0.7")
-  public static PekkoNodes startedBy(String name, int nodes, Main main) {
-    Instrumenting.addApplication(main.getClass());
-    return new PekkoNodes(
-        name,
-        nodes,
-        Application.of(main, Thread.currentThread().getContextClassLoader()),
-        IsolatedNodes.ofFile(),
-        line -> System.err.println(line),
-        Settings.defaults(PekkoConfig.class));
-  }
-
-  /** Code that creates a node's ActorSystem. */
-  public interface Main {
-    void start(PekkoNode node) throws Exception;
-  }
-
-  /** Adds code of the test, such as a client, that runs in each node after each of its starts. */
-  public PekkoNodes onStart(Consumer<PekkoNode> driver) {
-    if (application == null) {
-      throw refuseLambda();
-    }
-    return new PekkoNodes(name, nodes, application.plus(driver), isolated, lines, config);
-  }
-
-  /**
-   * The same for isolated nodes, which load a class anew.
+   * Adds code of the test, such as a client, that runs in each node after each of its starts.
    *
    * @param driver has one public static method that takes a {@link PekkoNode}
    */
@@ -154,12 +85,8 @@ public final class PekkoNodes {
                         && List.of(one.getParameterTypes()).equals(List.of(PekkoNode.class)))
             .map(one -> driver.getName() + "." + one.getName())
             .toList();
-    ApplicationConfig named = config.application();
-    if (named == null) {
-      throw new IllegalStateException(
-          "Nodes from a lambda take a lambda. Maybe onStart(%s::start)?"
-              .formatted(driver.getSimpleName()));
-    } else if (methods.size() != 1) {
+    ApplicationConfig named = Objects.requireNonNull(config.application());
+    if (methods.size() != 1) {
       throw new IllegalArgumentException(
           "The driver (%s) has %d public static methods that take a PekkoNode. Give it exactly one."
               .formatted(driver.getName(), methods.size()));
@@ -167,8 +94,7 @@ public final class PekkoNodes {
     return new PekkoNodes(
         name,
         nodes,
-        null,
-        isolated.locating(driver),
+        program.locating(driver),
         lines,
         copy()
             .application(
@@ -180,11 +106,6 @@ public final class PekkoNodes {
                     List.of(),
                     plus(named.onStart(), methods)))
             .build());
-  }
-
-  static IllegalStateException refuseLambda() {
-    return new IllegalStateException(
-        "An isolated node has its own classes, so a lambda of the test cannot run in it. Maybe onStart(Customer.class), with a public static method that takes a PekkoNode?");
   }
 
   /** Makes these nodes join the cluster of another entry, as nodes with another role do. */
@@ -253,17 +174,7 @@ public final class PekkoNodes {
 
   /** Gives these lines to a consumer instead. */
   public PekkoNodes logging(Level lowest, Consumer<String> lines) {
-    return new PekkoNodes(name, nodes, application, isolated, lines, config).logging(lowest);
-  }
-
-  /**
-   * Allows the real threads, sockets and files of one method and its lambdas.
-   *
-   * @param method as a failure names it: {@code com.example.AuditLog.record}; or a static field or
-   *     call as a warning names it, to end that warning
-   */
-  public PekkoNodes allowing(String method) {
-    return with(copy().allow(plus(config.allow(), List.of(method))));
+    return new PekkoNodes(name, nodes, program, lines, config).logging(lowest);
   }
 
   /**
@@ -273,67 +184,11 @@ public final class PekkoNodes {
   public TopologyEntry<PekkoConfig> entry(String... zones) {
     return new TopologyEntry<>(
         name,
-        new PekkoModel("pekko-nodes-" + name, application, isolated, lines),
+        new PekkoModel("pekko-nodes-" + name, program, lines),
         config,
         nodes,
         List.of(zones),
         new TreeMap<>());
-  }
-
-  /** Runs code in a node of an emulation now, as to send it a message; see {@link #ask}. */
-  public static void tell(Emulation emulation, String host, Consumer<PekkoNode> code) {
-    ask(
-        emulation,
-        host,
-        node -> {
-          code.accept(node);
-          return CompletableFuture.completedFuture(true);
-        });
-  }
-
-  /**
-   * Runs code in a node now, and advances the emulation until its stage has completed.
-   *
-   * @throws CompletionException with the failure of the stage
-   * @throws IllegalStateException if the run ends first
-   */
-  public static <R> R ask(
-      Emulation emulation,
-      String host,
-      Function<PekkoNode, ? extends CompletionStage<R>> question) {
-    CompletableFuture<CompletionStage<R>> asked = new CompletableFuture<>();
-    CompletableFuture<R> answer = asked.thenCompose(stage -> stage);
-    int number =
-        modelOf(emulation, host).questions().add(node -> asked.complete(question.apply(node)));
-    emulation.perform(Target.of(host), NodeActions.ASK, new NodeActions.Asking(number));
-    while (!answer.isDone() && !emulation.isOver()) {
-      emulation.advanceBy(POLL);
-    }
-    if (answer.isDone()) {
-      return answer.join();
-    }
-    RunFailure failure = emulation.runToEnd().end().failure();
-    throw new IllegalStateException(
-        "The run has ended before %s answered. %s"
-            .formatted(
-                host,
-                failure != null
-                    ? failure.message()
-                    : asked.isDone()
-                        ? "Maybe the node has ended, or the run needs a longer duration?"
-                        : "That node was down or paused."),
-        failure == null ? null : failure.cause());
-  }
-
-  private static PekkoModel modelOf(Emulation emulation, String host) {
-    for (TopologyEntry<?> entry : emulation.scenario().topology()) {
-      if (entry.model() instanceof PekkoModel model && host.matches(entry.name() + "-\\d+")) {
-        return model;
-      }
-    }
-    throw new IllegalArgumentException(
-        "The host (%s) is no Pekko node. Maybe the name of an entry and a number, as in bank-1?"
-            .formatted(host));
   }
 
   private PekkoConfigCopy copy() {
@@ -341,7 +196,7 @@ public final class PekkoNodes {
   }
 
   private PekkoNodes with(PekkoConfigCopy changed) {
-    return new PekkoNodes(name, nodes, application, isolated, lines, changed.build());
+    return new PekkoNodes(name, nodes, program, lines, changed.build());
   }
 
   private PekkoNodes with(ActorRule rule) {

@@ -15,7 +15,7 @@ import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
-/** A {@link PekkoNode} on its adapter. An isolated node loads it anew. */
+/** A {@link PekkoNode} on its adapter. Each node loads it anew. */
 record RunningNode(Node node) implements PekkoNode {
   @Override
   public String name() {

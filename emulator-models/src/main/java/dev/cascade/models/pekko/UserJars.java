@@ -1,27 +1,19 @@
 package dev.cascade.models.pekko;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import dev.cascade.engine.agent.Instrumenting;
 import dev.cascade.jvm.classes.JarContents;
 import dev.cascade.node.Suggestion;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URI;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.Version;
 
 /**
  * The jars of {@code --models}, which hold the only code that a scenario file may name. A search
@@ -39,29 +31,6 @@ final class UserJars {
     return loader instanceof URLClassLoader jars && !jars.equals(UserJars.class.getClassLoader())
         ? Optional.of(new UserJars(jars))
         : Optional.empty();
-  }
-
-  /** Cascade's modules of Pekko hide the user's, so the user's further modules must fit them. */
-  void checkPekko() {
-    for (URL file : resources("version.conf")) { // also a fat jar has it
-      Config found = ConfigFactory.parseURL(file);
-      if (found.hasPath("pekko.version")
-          && !found.getString("pekko.version").equals(Version.current())) {
-        throw otherPekko(found.getString("pekko.version"));
-      }
-    }
-    if (has("org/apache/pekko/actor/ActorSystem.tasty")) {
-      throw otherPekko("for Scala 3");
-    }
-    if (has("scala/collection/GenTraversable.class")) {
-      throw otherPekko("for Scala 2.12");
-    }
-  }
-
-  private static IllegalArgumentException otherPekko(String which) {
-    return new IllegalArgumentException(
-        "The jars of --models have Pekko %s, but nodes that are not isolated run Pekko %s for Scala 2.13. Maybe build them with that, isolate the nodes, or use PekkoNodes in a JUnit test?"
-            .formatted(which, Version.current()));
   }
 
   /** Finds a public static method by a name such as {@code com.example.Bank.guardian}. */
@@ -98,8 +67,6 @@ final class UserJars {
                       ? " Maybe write one in a class of your tests, and add that to --models?"
                       : Suggestion.maybe(name, fitting.keySet())));
     }
-    Instrumenting.addApplication(found.getDeclaringClass());
-    found.setAccessible(true); // its class need not be public
     return found;
   }
 
@@ -161,14 +128,6 @@ final class UserJars {
 
   private boolean has(String file) {
     return loader.findResource(file) != null;
-  }
-
-  List<URL> resources(String name) {
-    try {
-      return Collections.list(loader.findResources(name));
-    } catch (IOException unreadable) {
-      throw new UncheckedIOException(unreadable);
-    }
   }
 
   private List<Path> paths() {

@@ -1,6 +1,6 @@
 /**
  * An unchanged Pekko application on emulated hosts, with one real ActorSystem for each node
- * (docs/adr/0023).
+ * (docs/adr/0030).
  */
 @NullMarked
 package dev.cascade.models.pekko;

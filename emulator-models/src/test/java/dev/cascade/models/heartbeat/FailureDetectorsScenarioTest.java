@@ -6,6 +6,7 @@ import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
 import dev.cascade.models.Scenarios;
 import dev.cascade.models.pekko.PekkoNodes;
+import dev.cascade.models.pekko.TestApplication;
 import dev.cascade.models.pekko.TestCluster;
 import dev.cascade.node.Ratio;
 import dev.cascade.run.Emulation;
@@ -14,14 +15,12 @@ import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each failure detector notices a host that is paused or gets no CPU, and bears a busy one. */
-@SuppressWarnings("deprecation") // of nodes from lambdas
 class FailureDetectorsScenarioTest {
   private static final String WEB =
       "{threads: 4, queue: {capacity: 9}, endpoints: [{path: /, cpu: 1ms}, {path: /health}]}";
@@ -88,7 +87,7 @@ class FailureDetectorsScenarioTest {
   }
 
   private static Emulation pekko(int seconds) {
-    PekkoNodes nodes = PekkoNodes.of("x", 2, TestCluster.config(""), Behaviors::empty);
+    PekkoNodes nodes = TestApplication.of(2, "", context -> {}).nodes("x");
     return Emulation.of(TestCluster.scenario(seconds, nodes)).start();
   }
 

@@ -5,9 +5,7 @@ import static dev.cascade.fault.FaultKind.rollingRestarts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigFactory;
 import dev.cascade.models.code.JavaCode;
-import dev.cascade.models.pekko.PekkoNodes;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
@@ -27,7 +25,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import javax.tools.ToolProvider;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The settings, starts, exits and log of programs. */
 @OnLinux
-@SuppressWarnings("deprecation") // of nodes from lambdas
 class LifecycleScenarioTest {
   @TempDir Path folder;
 
@@ -411,14 +407,6 @@ class LifecycleScenarioTest {
       for (String kind : order) {
         TopologyEntry<?> entry =
             switch (kind) {
-              case "pekko" ->
-                  PekkoNodes.of(
-                          "node",
-                          2,
-                          ConfigFactory.parseString(
-                              "pekko.actor { provider = cluster, typed.library-extensions = [] }"),
-                          Behaviors::empty)
-                      .entry();
               case "code" ->
                   JavaCode.of(
                           host -> {
@@ -445,15 +433,15 @@ class LifecycleScenarioTest {
 
   @Test
   @Tag("incident")
-  void pekkoNodesAndJavaCodeRunAlikeBeforeAndAfterAProgram() throws Exception {
+  void javaCodeRunsAlikeBeforeAndAfterAProgram() throws Exception {
     List<String> runs = new ArrayList<>();
-    for (String order : List.of("pekko code jvm pekko code", "jvm code pekko jvm")) {
+    for (String order : List.of("code jvm code", "jvm code jvm")) {
       RealJvm.run("-XX:+UseSerialGC", Neighbours.class, order.split(" ")).stream()
           .filter(line -> line.startsWith("ran "))
           .forEach(runs::add);
     }
 
-    assertThat(runs).hasSize(9).allMatch(line -> line.endsWith("PASS"));
-    assertThat(runs.stream().distinct()).hasSize(3);
+    assertThat(runs).hasSize(6).allMatch(line -> line.endsWith("PASS"));
+    assertThat(runs.stream().distinct()).hasSize(2);
   }
 }

@@ -1,6 +1,6 @@
 package dev.cascade.models.pekko;
 
-import static dev.cascade.models.pekko.TestCluster.config;
+import static dev.cascade.models.pekko.TestApplication.note;
 import static dev.cascade.models.pekko.TestCluster.run;
 import static dev.cascade.models.pekko.TestCluster.scenario;
 import static dev.cascade.models.pekko.TestCluster.times;
@@ -8,27 +8,26 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.Config;
 import dev.cascade.fault.Fault;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.Settings;
+import java.io.Serializable;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorIdentity;
-import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSelection;
-import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Identify;
 import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.Terminated;
 import org.apache.pekko.actor.UntypedAbstractActor;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,51 +36,64 @@ import scala.reflect.ClassTag;
 
 /** Classic actors on the real Artery, over the emulated TCP. */
 @Slow
-@SuppressWarnings("deprecation") // of nodes from lambdas
 class ArteryScenarioTest {
-  private final List<Object> received = new ArrayList<>();
-  private final List<Duration> arrivals = new ArrayList<>();
+  private TestApplication application;
 
-  private final class Peer extends UntypedAbstractActor {
+  private interface Sender extends Consumer<ActorSelection>, Serializable {}
+
+  private record Watch() implements Serializable {}
+
+  private static final class Peer extends UntypedAbstractActor {
     @Override
     public void onReceive(Object message) {
-      if (message instanceof ActorIdentity found) {
+      if (message instanceof Watch) {
+        peer(PekkoNode.current(), 2).tell(new Identify(1), getSelf());
+      } else if (message instanceof ActorIdentity found) {
         getContext().watch(found.getActorRef().orElseThrow());
       } else {
-        received.add(message);
-        arrivals.add(PekkoNode.current().now());
+        note(
+            PekkoNode.current().now().toMillis()
+                + " "
+                + (message instanceof Terminated
+                    ? "Terminated"
+                    : message instanceof byte[] ? "bytes" : message));
       }
     }
   }
 
   /** Two nodes. The first watches the second's actor, and at 5 s runs code with its selection. */
-  private ScenarioBuilder pair(String settings, Consumer<ActorSelection> atFive) {
-    Config config =
-        config(
-            """
+  private ScenarioBuilder pair(String settings, Sender atFive) {
+    application =
+        TestApplication.of(
+                2,
+                """
         pekko.actor.provider = remote
         pekko.remote.use-unsafe-remote-features-outside-cluster = on
         pekko.remote.watch-failure-detector.acceptable-heartbeat-pause = 1h
         """
-                + settings);
-    return scenario(
-        40,
-        PekkoNodes.startedBy(
-                "node",
-                2,
-                node -> {
-                  ActorSystem system = ActorSystem.create("own", config);
-                  ActorRef own =
-                      system.actorOf(
-                          Props.apply(Peer::new, ClassTag.<Peer>apply(Peer.class)), "peer");
-                  if (node.number() == 1) {
-                    ActorSelection other =
-                        system.actorSelection("pekko://own@node-2:17355/user/peer");
-                    node.after(ofSeconds(2), () -> other.tell(new Identify(1), own));
-                    node.after(ofSeconds(5).minus(node.now()), () -> atFive.accept(other));
-                  }
-                })
-            .logging(Level.ERROR, line -> {}));
+                    + settings,
+                context ->
+                    Adapter.actorOf(
+                        context, Props.apply(Peer::new, ClassTag.<Peer>apply(Peer.class)), "peer"))
+            .at(2, 1, node -> peer(node, 1).tell(new Watch(), null))
+            .at(5, 1, node -> atFive.accept(peer(node, 2)));
+    return scenario(40, application.nodes().logging(Level.ERROR, line -> {}));
+  }
+
+  private static ActorSelection peer(PekkoNode node, int number) {
+    return node.system()
+        .classicSystem()
+        .actorSelection("pekko://node@node-%d:17355/user/peer".formatted(number));
+  }
+
+  private List<String> received() {
+    return application.notes().stream().map(note -> note.split(" ")[1]).toList();
+  }
+
+  private List<Duration> arrivals() {
+    return application.notes().stream()
+        .map(note -> ofMillis(Long.parseLong(note.split(" ")[0])))
+        .toList();
   }
 
   private static void sendNumbers(ActorSelection to, int count, Duration apart) {
@@ -94,12 +106,11 @@ class ArteryScenarioTest {
   }
 
   private static double total(ScenarioBuilder scenario, String counter) {
-    try (Emulation emulation = Emulation.of(scenario).start()) {
-      return emulation.advanceTo(ofSeconds(39)).counter(counter);
-    }
+    return TestCluster.total(Emulation.of(scenario), 39, counter);
   }
 
   @Test
+  @Tag("long")
   void keepsTheOrderUnderLossDuplicatesAndJitter() {
     run(
         pair("", other -> sendNumbers(other, 500, ofMillis(2)))
@@ -116,29 +127,31 @@ class ArteryScenarioTest {
                 "slow",
                 Settings.of(Fault.Latency.class, "{target: node-2, latency: 20ms, jitter: 20ms}")));
 
-    assertThat(received).isEqualTo(IntStream.range(0, 500).boxed().toList());
+    assertThat(received()).isEqualTo(IntStream.range(0, 500).mapToObj(String::valueOf).toList());
   }
 
   @Test
+  @Tag("long")
   void shortCutDelaysMessagesUntilTheNextRetransmission() {
     run(
         pair("", other -> sendNumbers(other, 5, ofSeconds(1)))
             .at(ofMillis(4900), "cut", cut("duration: 4s")));
 
-    assertThat(received).containsExactly(0, 1, 2, 3, 4);
+    assertThat(received()).containsExactly("0", "1", "2", "3", "4");
     // Waits of 0.2, 0.2, 0.4, 0.8, 1.6 and 3.2 s, each up to an eighth late.
-    assertThat(arrivals)
+    assertThat(arrivals())
         .allMatch(time -> time.toMillis() > 5000 + 6400 && time.toMillis() < 5000 + 7300);
   }
 
   @Test
+  @Tag("long")
   void terminationCrossesACut() {
     run(
         pair("", other -> other.tell(PoisonPill.getInstance(), null))
             .at(ofMillis(4900), "cut", cut("direction: from, duration: 10s")));
 
-    assertThat(received).singleElement().isInstanceOf(Terminated.class);
-    assertThat(arrivals.get(0)).isGreaterThan(ofMillis(14_900));
+    assertThat(received()).containsExactly("Terminated");
+    assertThat(arrivals().get(0)).isGreaterThan(ofMillis(14_900));
   }
 
   @Test
@@ -149,7 +162,7 @@ class ArteryScenarioTest {
                 .at(ofSeconds(5), "cut", cut("duration: 10s")));
 
     assertThat(times(run, "quarantined", "node-2")).hasSize(1);
-    assertThat(received.get(0)).isInstanceOf(Terminated.class);
+    assertThat(received().get(0)).isEqualTo("Terminated");
   }
 
   @Test
@@ -165,12 +178,13 @@ class ArteryScenarioTest {
             "pekko_dropped_total");
 
     assertThat(dropped).isEqualTo(1);
-    assertThat(received).containsExactly("small");
+    assertThat(received()).containsExactly("small");
   }
 
   @Test
+  @Tag("long")
   void fullSocketFillsTheSendQueueWhoseDropsAreCounted() {
-    byte[] large = new byte[100_000];
+
     double dropped =
         total(
             pair(
@@ -180,37 +194,21 @@ class ArteryScenarioTest {
                             .forEach(
                                 i ->
                                     PekkoNode.current()
-                                        .after(ofMillis(i), () -> other.tell(large, null))))
+                                        .after(
+                                            ofMillis(i),
+                                            () -> other.tell(new byte[100_000], null))))
                 .at(ofMillis(4900), "cut", cut("duration: 2s")),
             "pekko_dropped_total");
 
-    assertThat(received.size())
+    assertThat(received().size())
         .as("4 MiB, the queue, and stages between them")
         .isBetween(42 + 16, 100);
-    assertThat(dropped).isEqualTo(200 - received.size());
-  }
-
-  private double unconfirmed(int messages) {
-    byte[] large = new byte[200_000]; // Pekko's write buffer has 128 KiB
-    return total(
-        pair(
-                "pekko.remote.watch-failure-detector.heartbeat-interval = 1h",
-                other -> IntStream.range(0, messages).forEach(i -> other.tell(large, null)))
-            .at(ofMillis(4900), "cut", cut("duration: 1s"))
-            .at(
-                ofMillis(5500),
-                "crash",
-                Settings.of(Fault.Crash.class, "{target: node-2, duration: 1s}")),
-        "pekko_unconfirmed_total");
-  }
-
-  @Test
-  void countsEachUnconfirmedMessageOnce() {
-    assertThat(unconfirmed(5)).as("with the handshake that Artery repeats").isEqualTo(5 + 1);
+    assertThat(dropped).isEqualTo(200 - received().size());
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"node-2", "node-2/node"})
+  @Tag("long")
   void reachesTheNextLifeOfACrashedPeer(String target) {
     run(
         pair("", other -> sendNumbers(other, 30, ofSeconds(1)))
@@ -219,6 +217,6 @@ class ArteryScenarioTest {
                 "crash",
                 Settings.of(Fault.Crash.class, "{target: " + target + ", duration: 3s}")));
 
-    assertThat(received).startsWith(0, 1, 2).endsWith(28, 29).doesNotHaveDuplicates();
+    assertThat(received()).startsWith("0", "1", "2").endsWith("28", "29").doesNotHaveDuplicates();
   }
 }

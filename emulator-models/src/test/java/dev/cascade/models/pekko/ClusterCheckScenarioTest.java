@@ -111,6 +111,7 @@ class ClusterCheckScenarioTest {
   }
 
   @Test
+  @Tag("long")
   void pausedSingletonLivesTwiceAndItsDiagramShowsMessagesOfActors() {
     RunResult run =
         checking(80, typed(""), ONE_INSTANCE)
@@ -163,6 +164,7 @@ class ClusterCheckScenarioTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"classic", "remembered"})
+  @Tag("long")
   void entityOnAPausedNodeLivesTwice(String style) {
     assertThatThrownBy(
             () ->
@@ -173,6 +175,7 @@ class ClusterCheckScenarioTest {
   }
 
   @Test
+  @Tag("long")
   void withoutDowningALostNodeStaysAMember() {
     String crash = "{at: 10s, action: crash, target: node-3, duration: 50s}";
     Consumer<String> check =
@@ -188,6 +191,7 @@ class ClusterCheckScenarioTest {
   }
 
   @Test
+  @Tag("long")
   void firstSeedNodeThatRestartsWhileCutOffFormsASecondCluster() {
     Consumer<String> check =
         settings ->
@@ -209,6 +213,7 @@ class ClusterCheckScenarioTest {
 
   @ParameterizedTest
   @CsvSource({"17s, true", "70s, false"})
+  @Tag("long")
   void replayNotesACrashBeforeTheLastNodeIsBack(String second, boolean isExcess) {
     Scenario scenario = checking(72, empty(""), CONVERGES).scenario();
     Scenario limited =

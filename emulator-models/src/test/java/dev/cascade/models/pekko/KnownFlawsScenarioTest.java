@@ -23,8 +23,6 @@ import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.event.Level;
 
 /**
@@ -32,7 +30,6 @@ import org.slf4j.event.Level;
  * pekko-downing} (issue 85).
  */
 @Slow
-@SuppressWarnings("deprecation") // of nodes from lambdas
 class KnownFlawsScenarioTest {
   /** Its first restart makes node-3 the youngest, however the nodes have joined. */
   private static final String TWO_OLDEST_IN_A_ROW =
@@ -54,11 +51,9 @@ class KnownFlawsScenarioTest {
     }
   }
 
-  private static PekkoNodes nodes(int count, boolean isIsolated) {
-    return isIsolated
-        ? PekkoNodes.of(
-            JvmProgram.of("node", count).main(Billing.class).classes(JvmConfig.Classes.SHARED))
-        : PekkoNodes.startedBy("node", count, node -> Billing.main());
+  private static PekkoNodes nodes(int count) {
+    return PekkoNodes.of(
+        JvmProgram.of("node", count).main(Billing.class).classes(JvmConfig.Classes.SHARED));
   }
 
   private static FaultSearchAssert restarting(PekkoNodes nodes) {
@@ -73,7 +68,7 @@ class KnownFlawsScenarioTest {
 
   @Test
   void quickRollingRestartStartsASecondSingleton() {
-    assertThatThrownBy(() -> restarting(nodes(3, false)).holdsWith(1, TWO_OLDEST_IN_A_ROW))
+    assertThatThrownBy(() -> restarting(nodes(3)).holdsWith(1, TWO_OLDEST_IN_A_ROW))
         .hasMessageContainingAll(
             "singleton billing starts", "HandOverDone to /system/singletonManagerbilling")
         .satisfies(
@@ -85,39 +80,35 @@ class KnownFlawsScenarioTest {
                     .allMatch(line -> line.length() <= 80));
   }
 
-  @ParameterizedTest
+  @Test
   @Tag("long")
-  @ValueSource(booleans = {true, false})
-  void searchFindsTheSecondSingleton(boolean isIsolated) {
-    PekkoNodes nodes = isIsolated ? PekkoNodes.of("node", 3, Billing.class) : nodes(3, false);
+  void searchFindsTheSecondSingleton() {
+    PekkoNodes nodes = PekkoNodes.of("node", 3, Billing.class);
 
     Counterexample found = restarting(nodes).shrinkingIn(1).failsIn(20);
 
     assertThat(found.run().firstViolation("at most one live instance")).isNotNull();
   }
 
-  @ParameterizedTest
+  @Test
   @Tag("long")
-  @ValueSource(booleans = {true, false})
-  void restartsBeyondTheRemovalMarginKeepOneSingleton(boolean isIsolated) {
-    restarting(nodes(3, isIsolated).restartAfter(ofSeconds(25))).holdsWith(1, TWO_OLDEST_IN_A_ROW);
+  void restartsBeyondTheRemovalMarginKeepOneSingleton() {
+    restarting(nodes(3).restartAfter(ofSeconds(25))).holdsWith(1, TWO_OLDEST_IN_A_ROW);
   }
 
-  @ParameterizedTest
+  @Test
   @Tag("long")
-  @ValueSource(booleans = {true, false})
-  void briefReturnOfACrashedNodeDownsTheMajority(boolean isIsolated) {
+  void briefReturnOfACrashedNodeDownsTheMajority() {
     List<String> log = new ArrayList<>();
     RunResult twice =
         crashing(
-            nodes(5, isIsolated).logging(Level.INFO, log::add),
+            nodes(5).logging(Level.INFO, log::add),
             "{at: 15s, action: crash, target: node-5, duration: 60s}",
             "{at: 15s, action: crash, target: node-4, duration: 16s}",
             "{at: 37s, action: crash, target: node-4, duration: 38s}");
     RunResult once =
         crashing(
-            nodes(5, isIsolated),
-            "{at: 15s, action: crash, target: {hosts: [node-4, node-5]}, duration: 60s}");
+            nodes(5), "{at: 15s, action: crash, target: {hosts: [node-4, node-5]}, duration: 60s}");
 
     assertThat(String.join("\n", log))
         .containsSubsequence("ignored due to non-matching UID", "DownIndirectlyConnected");

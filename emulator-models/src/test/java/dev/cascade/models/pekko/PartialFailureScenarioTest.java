@@ -12,6 +12,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.testkit.FaultSearchAssert;
+import java.io.Serializable;
 import java.util.List;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -23,10 +24,12 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Issue 82: a cluster that works only in part does not pass, and atOnce spares its majority. */
+/** A cluster that works only in part does not pass, and atOnce spares its majority. */
 @Tag("incident")
 class PartialFailureScenarioTest {
   private static final EntityTypeKey<Object> KEY = EntityTypeKey.create(Object.class, "Echo");
+
+  private interface Message extends Function<ActorRef<String>, Object>, Serializable {}
 
   record WithoutSerializer(ActorRef<String> replyTo) {}
 
@@ -43,7 +46,7 @@ class PartialFailureScenarioTest {
                         })));
   }
 
-  private static void ask(PekkoNode node, Function<ActorRef<String>, Object> message) {
+  private static void ask(PekkoNode node, Message message) {
     String id = "e" + node.now().toSeconds() % 6;
     Invocation<Object> call = node.invoke("ping " + id);
     ClusterSharding.get(node.system())
@@ -56,11 +59,11 @@ class PartialFailureScenarioTest {
             });
   }
 
-  private static FaultSearchAssert sharded(
-      String settings, Function<ActorRef<String>, Object> message) {
+  private static FaultSearchAssert sharded(String settings, Message message) {
     PekkoNodes nodes =
-        TestCluster.nodes(3, settings, PartialFailureScenarioTest::echoes)
-            .onStart(node -> node.every(ofSeconds(1), () -> ask(node, message)));
+        TestApplication.of(3, settings, PartialFailureScenarioTest::echoes)
+            .onStart(node -> node.every(ofSeconds(1), () -> ask(node, message)))
+            .nodes();
     return assertThat(Emulation.of(TestCluster.scenario(110, nodes)))
         .under(crashes("node").staysDown(1))
         .progressWithin(ofSeconds(60));
@@ -70,6 +73,7 @@ class PartialFailureScenarioTest {
    * https://github.com/akka/akka-core/issues/25119: the new coordinator waits for three regions.
    */
   @Test
+  @Tag("long")
   void findsShardsThatGetNoNewHome() {
     String crash = "{at: 25s, action: crash, target: node-1, duration: 85s}";
 
@@ -91,6 +95,7 @@ class PartialFailureScenarioTest {
   }
 
   @Test
+  @Tag("long")
   void crashesNoFurtherNodeUntilTheLastOneIsUp() {
     Emulation emulation =
         Emulation.of(

@@ -16,8 +16,6 @@ import static dev.cascade.models.pekko.TestCluster.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.fault.FaultSpace;
-import dev.cascade.models.jvm.JvmConfig;
-import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
@@ -27,8 +25,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,21 +36,6 @@ import org.slf4j.event.Level;
  */
 class RepeatingIT {
   private static final int SEEDS = Integer.getInteger("cascade.pekkoSeeds", 3);
-
-  public static final class Application {
-    private Application() {}
-
-    public static void main(String[] settings) {
-      ActorSystem.create(
-          Behaviors.<Void>setup(
-              context -> {
-                TestCluster.singletonAndEntities(context);
-                return Behaviors.empty();
-              }),
-          "node",
-          TestCluster.config(settings[0]));
-    }
-  }
 
   /** Prints the hashes of the seeds from the first argument to the second, in that order. */
   public static void main(String[] args) {
@@ -75,12 +56,7 @@ class RepeatingIT {
     // One JVM also formats all log lines, which must change nothing.
     String quick = "pekko.cluster.split-brain-resolver.stable-after = 5s";
     PekkoNodes nodes =
-        (Boolean.parseBoolean(args[2])
-                ? PekkoNodes.of(
-                    JvmProgram.of("node", 3)
-                        .main(Application.class, quick)
-                        .classes(JvmConfig.Classes.SHARED))
-                : nodes(3, quick, TestCluster::singletonAndEntities))
+        nodes(3, quick, TestCluster::singletonAndEntities)
             .logging(first < last ? Level.INFO : Level.ERROR, line -> {});
     Emulation emulation =
         Emulation.of(
@@ -99,8 +75,7 @@ class RepeatingIT {
     }
   }
 
-  private static Process start(Path output, int first, int last, boolean isIsolated)
-      throws IOException {
+  private static Process start(Path output, int first, int last) throws IOException {
     return new ProcessBuilder(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx512m",
@@ -115,27 +90,17 @@ class RepeatingIT {
             System.getProperty("java.class.path"),
             RepeatingIT.class.getName(),
             String.valueOf(first),
-            String.valueOf(last),
-            String.valueOf(isIsolated))
+            String.valueOf(last))
         .redirectOutput(output.toFile())
         .redirectError(ProcessBuilder.Redirect.INHERIT)
         .start();
   }
 
   @Test
-  void secondJvmGivesTheSameHashesInTheOppositeOrder(@TempDir Path folder) throws Exception {
-    compare(folder, false);
-  }
-
-  @Test
   @Tag("long")
-  void isolatedNodesRepeatToo(@TempDir Path folder) throws Exception {
-    compare(folder, true);
-  }
-
-  private static void compare(Path folder, boolean isIsolated) throws Exception {
-    Process up = start(folder.resolve("up"), 1, SEEDS, isIsolated);
-    Process down = start(folder.resolve("down"), SEEDS, 1, isIsolated);
+  void secondJvmGivesTheSameHashesInTheOppositeOrder(@TempDir Path folder) throws Exception {
+    Process up = start(folder.resolve("up"), 1, SEEDS);
+    Process down = start(folder.resolve("down"), SEEDS, 1);
 
     assertThat(List.of(up.waitFor(), down.waitFor())).containsOnly(0);
     assertThat(Files.readAllLines(folder.resolve("up")))

@@ -11,7 +11,6 @@ import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -22,7 +21,6 @@ import org.apache.pekko.cluster.typed.ClusterSingleton;
 import org.apache.pekko.cluster.typed.SingletonActor;
 
 /** Small applications and what tests read from their runs. */
-@SuppressWarnings("deprecation") // of nodes from lambdas
 public final class TestCluster {
   private TestCluster() {}
 
@@ -38,22 +36,8 @@ public final class TestCluster {
   }
 
   /** Nodes {@code node-1} and on, whose guardian does this. */
-  public static PekkoNodes nodes(int count, String settings, Consumer<ActorContext<Void>> setup) {
-    return PekkoNodes.of(
-        "node",
-        count,
-        config(settings),
-        () ->
-            Behaviors.<Void>setup(
-                context -> {
-                  setup.accept(context);
-                  return Behaviors.empty();
-                }));
-  }
-
-  /** One node without remoting. */
-  public static PekkoNodes local(Consumer<ActorContext<Void>> setup) {
-    return nodes(1, "pekko.actor.provider = local", setup);
+  public static PekkoNodes nodes(int count, String settings, TestApplication.Setup setup) {
+    return TestApplication.of(count, settings, setup).nodes();
   }
 
   public static ScenarioBuilder scenario(int seconds, PekkoNodes nodes) {
@@ -62,12 +46,23 @@ public final class TestCluster {
 
   /** Runs a scenario that must reach its end. */
   public static RunResult run(ScenarioBuilder scenario) {
-    RunResult result = Emulation.of(scenario).run();
+    return run(Emulation.of(scenario));
+  }
+
+  public static RunResult run(Emulation emulation) {
+    RunResult result = emulation.run();
     RunFailure failure = result.end().failure();
     if (failure != null) {
       throw new AssertionError(failure.message(), failure.cause());
     }
     return result;
+  }
+
+  /** Runs up to a second, and returns the sum of a counter. */
+  public static double total(Emulation emulation, int seconds, String counter) {
+    try (Emulation running = emulation.start()) {
+      return running.advanceTo(Duration.ofSeconds(seconds)).counter(counter);
+    }
   }
 
   /** The times, in seconds, of the events that have this name and all of these values. */

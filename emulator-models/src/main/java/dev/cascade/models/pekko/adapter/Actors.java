@@ -1,7 +1,7 @@
 package dev.cascade.models.pekko.adapter;
 
 import dev.cascade.models.pekko.link.NodeEvents;
-import dev.cascade.models.pekko.link.NodeLink;
+import dev.cascade.models.pekko.link.ProgramLink;
 import dev.cascade.node.Cost;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * Follows the living actors of a node: their costs, the fill of their mailboxes, and their
  * failures.
  */
-public final class Actors {
+final class Actors {
   /** Messages in one mailbox, some 100 MB; one more fails the run. */
   private static final int WAITING_MAX = 1_000_000;
 
@@ -27,13 +27,12 @@ public final class Actors {
       Pattern.compile("/user|/remote/|/system/(sharding/|singleton)");
 
   /** One actor. */
-  public static final class State {
+  static final class State {
     final String path;
     private final NodeEvents.Limits limits;
     private final boolean isOfApplication;
     private @Nullable String instance;
     private int waiting;
-    private long touched;
 
     private State(String path, NodeEvents.Limits limits) {
       this.path = path;
@@ -41,36 +40,31 @@ public final class Actors {
       this.isOfApplication = OF_APPLICATION.matcher(path).lookingAt();
     }
 
-    public Cost cost() {
+    Cost cost() {
       return limits.cost();
     }
 
     /** Whether it is a user's actor, or one that sharding or a singleton puts before those. */
-    public boolean isOfApplication() {
+    boolean isOfApplication() {
       return isOfApplication;
     }
 
-    /** The {@link NodeLink#stamp} of its newest message. */
-    public long touched() {
-      return touched;
-    }
-
     /** Notes that messages have left its mailbox. */
-    public void recount(Mailbox mailbox, int taken) {
+    void recount(Mailbox mailbox, int taken) {
       waiting = mailbox.hasMessages() ? Math.max(1, waiting - taken) : 0;
     }
   }
 
   private final Node node;
-  private final NodeLink link;
+  private final ProgramLink link;
   private final Map<ActorCell, State> states = new LinkedHashMap<>();
 
-  Actors(Node node, NodeLink link) {
+  Actors(Node node, ProgramLink link) {
     this.node = node;
     this.link = link;
   }
 
-  public State of(ActorCell cell) {
+  State of(ActorCell cell) {
     State state = states.get(cell);
     if (state == null) {
       String path = pathOf(cell);
@@ -91,17 +85,16 @@ public final class Actors {
     return state;
   }
 
-  public static String pathOf(ActorCell cell) {
+  private static String pathOf(ActorCell cell) {
     return cell.self().path().toStringWithoutAddress();
   }
 
   /** Whether a message may enter a mailbox. */
   boolean admits(ActorCell cell, Envelope envelope) {
-    if (!isOpen(cell)) {
+    if (cell.mailbox().actor() == null || cell.isTerminated()) {
       return true;
     }
     State state = of(cell);
-    state.touched = link.stamp();
     if (state.waiting >= state.limits.capacity()
         && !(envelope.message() instanceof AutoReceivedMessage)) {
       return false;
@@ -117,10 +110,7 @@ public final class Actors {
     return true;
   }
 
-  void signalled(ActorCell cell, Object signal) {
-    if (isOpen(cell)) {
-      of(cell).touched = link.stamp();
-    }
+  void signalled(Object signal) {
     if (signal instanceof Failed failed) {
       Throwable cause = unwrapped(failed.cause());
       link.events()
@@ -145,18 +135,6 @@ public final class Actors {
     return thrown instanceof ActorInitializationException && thrown.getCause() != null
         ? thrown.getCause()
         : thrown;
-  }
-
-  private boolean isOpen(ActorCell cell) {
-    if (cell.mailbox().actor() == null || cell.isTerminated()) {
-      return false;
-    }
-    if (!link.isIsolated() && !cell.system().equals(node.system())) {
-      throw link.refuse(
-          "A message%s goes straight to %s, which is in another ActorSystem. Maybe a static field, or a TestProbe, holds its reference? Show results with node.publish, or name the application by its class."
-              .formatted(link.place(), cell.self().path()));
-    }
-    return true;
   }
 
   void started(ActorCell cell) {

@@ -1,7 +1,7 @@
 package dev.cascade.models.pekko.adapter;
 
 import dev.cascade.models.pekko.link.NodeEvents;
-import dev.cascade.models.pekko.link.NodeLink;
+import dev.cascade.models.pekko.link.ProgramLink;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.cluster.Cluster;
@@ -52,7 +52,7 @@ final class Membership {
                       .map(
                           host ->
                               new Address(
-                                  self.protocol(), self.system(), host, NodeLink.ARTERY_PORT))
+                                  self.protocol(), self.system(), host, ProgramLink.ARTERY_PORT))
                       .toList());
               node.isJoining = false;
             });

@@ -1,8 +1,7 @@
 package dev.cascade.models.pekko.adapter;
 
 import com.typesafe.config.Config;
-import dev.cascade.engine.agent.Sentry;
-import dev.cascade.models.pekko.link.NodeLink;
+import dev.cascade.models.pekko.link.ProgramLink;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -20,16 +19,11 @@ public final class Node {
   /** The time for which a local system may precede the configured one with remoting; a guess. */
   private static final long PRELUDE_NANOS = 10_000_000_000L;
 
-  /** Set only in an isolated node, which has this field to itself. */
-  private static @Nullable Node isolated;
-
-  /** The runtime of an unisolated node. */
-  public interface Holder {
-    Node node();
-  }
+  /** Each node has this field to itself; null in the test. */
+  private static @Nullable Node own;
 
   final StoreSettings store;
-  private final NodeLink link;
+  private final ProgramLink link;
   private final Actors actors;
 
   /** Bounded by the loggers that SLF4J keeps. */
@@ -38,33 +32,22 @@ public final class Node {
   private @Nullable ExtendedActorSystem system;
   private Runnable whenBooted = () -> {};
   private boolean isBooted;
-  private boolean shutsDownByHook;
   private int seedNodes;
   private int numbers;
 
   /** Whether Cascade, and not the application, is asking the cluster to join. */
   boolean isJoining;
 
-  public Node(NodeLink link) {
+  private Node(ProgramLink link) {
     this.link = link;
     this.store = new StoreSettings(link);
     this.actors = new Actors(this, link);
   }
 
   /** Makes the calling JVM program a node. */
-  public static void isolate(NodeLink link, Runnable whenBooted) {
-    isolated = new Node(link);
-    isolated.whenBooted = whenBooted;
-  }
-
-  /** Returns null outside a node. */
-  static @Nullable Node find() {
-    Node own = isolated;
-    if (own != null) {
-      return own;
-    }
-    Sentry inTurn = Sentry.current();
-    return inTurn != null && inTurn.emulator() instanceof Holder holder ? holder.node() : null;
+  public static void begin(ProgramLink link, Runnable whenBooted) {
+    own = new Node(link);
+    own.whenBooted = whenBooted;
   }
 
   /**
@@ -73,19 +56,19 @@ public final class Node {
    * @throws IllegalStateException outside a node
    */
   public static Node current() {
-    Node node = find();
+    Node node = own;
     if (node == null) {
       throw new IllegalStateException(
-          "This code runs outside an emulated Pekko node. Maybe call it in an actor, or in PekkoNodes.onStart?");
+          "This code runs outside an emulated Pekko node. Maybe call it in an actor, or in a driver of PekkoNodes.onStart?");
     }
     return node;
   }
 
-  public NodeLink link() {
+  public ProgramLink link() {
     return link;
   }
 
-  public Actors actors() {
+  Actors actors() {
     return actors;
   }
 
@@ -97,13 +80,8 @@ public final class Node {
     return system;
   }
 
-  public boolean hasSystem() {
+  boolean hasSystem() {
     return system != null;
-  }
-
-  /** Whether SIGTERM should run the coordinated shutdown. */
-  public boolean shutsDownByHook() {
-    return shutsDownByHook;
   }
 
   /** Counts from 1, for the names of actors. */
@@ -112,26 +90,22 @@ public final class Node {
   }
 
   /** Returns the logger of SLF4J that takes the place of one. */
-  public Object loggerFor(Object logger) {
+  Object loggerFor(Object logger) {
     return loggers.computeIfAbsent(
         NodeLogger.nameOf(logger), name -> NodeLogger.create(this, logger));
   }
 
   Config configure(Config user) {
-    shutsDownByHook =
-        user.getBoolean("pekko.jvm-shutdown-hooks")
-            && user.getBoolean("pekko.coordinated-shutdown.run-by-jvm-shutdown-hook");
     seedNodes =
         user.hasPath(NodeSettings.SEEDS) ? user.getStringList(NodeSettings.SEEDS).size() : 0;
     return store.adapt(NodeSettings.adapt(user, link));
   }
 
-  /** An isolated node may have further systems without remoting, as clients often make. */
+  /** A node may have further systems without remoting, as clients often make. */
   void starting(ExtendedActorSystem created) {
-    if (system != null && (!link.isIsolated() || (isRemote(system) && isRemote(created)))) {
+    if (system != null && isRemote(system) && isRemote(created)) {
       throw link.refuse(
-          "The node creates a second ActorSystem%s. Start one in each node."
-              .formatted(link.isIsolated() ? " with remoting" : link.place()));
+          "The node creates a second ActorSystem with remoting. Start one in each node.");
     }
     if (isBooted && isRemote(created)) {
       throw link.refuse(
@@ -159,7 +133,7 @@ public final class Node {
   }
 
   void started(ExtendedActorSystem created) {
-    if (link.isIsolated() && !isRemote(created) && NodeSettings.expectsRemoting()) {
+    if (!isRemote(created) && NodeSettings.expectsRemoting()) {
       link.after(PRELUDE_NANOS, () -> boot(created));
     } else {
       boot(created);

@@ -1,6 +1,6 @@
 package dev.cascade.models.pekko.adapter;
 
-import dev.cascade.models.pekko.link.NodeLink;
+import dev.cascade.models.pekko.link.ProgramLink;
 import dev.cascade.models.pekko.store.StoreReply;
 import dev.cascade.models.pekko.store.StoreRequest;
 import dev.cascade.node.Address;
@@ -16,10 +16,10 @@ import java.util.function.Function;
 
 /** Reaches the store over the emulated network. */
 final class NodeClient implements StoreClient {
-  private final NodeLink link;
+  private final ProgramLink link;
   private final Address store;
 
-  NodeClient(NodeLink link, Address store) {
+  NodeClient(ProgramLink link, Address store) {
     this.link = link;
     this.store = store;
   }

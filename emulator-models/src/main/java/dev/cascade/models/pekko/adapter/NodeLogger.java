@@ -48,14 +48,11 @@ record NodeLogger(Node node, Logger original) implements InvocationHandler {
     };
   }
 
-  /**
-   * Applications often leave the choice to their logging library; an unisolated node has the
-   * test's.
-   */
+  /** Applications often leave the choice to their logging library. */
   private boolean isDebugging() {
     return node.hasSystem()
         && node.system().eventStream().logLevel() >= Logging.DebugLevel()
-        && (!node.link().isIsolated() || original.isDebugEnabled());
+        && original.isDebugEnabled();
   }
 
   private void log(Method method, Object[] values) {
@@ -69,9 +66,8 @@ record NodeLogger(Node node, Logger original) implements InvocationHandler {
         .logged(
             method.getName().toUpperCase(Locale.ROOT),
             original.getName(),
-            () ->
-                String.valueOf(
-                    MessageFormatter.arrayFormat((String) values[at], arguments).getMessage()),
+            String.valueOf(
+                MessageFormatter.arrayFormat((String) values[at], arguments).getMessage()),
             arguments.length > 0 && arguments[arguments.length - 1] instanceof Throwable cause
                 ? cause
                 : null);

@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
-import dev.cascade.models.pekko.link.NodeLink;
+import dev.cascade.models.pekko.link.ProgramLink;
 import java.util.Locale;
 
 /** The keys of the user's configuration that Cascade replaces. */
@@ -26,7 +26,7 @@ final class NodeSettings {
         }
         cluster.seed-nodes = []
       }"""
-              .formatted(NodeLink.ARTERY_PORT));
+              .formatted(ProgramLink.ARTERY_PORT));
 
   static final String SEEDS = "pekko.cluster.seed-nodes";
   private static final String ARTERY = "pekko.remote.artery.enabled";
@@ -45,7 +45,7 @@ final class NodeSettings {
     }
   }
 
-  static Config adapt(Config user, NodeLink link) {
+  static Config adapt(Config user, ProgramLink link) {
     if (user.hasPath(ARTERY) && !user.getBoolean(ARTERY)) {
       throw link.refuse(
           "Classic remoting is not emulated. Maybe pekko.remote.artery.enabled = on?");
@@ -61,7 +61,6 @@ final class NodeSettings {
             ConfigValueFactory.fromAnyRef(link.spec().host()))
         .withValue("pekko.loglevel", level)
         .withValue("pekko.stdout-loglevel", level)
-        .withFallback(ConfigFactory.parseString(link.settings()))
         .withFallback(user);
   }
 }

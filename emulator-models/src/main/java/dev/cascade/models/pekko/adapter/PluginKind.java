@@ -2,20 +2,18 @@ package dev.cascade.models.pekko.adapter;
 
 /** The kinds of plugins that a store replaces. */
 enum PluginKind {
-  JOURNAL("journal", "class", "StoreJournal"),
-  SNAPSHOTS("snapshot store", "class", "StoreSnapshots"),
-  STATES("durable state store", "class", "StoreStates"),
-  QUERIES("read journal", "class", "StoreQueries"),
-  LEASE("lease", "lease-class", "StoreLease");
+  JOURNAL("class", "StoreJournal"),
+  SNAPSHOTS("class", "StoreSnapshots"),
+  STATES("class", "StoreStates"),
+  QUERIES("class", "StoreQueries"),
+  LEASE("lease-class", "StoreLease");
 
   static final String PACKAGE = "dev.cascade.models.pekko.store.plugin.";
 
-  final String noun;
   final String classKey;
   final String className;
 
-  PluginKind(String noun, String classKey, String simpleName) {
-    this.noun = noun;
+  PluginKind(String classKey, String simpleName) {
     this.classKey = classKey;
     this.className = PACKAGE + simpleName;
   }

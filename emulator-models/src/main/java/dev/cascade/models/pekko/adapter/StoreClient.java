@@ -1,6 +1,5 @@
 package dev.cascade.models.pekko.adapter;
 
-import com.typesafe.config.Config;
 import dev.cascade.models.pekko.store.StoreReply;
 import dev.cascade.models.pekko.store.StoreReply.Rejected;
 import dev.cascade.models.pekko.store.StoreRequest;
@@ -11,9 +10,9 @@ import java.util.function.Function;
 
 /** All that a plugin needs of its node: the way to the store, and clocks. */
 public interface StoreClient {
-  /** The client of the node whose turn this is. Without a store the run fails. */
-  static StoreClient forPlugin(Config section) {
-    return Node.current().store.client(section);
+  /** The client of the node in which the caller runs. Without a store the run fails. */
+  static StoreClient current() {
+    return Node.current().store.client();
   }
 
   /** Sends a request. If the stage fails, the request may have taken effect, or may yet do so. */

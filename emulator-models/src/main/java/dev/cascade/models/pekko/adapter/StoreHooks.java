@@ -5,7 +5,6 @@ import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 
 import com.typesafe.config.Config;
 import dev.cascade.jvm.hook.Hook;
-import dev.cascade.models.pekko.link.NodeLink;
 import org.jspecify.annotations.Nullable;
 
 /** Replaces the plugins whose ids or configurations are given in code. */
@@ -78,10 +77,11 @@ public final class StoreHooks {
   @Hook(at = AFTER, of = PERSISTENCE + "query/PersistenceQuery.getReadJournalFor")
   public static Object readJournal(Object journal, Object queries, @Nullable Class<?> wanted) {
     if (isReplacing() && wanted != null && !wanted.isInstance(journal)) {
-      NodeLink link = Node.current().link();
-      throw link.refuse(
-          "The store's read journal is no %s%s. Ask for the interface of a query by persistence id or by tag, such as EventsByTagQuery. Or run the real plugin, in isolated nodes without a store."
-              .formatted(wanted.getName(), link.place()));
+      throw Node.current()
+          .link()
+          .refuse(
+              "The store's read journal is no %s. Ask for the interface of a query by persistence id or by tag, such as EventsByTagQuery. Or run the real plugin, in nodes without a store."
+                  .formatted(wanted.getName()));
     }
     return journal;
   }
@@ -111,8 +111,7 @@ public final class StoreHooks {
   }
 
   private static boolean isReplacing() {
-    Node node = Node.find();
-    return node != null && node.store.replacesPlugins();
+    return Node.current().store.replacesPlugins();
   }
 
   private static Config config() {

@@ -2,13 +2,11 @@ package dev.cascade.models.pekko.adapter;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigValueFactory;
-import dev.cascade.models.pekko.link.NodeLink;
+import dev.cascade.models.pekko.link.ProgramLink;
 import dev.cascade.node.Address;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,16 +20,9 @@ final class StoreSettings {
 
   static final String SPARE_LEASE = "cascade-store.lease";
 
-  /** A key in a section that names the original plugin. */
-  private static final String REPLACES = "cascade-replaces";
-
   private static final String NO_SNAPSHOTS =
       "org.apache.pekko.persistence.snapshot.NoSnapshotStore";
   private static final String LMDB = "org.apache.pekko.cluster.ddata.LmdbDurableStore";
-
-  /** Matches Pekko's plugins that do no I/O. */
-  private static final Pattern IN_MEMORY =
-      Pattern.compile("InmemJournal|PersistencePluginProxy|\\.testkit\\.");
 
   private static final List<Map.Entry<String, PluginKind>> ID_KEYS =
       List.of(
@@ -61,18 +52,18 @@ final class StoreSettings {
       %s {}"""
           .formatted(SPARE_STATES, SPARE_LEASE);
 
-  private final NodeLink link;
+  private final ProgramLink link;
   private final @Nullable StoreClient client;
 
-  StoreSettings(NodeLink link) {
+  StoreSettings(ProgramLink link) {
     Address store = link.spec().store();
     this.link = link;
     this.client = store == null ? null : new NodeClient(link, store);
   }
 
-  /** An isolated node without a store runs its own plugins. */
+  /** A node without a store runs its own plugins. */
   boolean replacesPlugins() {
-    return client != null || !link.isIsolated();
+    return client != null;
   }
 
   /** Returns the configuration for a node's ActorSystem. */
@@ -99,38 +90,18 @@ final class StoreSettings {
     }
     String key = id + "." + kind.classKey;
     String original = text(config, key);
-    if (original.equals(kind.className)
-        || original.equals(NO_SNAPSHOTS)
-        || (client == null
-            && !original.isEmpty()
-            && canRun(original, config.getValue(key).origin()))) {
+    if (original.equals(kind.className) || original.equals(NO_SNAPSHOTS)) {
       return ConfigFactory.empty();
     }
     return ConfigFactory.empty()
         .withValue(kind.classKey, ConfigValueFactory.fromAnyRef(kind.className))
-        .withValue(
-            REPLACES,
-            ConfigValueFactory.fromAnyRef(
-                kind.noun + (original.isEmpty() ? "" : " (" + original + ")")))
         .atPath(id);
   }
 
-  /** A class that no library's defaults name may be a stub; real I/O in it would fail the run. */
-  private static boolean canRun(String plugin, ConfigOrigin namedIn) {
-    if (plugin.startsWith("org.apache.pekko.") || "reference.conf".equals(namedIn.resource())) {
-      return IN_MEMORY.matcher(plugin).find();
-    }
-    return Thread.currentThread()
-            .getContextClassLoader()
-            .getResource(plugin.replace('.', '/') + ".class")
-        != null;
-  }
-
-  StoreClient client(Config section) {
+  StoreClient client() {
     if (client == null) {
       throw link.refuse(
-          "The application's %s needs a database or files, and its nodes have no store. Add PekkoStore.entry(\"db\") and PekkoNodes.store(\"db\"); in a file, an entry of the model pekko-store and the key store. Or name the application by its class, which runs the real plugin."
-              .formatted(text(section, REPLACES)));
+          "The plugins of Cascade need a store. Maybe add PekkoStore.entry(\"db\") and PekkoNodes.store(\"db\")?");
     }
     return client;
   }

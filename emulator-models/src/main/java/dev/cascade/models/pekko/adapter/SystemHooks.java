@@ -3,10 +3,13 @@ package dev.cascade.models.pekko.adapter;
 import static dev.cascade.jvm.hook.Hook.At.AFTER;
 import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
+import static dev.cascade.jvm.hook.Hook.At.RECEIVER;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.models.pekko.link.NodeEvents;
+import dev.cascade.models.pekko.link.ProgramLink;
 import java.util.List;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.Dropped;
@@ -15,9 +18,10 @@ import org.apache.pekko.dispatch.Envelope;
 import org.apache.pekko.event.DummyClassForStringSources;
 import org.apache.pekko.event.Logging;
 
-/** The hooks in Pekko that all nodes need. They change nothing for any other ActorSystem. */
+/** The hooks in a node's Pekko, apart from those for its plugins. */
 public final class SystemHooks {
   static final String PEKKO = "org/apache/pekko/";
+  private static final String LOGGER = "org/slf4j/Logger.";
   private static final String START = PEKKO + "actor/ActorSystemImpl.start";
 
   /** The levels that Pekko numbers from 1. */
@@ -30,14 +34,12 @@ public final class SystemHooks {
 
   private SystemHooks() {}
 
-  public static boolean isInNode() {
-    return Node.find() != null;
+  /** The guard of hooks that replace each call. */
+  public static boolean always() {
+    return true;
   }
 
-  @Hook(
-      at = INSTEAD,
-      of = PEKKO + "actor/ActorSystem$Settings$.amendSlf4jConfig",
-      when = "isInNode")
+  @Hook(at = INSTEAD, of = PEKKO + "actor/ActorSystem$Settings$.amendSlf4jConfig", when = "always")
   public static Config configure(Object settings, Config given) {
     return Node.current().configure(given);
   }
@@ -47,29 +49,22 @@ public final class SystemHooks {
       at = BEFORE,
       of = "com/typesafe/config/impl/SimpleConfig.checkValid(Lcom/typesafe/config/Config;")
   public static Config validate(Object config, Config reference) {
-    return isInNode()
-        ? reference.withoutPath(NodeSettings.SEEDS).withoutPath("pekko.loggers")
-        : reference;
+    return reference.withoutPath(NodeSettings.SEEDS).withoutPath("pekko.loggers");
   }
 
   @Hook(at = BEFORE, of = START)
   public static void starting(ExtendedActorSystem system) {
-    if (isInNode()) {
-      Node.current().starting(system);
-    }
+    Node.current().starting(system);
   }
 
   @Hook(at = AFTER, of = START)
   public static Object started(ExtendedActorSystem system) {
-    if (isInNode()) {
-      Node.current().started(system);
-    }
+    Node.current().started(system);
     return system;
   }
 
   public static boolean isFull(Object dispatcher, ActorCell cell, Envelope envelope) {
-    Node node = Node.find();
-    return node != null && !node.actors().admits(cell, envelope);
+    return !Node.current().actors().admits(cell, envelope);
   }
 
   @Hook(at = INSTEAD, of = PEKKO + "dispatch/Dispatcher.dispatch", when = "isFull")
@@ -81,24 +76,18 @@ public final class SystemHooks {
   }
 
   @Hook(at = BEFORE, of = PEKKO + "dispatch/Dispatcher.systemDispatch")
-  public static void signal(Object dispatcher, ActorCell cell, Object signal) {
-    if (isInNode()) {
-      Node.current().actors().signalled(cell, signal);
-    }
+  public static void signal(Object dispatcher, Object cell, Object signal) {
+    Node.current().actors().signalled(signal);
   }
 
   @Hook(at = BEFORE, of = PEKKO + "actor/ActorCell.create")
   public static void create(ActorCell cell) {
-    if (isInNode()) {
-      Node.current().actors().started(cell);
-    }
+    Node.current().actors().started(cell);
   }
 
   @Hook(at = AFTER, of = PEKKO + "dispatch/MessageDispatcher.unregister")
   public static void stopped(Object dispatcher, ActorCell cell) {
-    if (isInNode()) {
-      Node.current().actors().stopped(cell);
-    }
+    Node.current().actors().stopped(cell);
   }
 
   /** Supervisors, futures and streams all ask NonFatal before they swallow what was thrown. */
@@ -106,12 +95,10 @@ public final class SystemHooks {
       at = BEFORE,
       of = {"scala/util/control/NonFatal$.apply", "scala/util/control/NonFatal$.unapply"})
   public static void caught(Object extractor, Throwable thrown) {
-    if (isInNode()) {
-      Node.current().link().reportAssertion(thrown);
-    }
+    Node.current().link().reportAssertion(thrown);
   }
 
-  @Hook(at = INSTEAD, of = PEKKO + "event/Logging$StandardOutLogger.print", when = "isInNode")
+  @Hook(at = INSTEAD, of = PEKKO + "event/Logging$StandardOutLogger.print", when = "always")
   public static void print(Object printer, Object message) {
     if (!(message instanceof Logging.LogEvent event)) {
       return;
@@ -126,8 +113,7 @@ public final class SystemHooks {
                 && !Logging.noCause().equals(failed.cause())
             ? failed.cause()
             : null;
-    events.logged(
-        LEVELS.get(event.level() - 1), logger, () -> String.valueOf(event.message()), cause);
+    events.logged(LEVELS.get(event.level() - 1), logger, String.valueOf(event.message()), cause);
     if (cause != null
         && event instanceof Logging.Error
         && logger.contains(ENCODER)
@@ -139,15 +125,11 @@ public final class SystemHooks {
   @Hook(at = AFTER, of = PEKKO + "remote/MessageSerializer$.serializeForArtery")
   public static void serialized(
       Object serializer, Object serialization, Object envelope, Object header, Object buffer) {
-    if (isInNode()) {
-      FrameLabel.note(Node.current().link().frames(), envelope, buffer);
-    }
+    FrameLabel.note(Node.current().link().frames(), envelope, buffer);
   }
 
-  /** Only an isolated node has the sockets for a real discovery. */
   public static boolean skipsBootstrap() {
-    Node node = Node.find();
-    return node != null && !(node.link().isIsolated() && node.link().spec().ownJoining());
+    return !Node.current().link().spec().ownJoining();
   }
 
   @Hook(
@@ -160,16 +142,56 @@ public final class SystemHooks {
       at = BEFORE,
       of = {PEKKO + "cluster/Cluster.join", PEKKO + "cluster/Cluster.joinSeedNodes(Lscala/"})
   public static void join() {
-    Node node = Node.find();
-    if (node != null && !node.isJoining && !node.link().spec().ownJoining()) {
+    Node node = Node.current();
+    if (!node.isJoining && !node.link().spec().ownJoining()) {
       node.link()
           .events()
           .logged(
               "ERROR",
               "Joining",
-              () ->
-                  "Both the application and Cascade join this node, which can hide flaws. Maybe withOwnJoining(), or the key ownJoining?",
+              "Both the application and Cascade join this node, which can hide flaws. Maybe withOwnJoining(), or the key ownJoining?",
               null);
     }
+  }
+
+  @Hook(at = BEFORE, of = PEKKO + "actor/ActorCell.invoke")
+  public static void invoke(ActorCell cell) {
+    Node node = Node.current();
+    Actors.State state = node.actors().of(cell);
+    state.recount(cell.mailbox(), 1);
+    node.link().delay(state.path, state.cost(), state.isOfApplication());
+  }
+
+  @Hook(at = AFTER, of = "com/typesafe/config/ConfigFactory.defaultOverrides()")
+  public static Config withOverrides(Config properties) {
+    Config all = properties;
+    for (String line : ProgramLink.current().start().overrides()) {
+      all = ConfigFactory.parseString(line).withFallback(all);
+    }
+    return all;
+  }
+
+  @Hook(
+      at = RECEIVER,
+      of = {
+        LOGGER + "trace",
+        LOGGER + "debug",
+        LOGGER + "info",
+        LOGGER + "warn",
+        LOGGER + "error",
+        LOGGER + "isTraceEnabled",
+        LOGGER + "isDebugEnabled",
+        LOGGER + "isInfoEnabled",
+        LOGGER + "isWarnEnabled",
+        LOGGER + "isErrorEnabled",
+        LOGGER + "atTrace",
+        LOGGER + "atDebug",
+        LOGGER + "atInfo",
+        LOGGER + "atWarn",
+        LOGGER + "atError",
+        LOGGER + "atLevel"
+      })
+  public static Object logger(Object given) {
+    return Node.current().loggerFor(given);
   }
 }

@@ -10,7 +10,7 @@ import dev.cascade.node.Env;
 import java.util.List;
 import java.util.Optional;
 
-/** Copies the messages and stored values of an isolated node between its classes and the test's. */
+/** Copies the messages and stored values of a node between its classes and the test's. */
 final class Crossing implements Disk {
   private final Env<?> env;
   private final ClassLoader test;

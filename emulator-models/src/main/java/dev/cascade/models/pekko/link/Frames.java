@@ -11,7 +11,6 @@ import java.nio.ByteOrder;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,26 +73,5 @@ public final class Frames {
             label.role());
       }
     };
-  }
-
-  /** Hands on all bytes, in order. Artery writes whole frames, each after its length. */
-  public void split(byte[] bytes, boolean isFirst, BiConsumer<String, Label> parts) {
-    ByteBuffer buffer = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-    int from = 0;
-    int at = isFirst ? GREETING_BYTES : 0;
-    while (bytes.length - at > Integer.BYTES) {
-      int length = buffer.getInt(at);
-      at += Integer.BYTES;
-      if (length < 0 || length > bytes.length - at) {
-        break;
-      }
-      Label label = byHash.getOrDefault(hashOf(buffer, at, length), Label.NONE);
-      at += length;
-      parts.accept(new String(bytes, from, at - from, ISO_8859_1), label);
-      from = at;
-    }
-    if (from < bytes.length) {
-      parts.accept(new String(bytes, from, bytes.length - from, ISO_8859_1), Label.NONE);
-    }
   }
 }

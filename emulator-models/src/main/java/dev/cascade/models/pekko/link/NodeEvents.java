@@ -3,7 +3,6 @@ package dev.cascade.models.pekko.link;
 import dev.cascade.node.Cost;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Learns what happens in a node. */
@@ -59,7 +58,7 @@ public interface NodeEvents {
   void unserializable(String text, Throwable cause);
 
   /** Takes a line, with the name of one of SLF4J's levels. */
-  void logged(String severity, String logger, Supplier<String> text, @Nullable Throwable cause);
+  void logged(String severity, String logger, String text, @Nullable Throwable cause);
 
   /** The ActorSystem has ended. */
   void ended(String reason);

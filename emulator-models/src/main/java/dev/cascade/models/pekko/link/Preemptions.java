@@ -7,7 +7,7 @@ import dev.cascade.random.RandomStream;
  * Draws how long a thread loses its core before an actor's message, so that other actors, timers
  * and packets can overtake that. All its numbers are guesses.
  */
-public final class Preemptions {
+final class Preemptions {
   private static final double RATIO = 0.5;
   private static final long SHORT_NANOS = 50_000;
 
@@ -26,13 +26,13 @@ public final class Preemptions {
   private long window;
   private int count;
 
-  public Preemptions(Env<?> env) {
+  Preemptions(Env<?> env) {
     this.env = env;
     this.random = env.random("preemptions");
   }
 
   /** Returns 0 for none. */
-  public long nextNanos() {
+  long nextNanos() {
     long now = env.monotonicNanos() / WINDOW_NANOS;
     count = now == window ? count : 0;
     window = now;

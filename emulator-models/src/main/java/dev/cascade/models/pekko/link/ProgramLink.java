@@ -26,11 +26,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The runtime of an isolated node. The engine gets only copies of its objects. */
-public final class ProgramLink implements NodeLink {
+/** The way from the code inside a node to the engine, which gets only copies of its objects. */
+public final class ProgramLink {
+  /** Artery's default port, which every node uses. */
+  public static final int ARTERY_PORT = 17355;
+
   /** Messages without the passing of time; a guess at what only an endless loop reaches. */
   private static final int STEPS_MAX = 2_000_000;
 
@@ -85,9 +87,6 @@ public final class ProgramLink implements NodeLink {
     for (int i = 0; i < values.length; i++) {
       if (values[i] instanceof Throwable thrown) {
         values[i] = copyOf(thrown);
-      } else if (values[i] instanceof Supplier<?> lazy) {
-        Object text = lazy.get();
-        values[i] = (Supplier<Object>) () -> text;
       }
     }
     return GuestThread.current()
@@ -152,7 +151,7 @@ public final class ProgramLink implements NodeLink {
     throw GuestThread.current().stop();
   }
 
-  @Override
+  /** Fails the run if a failed assertion is about to be swallowed. */
   public void reportAssertion(Throwable thrown) {
     Throwable one = thrown;
     for (int i = 0; i < CAUSES_MAX && one != null; i++, one = one.getCause()) {
@@ -162,58 +161,40 @@ public final class ProgramLink implements NodeLink {
     }
   }
 
-  @Override
   public NodeSpec spec() {
     return spec;
   }
 
-  @Override
   public NodeEvents events() {
     return events;
   }
 
-  @Override
   public Frames frames() {
     return frames;
   }
 
-  @Override
-  public boolean isIsolated() {
-    return true;
-  }
-
-  @Override
-  public String settings() {
-    return "";
-  }
-
-  @Override
-  public long stamp() {
-    return 0;
-  }
-
-  @Override
+  /** The time since the start of the run. */
   public long runNanos() {
     GuestThread.current().spin();
     return jvm.nowNanos();
   }
 
-  @Override
+  /** The node's wall clock. */
   public long epochMillis() {
     return Sentry.Emulator.START.plusNanos(env.nowNanos()).toEpochMilli();
   }
 
-  @Override
+  /** Gives code of the test a thread; its exception fails the run. */
   public void execute(Runnable task) {
     tasks.add(task);
   }
 
-  @Override
+  /** The same after some time. */
   public void after(long nanos, Runnable task) {
     GuestThread.current().systemRun(() -> timers.after(nanos, () -> tasks.add(task)));
   }
 
-  @Override
+  /** Sends a request; the consumer must not wait. */
   public void request(
       Address to,
       Function<ReplyTo, ? extends WireRequest> request,
@@ -239,38 +220,28 @@ public final class ProgramLink implements NodeLink {
                                                 : outcome)))));
   }
 
-  @Override
   public void publish(Object state) {
     jvm.part(DriverCalls.class).publish(state);
   }
 
-  @Override
   public <R> Invocation<R> invoke(SequentialOperation<?, R> operation) {
     return jvm.part(DriverCalls.class).invoke(operation);
   }
 
-  @Override
   public Invocation<Object> invoke(String operation) {
     return jvm.part(DriverCalls.class).invoke(operation);
   }
 
-  @Override
   public boolean isEnding() {
     return jvm.part(DriverCalls.class).isEnding();
   }
 
-  @Override
   public Disk disk() {
     return crossing;
   }
 
-  @Override
+  /** Ends the run without a verdict. It never returns, so the caller can throw its result. */
   public RuntimeException refuse(String reason) {
     throw jvm.refuse(reason);
-  }
-
-  @Override
-  public String place() {
-    return "";
   }
 }

@@ -8,9 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The work that the engine and drivers have for an isolated node, and the threads that wait for it.
- */
+/** The work that the engine and drivers have for a node, and the threads that wait for it. */
 public final class Tasks {
   // A task waits only for the start of a thread, and the runtime limits those.
   private final Deque<Runnable> due = new ArrayDeque<>();

@@ -1,33 +1,26 @@
 package dev.cascade.models.pekko.store;
 
+import static dev.cascade.models.pekko.TestApplication.note;
 import static dev.cascade.models.pekko.TestCluster.times;
 import static dev.cascade.models.pekko.store.TestStore.cut;
-import static dev.cascade.models.pekko.store.TestStore.finish;
+import static dev.cascade.models.pekko.store.TestStore.emulation;
 import static dev.cascade.models.pekko.store.TestStore.ledgers;
 import static dev.cascade.models.pekko.store.TestStore.reboot;
-import static dev.cascade.models.pekko.store.TestStore.start;
-import static java.time.Duration.ofSeconds;
+import static dev.cascade.models.pekko.store.TestStore.run;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.cascade.fault.ClockOffset;
-import dev.cascade.fault.Direction;
-import dev.cascade.fault.Fault;
-import dev.cascade.fault.Target;
 import dev.cascade.models.pekko.PekkoNode;
 import dev.cascade.models.pekko.PekkoNodes;
+import dev.cascade.models.pekko.TestApplication;
+import dev.cascade.models.pekko.TestApplication.Question;
 import dev.cascade.models.pekko.TestCluster;
 import dev.cascade.models.world.Slow;
-import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.coordination.lease.LeaseTimeoutException;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,85 +33,74 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LeaseScenarioTest {
   private static final String KUBERNETES = "pekko.coordination.lease.kubernetes";
 
-  private final List<Duration> losses = new ArrayList<>();
-  private String section = KUBERNETES;
-
-  private Lease lease(PekkoNode node) {
+  private static Lease lease(PekkoNode node, String section) {
     return LeaseProvider.get(node.system()).getLease("lock", section, node.name());
   }
 
-  private boolean acquire(Emulation run, String host) {
-    return PekkoNodes.ask(run, host, node -> lease(node).acquire(cause -> losses.add(node.now())));
+  private static Question acquire(String section) {
+    return node -> lease(node, section).acquire(cause -> note("lost at " + node.now().toSeconds()));
   }
 
-  private boolean holds(Emulation run, String host) {
-    return PekkoNodes.ask(
-        run, host, node -> CompletableFuture.completedFuture(lease(node).checkLease()));
+  private static Question holds(String section) {
+    return node -> CompletableFuture.completedFuture(lease(node, section).checkLease());
   }
 
-  private static PekkoNodes pair(String settings) {
+  private static TestApplication pair(String settings) {
     return ledgers(2, settings, Behaviors::empty);
   }
 
   @ParameterizedTest
+  @Tag("long")
   @ValueSource(strings = {KUBERNETES, "absent.lease"})
   void heartbeatsKeepALeaseUntilItsRelease(String id) {
-    section = id;
-    try (Emulation run = start(pair(""))) {
-      assertThat(acquire(run, "node-1")).isTrue();
-      reboot(run, "db");
+    TestApplication pair =
+        pair("")
+            .ask(2, 1, acquire(id))
+            .ask(140, 2, acquire(id))
+            .ask(141, 1, node -> lease(node, id).release())
+            .ask(142, 1, holds(id))
+            .ask(143, 2, acquire(id))
+            .ask(144, 1, acquire(id));
 
-      assertThat(acquire(run.advanceTo(ofSeconds(140)), "node-2")).isFalse();
-      assertThat(PekkoNodes.<Boolean>ask(run, "node-1", node -> lease(node).release())).isTrue();
+    run(145, pair, reboot(3, "db"));
 
-      assertThat(holds(run, "node-1")).isFalse();
-      assertThat(acquire(run, "node-2")).isTrue();
-      assertThat(acquire(run, "node-1")).isFalse();
-      assertThat(losses).isEmpty();
-    }
+    assertThat(pair.notes()).containsExactly("true", "false", "true", "false", "true", "false");
   }
 
   @Test
+  @Tag("long")
   void anOwnerThatIsCutOffLosesTheLeaseLongBeforeAnotherGetsIt() {
-    try (Emulation run = start(pair(""))) {
-      acquire(run, "node-1");
+    Question acquire = acquire(KUBERNETES);
+    TestApplication pair =
+        pair("")
+            .ask(2, 1, acquire)
+            .ask(2 + 95, 2, acquire)
+            .ask(2 + 97, 2, acquire)
+            .ask(100, 1, acquire);
 
-      run.inject(cut("node-1", "db", Direction.BOTH, 120));
+    run(110, pair, cut(3, "node-1", "db", 107));
 
-      assertThat(acquire(run.advanceTo(ofSeconds(2 + 95)), "node-2")).isFalse();
-      assertThat(acquire(run.advanceTo(ofSeconds(2 + 97)), "node-2")).isTrue();
-      assertThat(losses).extracting(Duration::toSeconds).containsExactly(2L + 12 + 2);
-      assertThatThrownBy(() -> acquire(run, "node-1"))
-          .hasCauseInstanceOf(LeaseTimeoutException.class);
-    }
+    assertThat(pair.notes())
+        .containsExactly(
+            "true", "lost at " + (2 + 12 + 2), "false", "true", "LeaseTimeoutException");
   }
 
   @Test
   void aFastClockMakesTwoOwnersUntilTheNextHeartbeatOfTheUsersTimes() {
-    section = "own";
-    try (Emulation run =
-        start(
-            pair(
-                "own { lease-class = com.example.Absent, heartbeat-timeout = 10s, heartbeat-interval = 3s }"))) {
-      acquire(run, "node-1");
+    TestApplication pair =
+        pair("own { lease-class = com.example.Absent, heartbeat-timeout = 10s, heartbeat-interval = 3s }")
+            .ask(2, 1, acquire("own"))
+            .ask(3.5, 2, acquire("own"))
+            .ask(4, 1, holds("own"))
+            .ask(6, 1, holds("own"));
 
-      run.inject(new Fault.Clock(Target.of("node-2"), new ClockOffset(ofSeconds(5)), null));
+    run(7, pair, "{at: 3s, action: clock, target: node-2, offset: 5s}");
 
-      assertThat(acquire(run, "node-2")).isTrue();
-      assertThat(holds(run, "node-1")).isTrue();
-      assertThat(holds(run.advanceTo(ofSeconds(6)), "node-1")).isFalse();
-      assertThat(losses).extracting(Duration::toSeconds).containsExactly(2L + 3);
-    }
+    assertThat(pair.notes()).containsExactly("true", "true", "true", "lost at " + (2 + 3), "false");
   }
 
   @Test
-  void withoutAStoreALeaseFailsTheRun() {
-    assertThatThrownBy(
-            () -> TestCluster.run(TestCluster.scenario(5, pair("").onStart(this::lease))))
-        .hasMessageContainingAll("lease", "PekkoNodes.store");
-  }
-
-  @Test
+  @Tag("long")
   void theMinorityThatReachesTheLeaseSurvivesAndTakesOverSingletonAndShards() {
     String settings =
         """
@@ -129,27 +111,29 @@ class LeaseScenarioTest {
         }
         %1$s.heartbeat-timeout = 30s"""
             .formatted(KUBERNETES);
-    try (Emulation run =
-        start(
-            TestCluster.nodes(3, settings, TestCluster::singletonAndEntities).withoutRestarts())) {
-      run.advanceTo(ofSeconds(20));
-      for (String host : List.of("node-1", "node-2")) {
-        run.inject(cut(host, "db", Direction.BOTH, 120))
-            .inject(cut(host, "node-3", Direction.BOTH, 120));
-      }
+    PekkoNodes nodes =
+        TestCluster.nodes(3, settings, TestCluster::singletonAndEntities).withoutRestarts();
 
-      RunResult result = finish(run);
+    RunResult result =
+        TestCluster.run(
+            emulation(
+                140,
+                nodes,
+                PekkoStoreConfig.defaults(),
+                cut(20, "node-1", "db", 120),
+                cut(20, "node-1", "node-3", 120),
+                cut(20, "node-2", "db", 120),
+                cut(20, "node-2", "node-3", 120)));
 
-      assertThat(times(result, "node-exited")).hasSize(2);
-      assertThat(result.recording().journal())
-          .filteredOn(
-              event ->
-                  event.timeNanos() > 20e9
-                      && event.fields().getOrDefault("owner", "").contains("node-3"))
-          .extracting(event -> event.fields().get("lease"))
-          .anyMatch(name -> name.endsWith("-sbr"))
-          .anyMatch(name -> name.contains("-singleton-") && name.endsWith("asker"))
-          .anyMatch(name -> name.contains("-shard-Echo-"));
-    }
+    assertThat(times(result, "node-exited")).hasSize(2);
+    assertThat(result.recording().journal())
+        .filteredOn(
+            event ->
+                event.timeNanos() > 20e9
+                    && event.fields().getOrDefault("owner", "").contains("node-3"))
+        .extracting(event -> event.fields().get("lease"))
+        .anyMatch(name -> name.endsWith("-sbr"))
+        .anyMatch(name -> name.contains("-singleton-") && name.endsWith("asker"))
+        .anyMatch(name -> name.contains("-shard-Echo-"));
   }
 }

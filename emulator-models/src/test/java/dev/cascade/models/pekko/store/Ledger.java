@@ -1,8 +1,7 @@
 package dev.cascade.models.pekko.store;
 
 import dev.cascade.models.pekko.PekkoNode;
-import dev.cascade.models.pekko.PekkoNodes;
-import dev.cascade.run.Emulation;
+import dev.cascade.models.pekko.TestApplication;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
@@ -34,9 +33,8 @@ class Ledger extends EventSourcedBehavior<Ledger.Add, String, String> {
   }
 
   /** Asks the guardian of a node, and waits for a second. */
-  static String add(Emulation emulation, String host, String... words) {
-    return PekkoNodes.ask(
-        emulation, host, node -> add(node, words).exceptionally(failure -> "no answer"));
+  static TestApplication.Question add(String... words) {
+    return node -> add(node, words).exceptionally(failure -> "no answer");
   }
 
   static CompletionStage<String> add(PekkoNode node, String... words) {

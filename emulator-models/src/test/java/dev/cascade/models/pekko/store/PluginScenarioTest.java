@@ -1,21 +1,20 @@
 package dev.cascade.models.pekko.store;
 
+import static dev.cascade.models.pekko.TestApplication.note;
 import static dev.cascade.models.pekko.store.Ledger.add;
-import static dev.cascade.models.pekko.store.TestStore.finish;
+import static dev.cascade.models.pekko.store.TestStore.failure;
 import static dev.cascade.models.pekko.store.TestStore.ledgers;
 import static dev.cascade.models.pekko.store.TestStore.reboot;
-import static dev.cascade.models.pekko.store.TestStore.start;
-import static java.time.Duration.ofSeconds;
+import static dev.cascade.models.pekko.store.TestStore.run;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.cascade.models.pekko.PekkoNodes;
+import dev.cascade.models.pekko.TestApplication;
 import dev.cascade.models.pekko.TestCluster;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
+import dev.cascade.scenario.DrawnSteps;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -29,6 +28,7 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The store serves whichever plugins an application names. */
 @Slow
 class PluginScenarioTest {
+  private static final EntityTypeKey<String> KEPT = EntityTypeKey.create(String.class, "Kept");
   private static final String IN_MEMORY =
       """
       pekko.persistence.journal.plugin = pekko.persistence.journal.inmem
@@ -102,121 +103,102 @@ class PluginScenarioTest {
 
   @Test
   void idsInCodeAreServedWithTheirEventAdaptersAndSnapshots() {
-    try (Emulation run =
-        start(
-            ledgers(
-                1,
-                "own-journal.class = com.example.Absent\n" + upperCase("own-journal"),
-                OwnPlugins::new))) {
-      List.of("a", "b", "c", "d", "e").forEach(word -> add(run, "node-1", word));
-
-      reboot(run, "node");
-
-      assertThat(add(run, "node-1"))
-          .as("only the event after the snapshot is adapted")
-          .isEqualTo("abcdE");
+    TestApplication ledger =
+        ledgers(
+            1,
+            "own-journal.class = com.example.Absent\n" + upperCase("own-journal"),
+            OwnPlugins::new);
+    for (int i = 0; i < 5; i++) {
+      ledger.ask(2 + i, 1, add("abcde".substring(i, i + 1)));
     }
+
+    run(11, ledger.ask(10, 1, add()), reboot(7, "node"));
+
+    assertThat(ledger.notes())
+        .last()
+        .as("only the event after the snapshot is adapted")
+        .isEqualTo("abcdE");
   }
 
   @ParameterizedTest
+  @Tag("long")
   @ValueSource(strings = {"", "own-states", "absent.states"})
   void aDurableStateOutlivesItsNodeAndHasOneWriter(String plugin) {
     String settings =
         "pekko.persistence.state.plugin = jdbc-durable-state-store, own-states.class = com.example.Absent";
-    try (Emulation run = start(ledgers(2, settings, () -> new DurableLedger(plugin)))) {
-      List.of("a", "b").forEach(word -> add(run, "node-1", word));
+    TestApplication ledgers =
+        ledgers(2, settings, () -> new DurableLedger(plugin))
+            .ask(2, 1, add("a"))
+            .ask(3, 1, add("b"))
+            .ask(7, 1, add("c"))
+            .ask(8, 2, add("d"));
 
-      reboot(run, "node-1");
-
-      assertThat(add(run, "node-1", "c")).isEqualTo("abc");
-      assertThatThrownBy(() -> add(run, "node-2", "d")).hasMessageContaining("Two writers");
-    }
+    assertThat(failure(10, ledgers, reboot(4, "node-1"))).contains("Two writers");
+    assertThat(ledgers.notes()).containsExactly("a", "ab", "abc");
   }
 
   @Test
+  @Tag("long")
   void plainReadDoesNotHideASecondWriter() {
-    try (Emulation run = start(ledgers(2, "", () -> new DurableLedger("absent.states")))) {
-      add(run, "node-1", "a");
+    TestApplication ledgers =
+        ledgers(2, "", () -> new DurableLedger("absent.states"))
+            .ask(2, 1, add("a"))
+            .ask(
+                3,
+                2,
+                node -> {
+                  DurableStateStore<?> states =
+                      DurableStateStoreRegistry.get(node.system())
+                          .getDurableStateStoreFor(DurableStateStore.class, "absent.states");
+                  return states.getObject("ledger").thenApply(GetObjectResult::revision);
+                })
+            .ask(4, 2, add("b"));
 
-      GetObjectResult<?> read =
-          PekkoNodes.ask(
-              run,
-              "node-2",
-              node -> {
-                DurableStateStore<?> states =
-                    DurableStateStoreRegistry.get(node.system())
-                        .getDurableStateStoreFor(DurableStateStore.class, "absent.states");
-                return states.getObject("ledger");
-              });
-
-      assertThat(read.revision()).isEqualTo(1);
-      assertThatThrownBy(() -> add(run, "node-2", "b")).hasMessageContaining("Two writers");
-    }
+    assertThat(failure(6, ledgers)).contains("Two writers");
+    assertThat(ledgers.notes()).containsExactly("a", "1");
   }
 
   @Test
-  void theJournalInMemoryIsReplacedToo() {
-    try (Emulation run = start(ledgers(1, IN_MEMORY, Ledger::new))) {
-      add(run, "node-1", "a");
-      reboot(run, "node");
+  @Tag("long")
+  void theJournalInMemoryIsReplacedOnlyByAStore() {
+    TestApplication ledger =
+        ledgers(1, IN_MEMORY, Ledger::new).ask(2, 1, add("a")).ask(6, 1, add("b"));
 
-      assertThat(add(run, "node-1")).isEqualTo("a");
-    }
-  }
+    run(7, ledger, reboot(3, "node"));
+    TestCluster.run(
+        Emulation.of(TestCluster.scenario(7, ledger.nodes()))
+            .with(DrawnSteps.adding(List.of(reboot(3, "node")))));
 
-  @Test
-  void withoutAStoreTheJournalInMemoryBelongsToOneJvm() {
-    try (Emulation run =
-        Emulation.of(TestCluster.scenario(20, ledgers(2, IN_MEMORY, Ledger::new))).start()) {
-      assertThat(add(run.advanceTo(ofSeconds(2)), "node-1", "a")).isEqualTo("a");
-      assertThat(add(run, "node-2", "b")).isEqualTo("b");
-      reboot(run, "node-1");
-
-      assertThat(add(run, "node-1")).isEmpty();
-    }
+    assertThat(ledger.notes()).containsExactly("a", "ab", "a", "b");
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "journal.plugin = jdbc-journal, journal",
-    "snapshot-store.plugin = pekko.persistence.snapshot-store.local, LocalSnapshotStore"
-  })
-  void withoutAStoreARealPluginFailsTheRun(String setting, String named) {
-    PekkoNodes nodes = ledgers(1, IN_MEMORY + "pekko.persistence." + setting, Ledger::new);
-
-    assertThatThrownBy(() -> TestCluster.run(TestCluster.scenario(5, nodes)))
-        .hasMessageContainingAll(named, "PekkoNodes.store");
-  }
-
-  @ParameterizedTest
+  @Tag("long")
   @CsvSource({"off, 2", "1s, 2", "1h, 1"})
   void aRememberedEntityStartsAgainIfItHasReachedTheNodesDisk(String writeBehind, int starts) {
-    AtomicInteger started = new AtomicInteger();
-    EntityTypeKey<String> key = EntityTypeKey.create(String.class, "Kept");
-    PekkoNodes nodes =
-        TestCluster.nodes(
-            1,
-            "pekko.cluster.sharding.remember-entities = on, pekko.cluster.distributed-data.durable.lmdb.write-behind-interval = "
-                + writeBehind,
-            context ->
-                ClusterSharding.get(context.getSystem())
-                    .init(
-                        Entity.of(
-                            key,
-                            entity -> {
-                              started.incrementAndGet();
-                              return Behaviors.ignore();
-                            })));
-    try (Emulation run = Emulation.of(TestCluster.scenario(40, nodes)).start()) {
-      PekkoNodes.tell(
-          run.advanceTo(ofSeconds(10)),
-          "node-1",
-          node -> ClusterSharding.get(node.system()).entityRefFor(key, "one").tell("start"));
+    TestApplication kept =
+        TestApplication.of(
+                1,
+                "pekko.cluster.sharding.remember-entities = on, pekko.cluster.distributed-data.durable.lmdb.write-behind-interval = "
+                    + writeBehind,
+                context ->
+                    ClusterSharding.get(context.getSystem())
+                        .init(
+                            Entity.of(
+                                KEPT,
+                                entity -> {
+                                  note("started");
+                                  return Behaviors.ignore();
+                                })))
+            .at(
+                10,
+                1,
+                node -> ClusterSharding.get(node.system()).entityRefFor(KEPT, "one").tell("start"));
 
-      reboot(run.advanceTo(ofSeconds(20)), "node");
-      finish(run);
+    TestCluster.run(
+        Emulation.of(TestCluster.scenario(40, kept.nodes()))
+            .with(DrawnSteps.adding(List.of(reboot(20, "node")))));
 
-      assertThat(started).hasValue(starts);
-    }
+    assertThat(kept.notes()).hasSize(starts);
   }
 }

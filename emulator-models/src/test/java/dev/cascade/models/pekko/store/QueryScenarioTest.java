@@ -1,19 +1,17 @@
 package dev.cascade.models.pekko.store;
 
+import static dev.cascade.models.pekko.TestApplication.note;
 import static dev.cascade.models.pekko.store.Ledger.add;
-import static dev.cascade.models.pekko.store.TestStore.finish;
+import static dev.cascade.models.pekko.store.TestStore.failure;
 import static dev.cascade.models.pekko.store.TestStore.ledgers;
-import static dev.cascade.models.pekko.store.TestStore.start;
-import static java.time.Duration.ofSeconds;
+import static dev.cascade.models.pekko.store.TestStore.run;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.models.pekko.PekkoNode;
-import dev.cascade.models.pekko.PekkoNodes;
+import dev.cascade.models.pekko.TestApplication;
 import dev.cascade.models.world.Slow;
-import dev.cascade.run.Emulation;
+import java.io.Serializable;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -28,6 +26,7 @@ import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.persistence.query.typed.javadsl.EventsBySliceQuery;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The read journal gives each event once, in the order of the commits. */
@@ -37,87 +36,109 @@ class QueryScenarioTest {
     return PersistenceQuery.get(node.system()).getReadJournalFor(type, "jdbc-read-journal");
   }
 
-  private static <Q extends ReadJournal, T> List<T> read(
-      Emulation run, Class<Q> type, Function<Q, Source<T, ?>> query) {
-    return PekkoNodes.ask(
-        run, "node-1", node -> query.apply(queries(node, type)).runWith(Sink.seq(), node.system()));
+  private interface Query<Q> extends Function<Q, Source<?, ?>>, Serializable {}
+
+  private static <Q extends ReadJournal> TestApplication.Question read(
+      Class<Q> type, Query<Q> query) {
+    return node ->
+        query
+            .apply(queries(node, type))
+            .map(String::valueOf)
+            .runWith(Sink.seq(), node.system())
+            .thenApply(List::copyOf);
   }
 
   @Test
+  @Tag("long")
   void currentQueriesReadAllPagesAndEnd() {
     List<String> words =
         IntStream.rangeClosed(1, 3 * StoreRequest.PAGE)
             .mapToObj(i -> (i % 2 == 0 ? "a" : "b") + i)
             .toList();
-    try (Emulation run = start(ledgers(1, "", Ledger::new))) {
-      add(run, "node-1", words.toArray(String[]::new));
+    String[] all = words.toArray(String[]::new);
+    TestApplication ledger =
+        ledgers(1, "", Ledger::new)
+            .at(2, 1, node -> add(node, all))
+            .ask(
+                3,
+                1,
+                read(
+                    CurrentEventsByPersistenceIdQuery.class,
+                    query ->
+                        query
+                            .currentEventsByPersistenceId("ledger", 2, 1200)
+                            .map(EventEnvelope::event)))
+            .ask(
+                4,
+                1,
+                read(
+                    CurrentEventsByTagQuery.class,
+                    query ->
+                        query
+                            .currentEventsByTag("a", Offset.sequence(2))
+                            .map(EventEnvelope::event)))
+            .ask(
+                5,
+                1,
+                read(
+                    CurrentEventsByTagQuery.class,
+                    query -> query.currentEventsByTag("c", Offset.noOffset())))
+            .ask(
+                6,
+                1,
+                read(
+                    CurrentPersistenceIdsQuery.class,
+                    CurrentPersistenceIdsQuery::currentPersistenceIds));
 
-      assertThat(
-              read(
-                  run,
-                  CurrentEventsByPersistenceIdQuery.class,
-                  query ->
-                      query
-                          .currentEventsByPersistenceId("ledger", 2, 1200)
-                          .map(EventEnvelope::event)))
-          .isEqualTo(words.subList(1, 1200));
-      assertThat(
-              read(
-                  run,
-                  CurrentEventsByTagQuery.class,
-                  query ->
-                      query.currentEventsByTag("a", Offset.sequence(2)).map(EventEnvelope::event)))
-          .isEqualTo(words.stream().skip(2).filter(word -> word.startsWith("a")).toList());
-      assertThat(
-              read(
-                  run,
-                  CurrentEventsByTagQuery.class,
-                  query -> query.currentEventsByTag("c", Offset.noOffset())))
-          .isEmpty();
-      assertThat(
-              read(
-                  run,
-                  CurrentPersistenceIdsQuery.class,
-                  CurrentPersistenceIdsQuery::currentPersistenceIds))
-          .containsExactly("ledger");
-    }
+    run(7, ledger);
+
+    assertThat(ledger.notes())
+        .containsExactly(
+            words.subList(1, 1200).toString(),
+            words.stream().skip(2).filter(word -> word.startsWith("a")).toList().toString(),
+            "[]",
+            "[ledger]");
   }
 
   @Test
   void aLiveQueryPollsAtTheUsersIntervalAndAdaptsEvents() {
-    List<EventEnvelope> seen = new ArrayList<>();
-    try (Emulation run =
-        start(
-            ledgers(
+    TestApplication ledger =
+        ledgers(
                 1,
                 "jdbc-read-journal.refresh-interval = 5s\n"
                     + PluginScenarioTest.upperCase("jdbc-journal"),
-                Ledger::new))) {
-      PekkoNodes.tell(
-          run,
-          "node-1",
-          node ->
-              queries(node, EventsByTagQuery.class)
-                  .eventsByTag("a", Offset.noOffset())
-                  .runForeach(seen::add, node.system()));
-      add(run.advanceTo(ofSeconds(3)), "node-1", "a1", "b1", "a2");
+                Ledger::new)
+            .at(
+                2,
+                1,
+                node ->
+                    queries(node, EventsByTagQuery.class)
+                        .eventsByTag("a", Offset.noOffset())
+                        .runForeach(
+                            one ->
+                                note(
+                                    "%s of %s at %d"
+                                        .formatted(
+                                            one.event(),
+                                            Instant.ofEpochSecond(one.timestamp() / 1000),
+                                            node.now().toSeconds())),
+                            node.system()))
+            .at(3, 1, node -> add(node, "a1", "b1", "a2"));
 
-      run.advanceTo(ofSeconds(6));
-      assertThat(seen).isEmpty();
+    run(14, ledger);
 
-      finish(run);
-      assertThat(seen).extracting(EventEnvelope::event).containsExactly("A1", "A2");
-      assertThat(Instant.ofEpochMilli(seen.get(0).timestamp()))
-          .isBetween("2026-01-01T00:00:03Z", "2026-01-01T00:00:03.010Z");
-    }
+    assertThat(ledger.notes())
+        .containsExactly("A1 of 2026-01-01T00:00:03Z at 7", "A2 of 2026-01-01T00:00:03Z at 7");
   }
 
   @Test
+  @Tag("long")
   void aQueryThatTheStoreLacksFailsTheRun() {
-    try (Emulation run = start(ledgers(1, "", Ledger::new))) {
-      assertThatThrownBy(
-              () -> PekkoNodes.tell(run, "node-1", node -> queries(node, EventsBySliceQuery.class)))
-          .hasMessageContainingAll("EventsBySliceQuery", "such as EventsByTagQuery");
-    }
+    assertThat(
+            failure(
+                3,
+                ledgers(1, "", Ledger::new)
+                    .at(2, 1, node -> queries(node, EventsBySliceQuery.class))))
+        .contains("EventsBySliceQuery", "such as EventsByTagQuery");
   }
 }

@@ -1,62 +1,55 @@
 package dev.cascade.models.pekko.store;
 
-import static java.time.Duration.ofSeconds;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.cascade.fault.Direction;
-import dev.cascade.fault.Fault;
-import dev.cascade.fault.Target;
 import dev.cascade.models.pekko.PekkoNodes;
+import dev.cascade.models.pekko.TestApplication;
 import dev.cascade.models.pekko.TestCluster;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
-import java.util.function.Supplier;
-import org.apache.pekko.actor.typed.Behavior;
+import dev.cascade.scenario.DrawnSteps;
+import java.util.List;
 import org.slf4j.event.Level;
 
 /** Runs with a store {@code db}, in which each message passes through its serialized form. */
-@SuppressWarnings("deprecation") // of nodes from lambdas
 final class TestStore {
-  static final Target DB = Target.of("db");
-
   private TestStore() {}
 
   /** Nodes without remoting, whose configuration names plugins that are not on the class path. */
-  static PekkoNodes ledgers(int count, String settings, Supplier<Behavior<Ledger.Add>> guardian) {
-    return PekkoNodes.of(
-        "node",
-        count,
-        TestCluster.config("pekko.actor.provider = local\n" + Ledger.JDBC + settings),
-        guardian);
+  static TestApplication ledgers(int count, String settings, TestApplication.Guardian guardian) {
+    return new TestApplication(
+        count, "pekko.actor.provider = local\n" + Ledger.JDBC + settings, guardian);
   }
 
-  static Emulation start(PekkoNodes nodes) {
-    return start(nodes, PekkoStoreConfig.defaults());
-  }
-
-  /** Runs the first two of 150 seconds. */
-  static Emulation start(PekkoNodes nodes, PekkoStoreConfig config) {
+  static Emulation emulation(
+      int seconds, PekkoNodes nodes, PekkoStoreConfig config, String... steps) {
     return Emulation.of(
-            TestCluster.scenario(150, nodes.store("db").logging(Level.ERROR, expected -> {}))
+            TestCluster.scenario(seconds, nodes.store("db").logging(Level.ERROR, expected -> {}))
                 .entry(PekkoStore.entry("db", config)))
         .options(RunOptions.DEFAULT.checked(true))
-        .start()
-        .advanceTo(ofSeconds(2));
+        .with(DrawnSteps.adding(List.of(steps)));
   }
 
-  static Fault cut(String target, String against, Direction direction, int seconds) {
-    return new Fault.Partition(
-        Target.of(target), Target.of(against), direction, Fault.Cut.SWALLOW, ofSeconds(seconds));
+  static Emulation emulation(int seconds, TestApplication application, String... steps) {
+    return emulation(seconds, application.nodes(), PekkoStoreConfig.defaults(), steps);
   }
 
-  static void reboot(Emulation run, String target) {
-    run.inject(new Fault.Crash(Target.of(target), ofSeconds(1))).advanceBy(ofSeconds(3));
+  /** Runs to the end, which the run must reach. */
+  static RunResult run(int seconds, TestApplication application, String... steps) {
+    return TestCluster.run(emulation(seconds, application, steps));
   }
 
-  static RunResult finish(Emulation run) {
-    RunResult result = run.runToEnd();
-    assertThat(result.end().failure()).isNull();
-    return result;
+  /** Returns the message of a run that must fail. */
+  static String failure(int seconds, TestApplication application, String... steps) {
+    return emulation(seconds, application, steps).run().end().failure().message();
+  }
+
+  /** A step after which the target runs again within three seconds. */
+  static String reboot(int second, String target) {
+    return "{at: %ds, action: crash, target: %s, duration: 1s}".formatted(second, target);
+  }
+
+  static String cut(int second, String target, String against, int seconds) {
+    return "{at: %ds, action: partition, target: %s, against: %s, duration: %ds}"
+        .formatted(second, target, against, seconds);
   }
 }

@@ -41,7 +41,7 @@ public class StoreJournal extends AsyncWriteJournal {
   private final Map<String, CompletionStage<?>> writing = new ConcurrentSkipListMap<>();
 
   public StoreJournal(Config section) {
-    this(section, StoreClient.forPlugin(section));
+    this(section, StoreClient.current());
   }
 
   /** Lets Pekko's TCK run the plugin outside an emulation. */

@@ -25,7 +25,7 @@ public final class StoreLease extends Lease {
 
   public StoreLease(LeaseSettings settings, ExtendedActorSystem system) {
     super(settings);
-    StoreClient store = StoreClient.forPlugin(settings.leaseConfig());
+    StoreClient store = StoreClient.current();
     this.holder =
         system.systemActorOf(
             Props.create(LeaseHolder.class, () -> new LeaseHolder(store, settings, isHeld)),

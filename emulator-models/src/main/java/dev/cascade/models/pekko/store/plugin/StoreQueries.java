@@ -64,7 +64,7 @@ public final class StoreQueries implements ReadJournalProvider {
   public StoreQueries(ExtendedActorSystem system, Config section) {
     Config settings = section.withFallback(DEFAULTS);
     this.system = system;
-    this.store = StoreClient.forPlugin(section);
+    this.store = StoreClient.current();
     this.codec = new Codec(system);
     this.refreshInterval = settings.getDuration("refresh-interval");
     this.adapters = Persistence.get(system).adaptersFor(settings.getString("write-plugin"));
@@ -93,8 +93,8 @@ public final class StoreQueries implements ReadJournalProvider {
       throw Node.current()
           .link()
           .refuse(
-              "The store has no offset like %s%s. Use Offset.noOffset(), or the offset of an event."
-                  .formatted(offset, Node.current().link().place()));
+              "The store has no offset like %s. Use Offset.noOffset(), or the offset of an event."
+                  .formatted(offset));
     }
     return poll(
         offset instanceof Sequence sequence ? sequence.value() : 0,

@@ -25,7 +25,7 @@ public class StoreSnapshots extends SnapshotStore {
   private final Codec codec = new Codec(context().system());
 
   public StoreSnapshots(Config section) {
-    this(section, StoreClient.forPlugin(section));
+    this(section, StoreClient.current());
   }
 
   /** Lets Pekko's TCK run the plugin outside an emulation. */

@@ -45,7 +45,7 @@ public final class StoreStates implements DurableStateStoreProvider {
   private final Duration timeout;
 
   public StoreStates(ExtendedActorSystem system, Config section) {
-    this.store = StoreClient.forPlugin(section);
+    this.store = StoreClient.current();
     this.codec = new Codec(system);
     this.ofActors = new Recoveries(store);
     this.ofOthers = new Recoveries(store);

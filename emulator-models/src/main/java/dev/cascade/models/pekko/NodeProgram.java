@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the settings of Pekko nodes into those of a JVM program, and checks them. */
-final class IsolatedNodes {
+final class NodeProgram {
   private static final String PEKKO = "org.apache.pekko.actor.ActorSystem";
   private static final JvmConfig DEFAULTS = Settings.defaults(JvmConfig.class);
 
@@ -31,27 +31,24 @@ final class IsolatedNodes {
   private final AdaptedProgram program;
   private final boolean isOfFile;
 
-  /** Whether JVM programs run here; null until that matters. */
-  private @Nullable Boolean isFit;
-
-  private IsolatedNodes(AdaptedProgram program, boolean isOfFile) {
+  private NodeProgram(AdaptedProgram program, boolean isOfFile) {
     this.program = program;
     this.isOfFile = isOfFile;
   }
 
-  static IsolatedNodes ofFile() {
-    return new IsolatedNodes(new AdaptedProgram(new JvmModel()).completedFor(PEKKO), true);
+  static NodeProgram ofFile() {
+    return new NodeProgram(new AdaptedProgram(new JvmModel()).completedFor(PEKKO), true);
   }
 
-  static IsolatedNodes ofTest(JvmModel model) {
-    return new IsolatedNodes(new AdaptedProgram(model), false);
+  static NodeProgram ofTest(JvmModel model) {
+    return new NodeProgram(new AdaptedProgram(model), false);
   }
 
-  IsolatedNodes locating(Class<?> driver) {
-    return new IsolatedNodes(program.locating(driver), isOfFile);
+  NodeProgram locating(Class<?> driver) {
+    return new NodeProgram(program.locating(driver), isOfFile);
   }
 
-  JvmModel program() {
+  JvmModel model() {
     return program.model();
   }
 
@@ -66,55 +63,21 @@ final class IsolatedNodes {
         .build();
   }
 
-  static boolean areWanted(PekkoConfig config) {
-    return config.application() != null
-        && config.allow().isEmpty()
-        && !Boolean.FALSE.equals(config.isolated());
-  }
-
-  /** Nodes that do not demand isolation also run where JVM programs cannot. */
-  boolean runs(PekkoConfig config) {
-    return areWanted(config) && (areDemanded(config) || isFit());
-  }
-
-  /** The classes do not count, as a search sets them. */
-  static boolean areDemanded(PekkoConfig config) {
+  /**
+   * Whether nodes are cut off from the command's options, variables and real files. The setting
+   * classes does not count, as a search sets it.
+   */
+  static boolean isIsolated(PekkoConfig config) {
     JvmConfig jvm = Objects.requireNonNullElse(config.jvm(), DEFAULTS);
     return Boolean.TRUE.equals(config.isolated())
         || !JvmConfigCopy.of(jvm).classes(null).build().equals(DEFAULTS);
-  }
-
-  /**
-   * The two kinds of node cannot talk to each other, so all that may follow one that is not
-   * isolated.
-   */
-  static boolean areWanted(PekkoConfig config, Surroundings others) {
-    return areWanted(config)
-        && (areDemanded(config)
-            || others.configs(PekkoConfig.class).values().stream()
-                .allMatch(IsolatedNodes::areWanted));
-  }
-
-  private synchronized boolean isFit() {
-    if (isFit == null) {
-      try {
-        program().prepare();
-        isFit = true;
-      } catch (IllegalStateException unfit) {
-        isFit = false;
-        System.err.println(
-            "warning: The Pekko nodes are not isolated, and share their static fields.\n"
-                + unfit.getMessage());
-      }
-    }
-    return isFit;
   }
 
   private JvmConfig programOf(PekkoConfig config) {
     ApplicationConfig application = Objects.requireNonNull(config.application());
     JvmConfig jvm = Objects.requireNonNullElse(config.jvm(), DEFAULTS);
     Map<String, String> properties =
-        new TreeMap<>(areDemanded(config) ? jvm.properties() : optionsOfCommand());
+        new TreeMap<>(isIsolated(config) ? jvm.properties() : optionsOfCommand());
     if (application.resource() != null) {
       properties.put("config.resource", application.resource());
     }
@@ -125,7 +88,7 @@ final class IsolatedNodes {
                 : classOf(Objects.requireNonNull(application.guardian())))
         .arguments(application.arguments())
         .properties(properties)
-        .environment(areDemanded(config) ? jvm.environment() : variablesOfCommand())
+        .environment(isIsolated(config) ? jvm.environment() : variablesOfCommand())
         .cores(config.cores())
         .restartAfter(config.restartAfter())
         .grace(config.grace())
@@ -166,18 +129,18 @@ final class IsolatedNodes {
 
   String fingerprint(PekkoConfig config) {
     JvmConfig jvm = programOf(config);
-    return program().fingerprint(jvm) + (jvm.properties() + " " + jvm.environment()).hashCode();
+    return model().fingerprint(jvm) + (jvm.properties() + " " + jvm.environment()).hashCode();
   }
 
   PekkoConfig withSharedClasses(PekkoConfig config) {
     JvmConfig shared =
-        program().withSharedClasses(Objects.requireNonNullElse(config.jvm(), DEFAULTS));
-    return PekkoConfigCopy.of(config).extras(new PekkoExtras(shared, config.isolated())).build();
+        model().withSharedClasses(Objects.requireNonNullElse(config.jvm(), DEFAULTS));
+    return PekkoConfigCopy.of(config).jvm(shared).build();
   }
 
   void check(String entry, PekkoConfig config, Surroundings others) {
     JvmConfig jvm = programOf(config);
-    program().check(entry, jvm, others);
+    model().check(entry, jvm, others);
 
     for (ClassPath path : program.pathsOf(jvm)) {
       if (!path.hasClass(PEKKO) && path.hasClass(jvm.main())) {
@@ -186,7 +149,7 @@ final class IsolatedNodes {
             jvm.main(),
             "The jars of the application lack Pekko. Maybe add its libraries? Without Pekko, as with Akka, run it as a plain JVM program.");
       }
-      Rewrites.misfit(NodeAdapter.HOOKS.unmatched(path::fileOf))
+      PekkoVersions.misfit(NodeAdapter.HOOKS.unmatched(path::fileOf))
           .ifPresent(problem -> others.problem(entry, jvm.main(), problem));
     }
   }
@@ -197,12 +160,12 @@ final class IsolatedNodes {
     JvmConfig jvm = programOf(config);
     Map<String, String> warnings = new TreeMap<>();
     if (isOfFile && jvm.jars().isEmpty()) {
-      warnings.putAll(new NamedApplication(application, models, jvm).warnings());
+      warnings.putAll(new ApplicationCheck(application, models, jvm).warnings());
     } else if (isOfFile) {
       for (ClassPath path : program.pathsOf(jvm)) {
         try (URLClassLoader jars =
             new URLClassLoader(path.urls(), PekkoModel.class.getClassLoader())) {
-          warnings.putAll(new NamedApplication(application, jars, jvm).warnings());
+          warnings.putAll(new ApplicationCheck(application, jars, jvm).warnings());
         } catch (IOException unclosed) {
           throw new UncheckedIOException(unclosed);
         }

@@ -1,4 +1,4 @@
-package dev.cascade.models.pekko.jvm;
+package dev.cascade.models.pekko;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;

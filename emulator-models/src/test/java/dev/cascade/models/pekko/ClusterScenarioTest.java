@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Clusters of nodes that are JVM programs. */
+/** Clusters of nodes. */
 @Tag("incident")
-class IsolatedClusterScenarioTest {
+class ClusterScenarioTest {
   private static final String QUICK = "pekko.cluster.split-brain-resolver.stable-after = 4s";
 
   private static PekkoNodes shop(int count, String... settings) {

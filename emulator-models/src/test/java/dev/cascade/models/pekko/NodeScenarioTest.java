@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.event.Level;
 
-/** The inside of a node that is a JVM program. */
-class IsolatedNodeScenarioTest {
+/** The inside of a node. */
+class NodeScenarioTest {
   private final List<String> results = new ArrayList<>();
 
   private PekkoNodes nodes(String idiom) {
@@ -161,13 +161,8 @@ class IsolatedNodeScenarioTest {
   }
 
   @Test
-  void rejectsWhatNeedsTheObjectsOfTheTest() {
-    PekkoNodes nodes = nodes("file");
-
-    assertThatThrownBy(() -> nodes.onStart(node -> {}))
-        .hasMessageContaining("onStart(Customer.class)");
-    assertThatThrownBy(() -> nodes.onStart(String.class))
+  void rejectsADriverWithoutItsMethod() {
+    assertThatThrownBy(() -> nodes("file").onStart(String.class))
         .hasMessageContaining("has 0 public static methods");
-    assertThatThrownBy(() -> nodes.allowing("a.B.c")).hasMessageContaining("none can be allowed");
   }
 }

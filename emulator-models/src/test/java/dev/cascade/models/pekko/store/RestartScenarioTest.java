@@ -31,9 +31,9 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Each plugin of the store links to the Pekko of an isolated node, and outlives its crash. */
+/** Each plugin of the store links to the Pekko of a node, and outlives its crash. */
 @Tag("incident")
-class IsolatedStoreScenarioTest {
+class RestartScenarioTest {
   public static final class Counter extends AbstractPersistentActor {
     private int count;
 

@@ -11,14 +11,13 @@ import com.typesafe.config.ConfigValue;
 import dev.cascade.models.jvm.JvmConfig;
 import dev.cascade.node.Suggestion;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,10 +25,10 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The code and configuration that an {@link ApplicationConfig} names. Finding them runs none of
- * that code.
+ * Checks the code and configuration that an {@link ApplicationConfig} names, and runs none of that
+ * code.
  */
-final class NamedApplication {
+final class ApplicationCheck {
   /** HOCON's include could read any file or URL. */
   private static final Pattern INCLUDE = Pattern.compile("(?<![\\w.-])include(?![\\w.-])");
 
@@ -46,28 +45,22 @@ final class NamedApplication {
   }
 
   private final UserJars jars;
-  private final Application application;
   private final SortedMap<String, String> warnings = new TreeMap<>();
 
-  /** Throws a {@link MistakeException} for the first error. Only isolated nodes have a JVM. */
-  NamedApplication(ApplicationConfig config, ClassLoader loader, @Nullable JvmConfig jvm) {
-    boolean isIsolated = jvm != null;
+  /** Throws a {@link MistakeException} for the first error. */
+  ApplicationCheck(ApplicationConfig config, ClassLoader loader, JvmConfig jvm) {
     String code =
         Objects.requireNonNull(config.guardian() != null ? config.guardian() : config.main());
-    jars = at(code, () -> jarsOf(loader, isIsolated));
-    PekkoNodes.Main main =
-        at(
-            code,
-            () -> config.guardian() != null ? guardian(code) : mainClass(code, config.arguments()));
-    List<Consumer<PekkoNode>> drivers =
-        config.onStart().stream().map(name -> at(name, () -> driver(name))).toList();
-    ClassLoader plain =
-        at(code, () -> isIsolated ? new NodeClassLoader(loader) : NodeClassLoader.over(loader));
-    application = new Application(main, drivers, at(code, () -> configured(config, plain, jvm)));
-  }
-
-  Application application() {
-    return application;
+    jars = at(code, () -> jarsOf(loader));
+    at(
+        code,
+        () ->
+            config.guardian() != null ? guardian(code) : jars.method(code, "main", String[].class));
+    config.onStart().forEach(name -> at(name, () -> jars.method(name, PekkoNode.class)));
+    Config all = at(code, () -> configuration(config, loader, jvm));
+    for (String line : config.overrides()) {
+      at(code, () -> typoIn(line, all)).ifPresent(warning -> warnings.put(line, warning));
+    }
   }
 
   /** Returns the warning for each override that has one. */
@@ -92,56 +85,26 @@ final class NamedApplication {
     }
   }
 
-  private static UserJars jarsOf(ClassLoader loader, boolean isIsolated) {
-    UserJars jars =
-        UserJars.of(loader)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "The application needs its jars. Maybe add --models app.jar,lib? In a JUnit test, use PekkoNodes."));
-    if (!isIsolated) {
-      jars.checkPekko();
-    }
-    return jars;
+  private static UserJars jarsOf(ClassLoader loader) {
+    return UserJars.of(loader)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "The application needs its jars. Maybe add --models app.jar,lib? In a JUnit test, use PekkoNodes."));
   }
 
-  private PekkoNodes.Main guardian(String name) {
+  private Method guardian(String name) {
     Method method = jars.method(name);
     if (!Behavior.class.isAssignableFrom(method.getReturnType())) {
       throw new IllegalArgumentException(
           "The guardian (%s) returns %s, not a Behavior of Pekko. Maybe name a main class instead?"
               .formatted(name, method.getReturnType().getName()));
     }
-    return node ->
-        Application.typed(ConfigFactory.load(), () -> (Behavior<?>) call(method)).start(node);
+    return method;
   }
 
-  private PekkoNodes.Main mainClass(String type, List<String> arguments) {
-    Method method = jars.method(type, "main", String[].class);
-    return node -> call(method, (Object) arguments.toArray(String[]::new));
-  }
-
-  private Consumer<PekkoNode> driver(String name) {
-    Method method = jars.method(name, PekkoNode.class);
-    return node -> call(method, node);
-  }
-
-  private static Object call(Method method, Object... arguments) {
-    try {
-      return method.invoke(null, arguments);
-    } catch (ReflectiveOperationException failed) {
-      Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
-      if (cause instanceof Error error) {
-        throw error;
-      }
-      throw cause instanceof RuntimeException unchecked
-          ? unchecked
-          : new IllegalStateException(cause);
-    }
-  }
-
-  private ClassLoader configured(
-      ApplicationConfig config, ClassLoader loader, @Nullable JvmConfig jvm) {
+  /** Returns the configuration without its overrides. */
+  private Config configuration(ApplicationConfig config, ClassLoader loader, JvmConfig jvm) {
     String resource = config.resource();
     Config own =
         resource == null
@@ -158,11 +121,10 @@ final class NamedApplication {
       overrides = at(line, () -> override(line)).withFallback(overrides);
     }
     // A main class may add what is missing, and so may the settings of a JVM.
-    if (config.guardian() != null && (jvm == null || jvm.relativeTo() == null)) {
+    if (config.guardian() != null && jvm.relativeTo() == null) {
       overrides.withFallback(ConfigFactory.systemProperties()).withFallback(all).resolve();
     }
-    config.overrides().forEach(line -> warnOfTypos(line, all));
-    return new ConfiguredLoader(loader, own, overrides);
+    return all;
   }
 
   private Config override(String line) {
@@ -192,26 +154,24 @@ final class NamedApplication {
   }
 
   /** A new key can be meant, so only one that is nearly a known key gets a warning. */
-  private void warnOfTypos(String line, Config all) {
+  private Optional<String> typoIn(String line, Config all) {
     SortedSet<String> known;
     try {
       known = keys(all.resolve(ConfigResolveOptions.noSystem().setAllowUnresolved(true)));
     } catch (ConfigException.NotResolved open) {
-      return; // the keys depend on a substitution
+      return Optional.empty(); // the keys depend on a substitution
     }
-    for (String key : keys(override(line))) {
-      if (!known.contains(key)) {
-        known.stream()
-            .filter(other -> Suggestion.distance(key, other) <= TYPO_EDITS)
-            .findFirst()
-            .ifPresent(
-                other ->
-                    warnings.put(
-                        line,
-                        "The key (%s) is not in the application's configuration. Maybe \"%s\"?"
-                            .formatted(key, other)));
-      }
-    }
+    return keys(override(line)).stream()
+        .filter(key -> !known.contains(key))
+        .flatMap(
+            key ->
+                known.stream()
+                    .filter(other -> Suggestion.distance(key, other) <= TYPO_EDITS)
+                    .map(
+                        other ->
+                            "The key (%s) is not in the application's configuration. Maybe \"%s\"?"
+                                .formatted(key, other)))
+        .findFirst();
   }
 
   private static SortedSet<String> keys(Config config) {
