@@ -9,6 +9,7 @@ import dev.cascade.models.kubernetes.RollingUpdate;
 import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.systemd.StartLimit;
 import dev.cascade.models.vault.VaultConfig;
+import dev.cascade.node.IntOrPercent;
 import dev.cascade.node.Ratio;
 import dev.cascade.scenario.Settings;
 import java.io.IOException;
@@ -35,7 +36,8 @@ class DefaultsTest {
   void constantsHaveTheDefaultsOfTheirOriginals() {
     assertThat(StartLimit.DEFAULT).isEqualTo(new StartLimit(5, Duration.ofSeconds(10)));
     assertThat(RollingUpdate.DEFAULT)
-        .isEqualTo(new RollingUpdate(new Ratio(0.25), new Ratio(0.25)));
+        .isEqualTo(
+            new RollingUpdate(IntOrPercent.of(new Ratio(0.25)), IntOrPercent.of(new Ratio(0.25))));
   }
 
   @Test

@@ -30,8 +30,7 @@ class ExtendingTest {
             ROOT.resolve(
                 "emulator-models/src/test/java/dev/cascade/models/workload/GatewayModel.java")));
     sources.add(
-        Files.readString(
-            Path.of("src/test/java/dev/cascade/architecture/SettingsGrowthTest.java")));
+        Files.readString(Path.of("src/test/java/dev/cascade/architecture/SettingsGroupTest.java")));
     List<String> shown =
         BLOCK
             .matcher(Files.readString(ROOT.resolve("docs/extending.md")))

@@ -21,24 +21,25 @@ class RankingTest {
   private final Map<String, List<RemedyResult>> variants = new LinkedHashMap<>();
 
   private static Toll.Load load(String name, long requests, long failed) {
-    return new Toll.Load(name, requests, failed, requests, 0, null, 0, 0, List.of());
+    return new Toll.Load(name, requests, failed, requests, 0, null, 0, 0, List.of(), null);
   }
 
   private static RemedyResult run(Result works, @Nullable Duration lasted, Toll.Load... loads) {
     List<Toll.Property> properties =
         List.of(new Toll.Property("works", works, false, List.of(loads[0].name())));
     return new RemedyResult(
-        "", new Toll(0, 0, HOUR, Duration.ZERO, List.of(loads), properties), lasted);
+        "", new Toll(0, 0, HOUR, Duration.ZERO, List.of(loads), properties, null), lasted);
   }
 
   private static RemedyResult failed(int ofAThousand, @Nullable Duration lasted) {
     List<Toll.Load> loads = List.of(load("users", 1000, ofAThousand));
     return new RemedyResult(
-        "", new Toll(1000, ofAThousand, HOUR, Duration.ZERO, loads, List.of()), lasted);
+        "", new Toll(1000, ofAThousand, HOUR, Duration.ZERO, loads, List.of(), null), lasted);
   }
 
   private static RemedyResult violated(Duration violated) {
-    return new RemedyResult("", new Toll(0, 0, HOUR, violated, List.of(), List.of()), violated);
+    return new RemedyResult(
+        "", new Toll(0, 0, HOUR, violated, List.of(), List.of(), null), violated);
   }
 
   private String sentence() {
@@ -152,11 +153,14 @@ class RankingTest {
             run(
                 Result.VIOLATED,
                 null,
-                new Toll.Load("users", 1000, 400, 1000L, 0, null, 0, 0, even))));
+                new Toll.Load("users", 1000, 400, 1000L, 0, null, 0, 0, even, null))));
     variants.put(
         "late",
         List.of(
-            run(Result.HOLDS, HOUR, new Toll.Load("users", 1000, 0, 1000L, 0, null, 2, 0, late))));
+            run(
+                Result.HOLDS,
+                HOUR,
+                new Toll.Load("users", 1000, 0, 1000L, 0, null, 2, 0, late, null))));
 
     assertThat(order()).containsExactly("base", "late");
     assertThat(RankingText.lasted(Ranking.of(variants).rows().get(1)))
@@ -167,8 +171,9 @@ class RankingTest {
   @Test
   void throttlingByAnOperatorCountsAgainstTheBase() {
     Toll.Load throttled =
-        new Toll.Load("users", 500, 100, 500L, 0, null, 1, 1, List.of(400L, 100L));
-    Toll.Load whole = new Toll.Load("users", 1000, 0, 1000L, 0, null, 0, 0, List.of(500L, 500L));
+        new Toll.Load("users", 500, 100, 500L, 0, null, 1, 1, List.of(400L, 100L), null);
+    Toll.Load whole =
+        new Toll.Load("users", 1000, 0, 1000L, 0, null, 0, 0, List.of(500L, 500L), null);
     variants.put("base", List.of(run(Result.VIOLATED, HOUR, throttled)));
     variants.put("fix", List.of(run(Result.HOLDS, Duration.ZERO, whole)));
 
@@ -177,7 +182,7 @@ class RankingTest {
 
   @Test
   void runThatEndsBeforeTheOutageIsNoRemedy() {
-    Toll brief = new Toll(10, 0, Duration.ofMinutes(1), Duration.ZERO, List.of(), List.of());
+    Toll brief = new Toll(10, 0, Duration.ofMinutes(1), Duration.ZERO, List.of(), List.of(), null);
     variants.put("base", List.of(failed(400, null)));
     variants.put("brief", List.of(new RemedyResult("", brief, Duration.ZERO)));
     variants.put("useless", List.of(failed(410, null)));

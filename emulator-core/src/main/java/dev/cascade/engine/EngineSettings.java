@@ -55,23 +55,6 @@ public record EngineSettings(
     }
   }
 
-  /** Creates settings with a census of messages only. */
-  public EngineSettings(
-      long seed,
-      int shards,
-      NetworkPlan network,
-      boolean checked,
-      Clock clock,
-      @Nullable Schedule schedule,
-      Scrutiny scrutiny) {
-    this(seed, shards, network, checked, clock, schedule, scrutiny, CensusPlan.BARE);
-  }
-
-  /** Creates settings for virtual time, without a schedule. */
-  public EngineSettings(long seed, int shards, NetworkPlan network, boolean checked) {
-    this(seed, shards, network, checked, Clock.VIRTUAL, null, Scrutiny.NONE);
-  }
-
   /** Returns a copy that runs by the wall clock. */
   public EngineSettings realTime() {
     return EngineSettingsCopy.of(this).clock(Clock.REAL).build();

@@ -501,32 +501,19 @@ public sealed interface Fault {
       @JsonPropertyDescription("Text of the failed answers, in UTF-8; empty if absent.")
           @Nullable String body)
       implements OnRequests {
-    /** Creates a fault whose answers have only a status. */
-    public Errors(
-        Target target,
-        @Nullable Target against,
-        @Nullable String path,
-        Ratio share,
-        int status,
-        @Nullable Duration duration,
-        @Nullable Integer count) {
-      this(target, against, path, share, status, duration, count, Collections.emptyMap(), null);
-    }
-
-    /** Creates a fault without a count. */
-    public Errors(
-        Target target,
-        @Nullable Target against,
-        @Nullable String path,
-        Ratio share,
-        int status,
-        @Nullable Duration duration) {
-      this(target, against, path, share, status, duration, null);
-    }
 
     /** Fails the next requests that reach a target, of any caller. */
     public static Errors next(int count, String target, int status) {
-      return new Errors(Target.of(target), null, null, new Ratio(1), status, null, count);
+      return new Errors(
+          Target.of(target),
+          null,
+          null,
+          new Ratio(1),
+          status,
+          null,
+          count,
+          Collections.emptyMap(),
+          null);
     }
 
     /** Returns a copy whose answers have this header too. */
@@ -574,16 +561,6 @@ public sealed interface Fault {
       @JsonPropertyDescription(DURATION) @Nullable Duration duration,
       @JsonPropertyDescription(COUNT) @Nullable Integer count)
       implements OnRequests {
-    /** Creates a fault without a count. */
-    public Delay(
-        Target target,
-        @Nullable Target against,
-        @Nullable String path,
-        Ratio share,
-        Duration latency,
-        @Nullable Duration duration) {
-      this(target, against, path, share, latency, duration, null);
-    }
 
     /** Delays the next requests that reach a target, of any caller. */
     public static Delay next(int count, String target, Duration latency) {

@@ -134,16 +134,6 @@ public record FaultKind(
     }
   }
 
-  /** A kind that leaves first starts out. */
-  public FaultKind(
-      Type kind,
-      List<String> targets,
-      @Nullable Duration longest,
-      @Nullable Duration upTo,
-      int staysDown) {
-    this(kind, targets, longest, upTo, staysDown, false);
-  }
-
   @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
   static FaultKind of(String word) {
     List<String> words = Stream.of(Type.values()).map(Type::toString).toList();
@@ -156,7 +146,7 @@ public record FaultKind(
   }
 
   private static FaultKind on(Type kind, String... targets) {
-    return new FaultKind(kind, List.of(targets), null, null, 0);
+    return new FaultKind(kind, List.of(targets), null, null, 0, false);
   }
 
   /** {@link Type#PAUSE} of these entries and hosts, or of any. */

@@ -42,20 +42,15 @@ public record LinkProfile(
     }
   }
 
-  /** Creates a link with unlimited bandwidth. */
-  public LinkProfile(
-      DurationDistribution latency,
-      Duration jitter,
-      Duration latencyMin,
-      double loss,
-      double duplicate) {
-    this(latency, jitter, latencyMin, loss, duplicate, Double.POSITIVE_INFINITY);
-  }
-
   /** A link with a constant latency and jitter around it, which loses nothing. */
   public static LinkProfile of(Duration latency, Duration jitter) {
     return new LinkProfile(
-        DurationDistribution.constant(latency), jitter, latency.minus(jitter), 0, 0);
+        DurationDistribution.constant(latency),
+        jitter,
+        latency.minus(jitter),
+        0,
+        0,
+        Double.POSITIVE_INFINITY);
   }
 
   /** Returns a copy with loss and duplication. */

@@ -34,11 +34,6 @@ public record MemoryUse(
     requirePlausible("leakPerMinute", leakPerMinute);
   }
 
-  /** Memory without a garbage collector. */
-  public MemoryUse(Size base, Size perRequest, Size leakPerRequest, Size leakPerMinute) {
-    this(base, perRequest, leakPerRequest, leakPerMinute, new MemoryExtras(null));
-  }
-
   /** Null if the program has no garbage collector. */
   public @Nullable Heap heap() {
     return extras.heap();

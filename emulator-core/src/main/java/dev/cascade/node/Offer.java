@@ -27,14 +27,9 @@ public record Offer(
     paths = paths == null ? null : List.copyOf(paths);
   }
 
-  /** Creates the offer of an entry at which idle connections hold no slot. */
-  public Offer(@Nullable List<String> paths, boolean isStrict, boolean closesConnections) {
-    this(paths, isStrict, closesConnections, null);
-  }
-
   /** Creates an offer that says nothing about connections. */
   public Offer(@Nullable List<String> paths, boolean isStrict) {
-    this(paths, isStrict, false);
+    this(paths, isStrict, false, null);
   }
 
   /** Creates a strict offer. */

@@ -62,16 +62,12 @@ public record Phrase(String name, List<Condition> conditions, String words, bool
     conditions = List.copyOf(conditions);
   }
 
-  public Phrase(String name, List<Condition> conditions, String words) {
-    this(name, conditions, words, false);
-  }
-
   /** A field has one of some values or, if {@code negated}, none of them. */
   public record Condition(String field, boolean negated, List<String> values) {}
 
   /** Words for every occurrence. */
   public static Phrase of(String name, String words) {
-    return new Phrase(name, List.of(), words);
+    return new Phrase(name, List.of(), words, false);
   }
 
   /** Tells an event by its name. */

@@ -54,21 +54,17 @@ public record ProcessSpec<C>(
     }
   }
 
-  /** A process that is no container, and whose end is not reported. */
-  public ProcessSpec(
-      Function<Env<C>, Behavior<C>> behavior,
-      int capacity,
-      Overflow overflow,
-      CostFunction<? super C> cost,
-      ToIntFunction<? super C> lane,
-      double cpuLimitCores) {
-    this(behavior, capacity, overflow, cost, lane, cpuLimitCores, null, null);
-  }
-
   /** A process whose messages cost nothing, with the default mailbox. */
   public static <C> ProcessSpec<C> of(Function<Env<C>, Behavior<C>> behavior) {
     return new ProcessSpec<>(
-        behavior, DEFAULT_CAPACITY, Overflow.DROP_NEWEST, FREE, ONE_LANE, Double.POSITIVE_INFINITY);
+        behavior,
+        DEFAULT_CAPACITY,
+        Overflow.DROP_NEWEST,
+        FREE,
+        ONE_LANE,
+        Double.POSITIVE_INFINITY,
+        null,
+        null);
   }
 
   /** Returns a copy with another mailbox. */

@@ -28,11 +28,6 @@ public record Reference(
     return ReferenceCopy.of(this).key(newKey).build();
   }
 
-  /** A name that stands for an entry and nothing else. */
-  public Reference(String entry, List<String> models) {
-    this(entry, models, List.of());
-  }
-
   /** Returns a copy with other names that are also valid in this position. */
   public Reference or(List<String> newOthers) {
     return ReferenceCopy.of(this).others(newOthers).build();
@@ -40,7 +35,7 @@ public record Reference(
 
   /** A reference to an entry of one of these models, or of any if none is named. */
   public static Reference to(String entry, String... models) {
-    return new Reference(entry, List.of(models));
+    return new Reference(entry, List.of(models), List.of());
   }
 
   private static final char OF = '/';

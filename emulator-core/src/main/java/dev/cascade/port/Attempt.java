@@ -18,10 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record Attempt(
     Duration at, String method, String uri, End end, int status, Duration took, Payload payload) {
-  /** An attempt without headers and body. */
-  public Attempt(Duration at, String method, String uri, End end, int status, Duration took) {
-    this(at, method, uri, end, status, took, Payload.NONE);
-  }
 
   /** How an attempt ended. */
   public enum End {

@@ -11,9 +11,4 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it is unknown, where that is more than missing data; null otherwise
  */
 public record ProbeResult(
-    String name, Result result, @Nullable Double measured, @Nullable String reason) {
-  /** A probe whose result needs no reason. */
-  public ProbeResult(String name, Result result, @Nullable Double measured) {
-    this(name, result, measured, null);
-  }
-}
+    String name, Result result, @Nullable Double measured, @Nullable String reason) {}

@@ -100,34 +100,6 @@ public record PropertySpec(
     }
   }
 
-  /** Creates a property without a symptom. */
-  public PropertySpec(
-      String name,
-      @Nullable String description,
-      @Nullable String always,
-      @Nullable String never,
-      @Nullable String eventually,
-      @Nullable String sometimes,
-      @Nullable String when,
-      @Nullable Duration within,
-      @Nullable Duration holdsFor,
-      @Nullable Duration forDuration,
-      Severity severity) {
-    this(
-        name,
-        description,
-        always,
-        never,
-        eventually,
-        sometimes,
-        when,
-        within,
-        holdsFor,
-        forDuration,
-        severity,
-        null);
-  }
-
   private static void checkOneMode(String name, @Nullable String... expressions) {
     List<String> given = new ArrayList<>();
     String[] words = {"always", "never", "eventually", "sometimes"};
@@ -181,25 +153,25 @@ public record PropertySpec(
   /** Creates an {@code always} property. */
   public static PropertySpec always(String name, String expression) {
     return new PropertySpec(
-        name, null, expression, null, null, null, null, null, null, null, Severity.ERROR);
+        name, null, expression, null, null, null, null, null, null, null, Severity.ERROR, null);
   }
 
   /** Creates a {@code never} property for an expression or event. */
   public static PropertySpec never(String name, String expression) {
     return new PropertySpec(
-        name, null, null, expression, null, null, null, null, null, null, Severity.ERROR);
+        name, null, null, expression, null, null, null, null, null, null, Severity.ERROR, null);
   }
 
   /** Creates an {@code eventually} property whose time limit starts at the end of the warm-up. */
   public static PropertySpec eventually(String name, String expression, Duration within) {
     return new PropertySpec(
-        name, null, null, null, expression, null, null, within, null, null, Severity.ERROR);
+        name, null, null, null, expression, null, null, within, null, null, Severity.ERROR, null);
   }
 
   /** Creates a {@code sometimes} property. */
   public static PropertySpec sometimes(String name, String expression) {
     return new PropertySpec(
-        name, null, null, null, null, expression, null, null, null, null, Severity.ERROR);
+        name, null, null, null, null, expression, null, null, null, null, Severity.ERROR, null);
   }
 
   /** Returns a copy with this trigger. */

@@ -75,10 +75,6 @@ public sealed interface Quantity {
    */
   record Gauge(Selector selector, @Nullable Aggregation aggregation, boolean isZeroIfDead)
       implements OfGauges {
-    /** A gauge that has no data once it has ended. */
-    public Gauge(Selector selector, @Nullable Aggregation aggregation) {
-      this(selector, aggregation, false);
-    }
 
     @Override
     public @Nullable Range from(TickView moment) {

@@ -47,7 +47,14 @@ public record Checks(
 
   /** Of a run that has checked nothing in Java. */
   public static final Checks NONE =
-      new Checks(List.of(), List.of(), new Operations(0, 0, 0), List.of(), new Contents(0, 0));
+      new Checks(
+          List.of(),
+          List.of(),
+          new Operations(0, 0, 0),
+          List.of(),
+          new Contents(0, 0),
+          List.of(),
+          List.of());
 
   /** How a check ended, from best to worst. */
   public enum Outcome {
@@ -112,16 +119,6 @@ public record Checks(
     public Contents(long resultsHash, long bytesHash) {
       this(resultsHash, bytesHash, 0);
     }
-  }
-
-  /** Creates the results of a run without {@code survives}. */
-  public Checks(
-      List<Check> results,
-      List<DrawnFault> drawn,
-      Operations operations,
-      List<String> unused,
-      Contents contents) {
-    this(results, drawn, operations, unused, contents, List.of(), List.of());
   }
 
   public Checks {

@@ -31,17 +31,6 @@ public record PortReport(
   /** Share of late requests up to which a 99th percentile can still be trusted. */
   private static final double LATE_RATIO_MAX = 0.01;
 
-  /** A report on ports that forward nothing. */
-  public PortReport(
-      long requests,
-      long rejected,
-      long late,
-      Duration medianLag,
-      Duration longestLag,
-      boolean isFull) {
-    this(requests, rejected, late, medianLag, longestLag, isFull, 0);
-  }
-
   /** Whether the clients saw another system than the emulated one; the run is then inconclusive. */
   @JsonIgnore
   public boolean isTooLate() {

@@ -27,15 +27,4 @@ public record Progress(
   public Progress {
     eventsOfJvms = List.copyOf(eventsOfJvms);
   }
-
-  /** Progress of a run in a single JVM. */
-  public Progress(
-      Duration time,
-      Duration duration,
-      long events,
-      int hosts,
-      Map<String, MonitorState> properties,
-      boolean control) {
-    this(time, duration, events, hosts, properties, control, List.of(events));
-  }
 }

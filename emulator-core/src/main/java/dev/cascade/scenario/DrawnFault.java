@@ -87,34 +87,6 @@ public record DrawnFault(
     }
   }
 
-  /** A fault of hosts or links. */
-  public DrawnFault(
-      FaultKind.Type kind,
-      Duration at,
-      Duration length,
-      String entry,
-      List<String> hosts,
-      List<String> against,
-      Direction direction,
-      long amount,
-      long jitterNanos,
-      boolean isCued,
-      @Nullable Integer afterEffects) {
-    this(
-        kind,
-        at,
-        length,
-        entry,
-        hosts,
-        against,
-        direction,
-        amount,
-        jitterNanos,
-        isCued,
-        afterEffects,
-        Aim.NONE);
-  }
-
   /** A fault that begins between turns. */
   public DrawnFault(
       FaultKind.Type kind,
@@ -127,7 +99,19 @@ public record DrawnFault(
       long amount,
       long jitterNanos,
       boolean isCued) {
-    this(kind, at, length, entry, hosts, against, direction, amount, jitterNanos, isCued, null);
+    this(
+        kind,
+        at,
+        length,
+        entry,
+        hosts,
+        against,
+        direction,
+        amount,
+        jitterNanos,
+        isCued,
+        null,
+        Aim.NONE);
   }
 
   public DrawnFault {

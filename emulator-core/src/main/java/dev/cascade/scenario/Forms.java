@@ -94,27 +94,6 @@ public final class Forms {
           @JsonProperty(defaultValue = "false")
           boolean optional,
       @JsonUnwrapped StepExtras extras) {
-    /** Creates a step that runs once. */
-    public Step(
-        String name,
-        @Nullable String description,
-        @Nullable Duration at,
-        @Nullable String when,
-        @Nullable Duration after,
-        String action,
-        boolean enabled,
-        boolean optional) {
-      this(
-          name,
-          description,
-          at,
-          when,
-          after,
-          action,
-          enabled,
-          optional,
-          new StepExtras(1, Duration.ZERO, null));
-    }
 
     public Step {
       if (extras.times() > 1 && when == null) {

@@ -36,39 +36,16 @@ public record Metadata(
     doubts = Collections.unmodifiableMap(new TreeMap<>(doubts));
   }
 
-  /** Creates the metadata of a scenario that was not imported. */
-  public Metadata(
-      String name,
-      @Nullable String title,
-      Map<String, String> labels,
-      @Nullable String description,
-      Map<String, RealWorkload> workloads,
-      Map<String, String> doubts) {
-    this(name, title, labels, description, workloads, doubts, new MetadataExtras(null));
-  }
-
-  /** Creates metadata without doubts. */
-  public Metadata(
-      String name,
-      @Nullable String title,
-      Map<String, String> labels,
-      @Nullable String description,
-      Map<String, RealWorkload> workloads) {
-    this(name, title, labels, description, workloads, new TreeMap<>());
-  }
-
-  /** Creates metadata without workloads. */
-  public Metadata(
-      String name,
-      @Nullable String title,
-      Map<String, String> labels,
-      @Nullable String description) {
-    this(name, title, labels, description, new TreeMap<>());
-  }
-
   /** Metadata with only a name. */
   static Metadata of(String name) {
-    return new Metadata(name, null, new TreeMap<>(), null);
+    return new Metadata(
+        name,
+        null,
+        new TreeMap<>(),
+        null,
+        new TreeMap<>(),
+        new TreeMap<>(),
+        new MetadataExtras(null));
   }
 
   /** Returns null unless import wrote the scenario. */

@@ -122,48 +122,7 @@ public record Scenario(
         switchedOff,
         active,
         merged,
-        null);
-  }
-
-  /** Creates a scenario that draws no faults. */
-  public Scenario(
-      Metadata metadata,
-      Timing timing,
-      NetworkSpec network,
-      List<TopologyEntry<?>> topology,
-      List<LinkRule> links,
-      List<MethodStep> method,
-      List<MethodStep> rollbacks,
-      @Nullable SteadyState steadyState,
-      List<PropertySpec> properties,
-      Map<String, List<Limit>> thresholds,
-      TimelineSpec timeline,
-      Map<String, String> measurements,
-      Map<String, Expectations> expect,
-      List<Mitigation> mitigations,
-      SwitchedOff switchedOff,
-      List<String> active,
-      String merged,
-      @Nullable List<Arrival> arrivals) {
-    this(
-        metadata,
-        timing,
-        network,
-        topology,
-        links,
-        method,
-        rollbacks,
-        steadyState,
-        properties,
-        thresholds,
-        timeline,
-        measurements,
-        expect,
-        mitigations,
-        switchedOff,
-        active,
-        merged,
-        arrivals,
+        null,
         null);
   }
 

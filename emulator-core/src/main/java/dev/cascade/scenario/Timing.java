@@ -51,19 +51,9 @@ public record Timing(
     }
   }
 
-  /** With every tick in the metric files. */
-  public Timing(
-      long seed,
-      Duration duration,
-      Duration warmup,
-      Duration sampling,
-      @Nullable Schedule schedule) {
-    this(seed, duration, warmup, sampling, schedule, new TimingExtras(null));
-  }
-
   /** Without a schedule. */
   public Timing(long seed, Duration duration, Duration warmup, Duration sampling) {
-    this(seed, duration, warmup, sampling, null);
+    this(seed, duration, warmup, sampling, null, new TimingExtras(null));
   }
 
   /** Default settings with the given duration. */

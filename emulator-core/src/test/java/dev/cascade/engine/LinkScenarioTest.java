@@ -114,7 +114,7 @@ class LinkScenarioTest {
   }
 
   private static LinkProfile link(DurationDistribution latency, Duration min) {
-    return new LinkProfile(latency, Duration.ZERO, min, 0, 0);
+    return new LinkProfile(latency, Duration.ZERO, min, 0, 0, Double.POSITIVE_INFINITY);
   }
 
   private static LinkProfile constant(long millis) {

@@ -73,7 +73,7 @@ class ProcessTableTest {
     Shard shard =
         new Shard(
             0,
-            new EngineSettings(1, 1, network, false),
+            World.settings(1, 1, network, false),
             ShardLayout.even(List.of(1), 0),
             new Network(network),
             host -> World.NoMetrics.INSTANCE);

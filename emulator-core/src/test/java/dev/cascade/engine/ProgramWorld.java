@@ -59,9 +59,10 @@ final class ProgramWorld {
             Duration.ZERO,
             Duration.ofNanos(1),
             0,
-            0);
+            0,
+            Double.POSITIVE_INFINITY);
     EngineSettings settings =
-        new EngineSettings(seed, 1, NetworkPlan.uniform(link), false).schedule(schedule);
+        World.settings(seed, 1, NetworkPlan.uniform(link), false).schedule(schedule);
     Entry hosts =
         Entry.of(
             "program",

@@ -36,7 +36,8 @@ class ScheduleWindowsScenarioTest {
             Duration.ZERO,
             Duration.ofMillis(1),
             0,
-            0);
+            0,
+            Double.POSITIVE_INFINITY);
     Entry pingers =
         Entry.of(
             "pinger",
@@ -47,7 +48,7 @@ class ScheduleWindowsScenarioTest {
               placement.replicas("host");
             });
     return new Engine(
-        new EngineSettings(seed, 1, NetworkPlan.uniform(link), false).schedule(schedule),
+        World.settings(seed, 1, NetworkPlan.uniform(link), false).schedule(schedule),
         List.of(pingers),
         shard -> host -> World.NoMetrics.INSTANCE);
   }

@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.engine.census.CensusPlan;
 import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.engine.remote.Workforce;
 import dev.cascade.mesh.LocalMesh;
@@ -92,7 +93,9 @@ final class World {
   }
 
   World copyingValues() {
-    scrutiny = new Scrutiny(true, List.of());
+    scrutiny =
+        new Scrutiny(
+            true, List.of(), List.of(), false, false, Long.MAX_VALUE, Long.MAX_VALUE, List.of());
     return this;
   }
 
@@ -142,11 +145,18 @@ final class World {
   Engine start() {
     return start(
         new EngineSettings(
-            seed, shards, network, checked, EngineSettings.Clock.VIRTUAL, schedule, scrutiny));
+            seed,
+            shards,
+            network,
+            checked,
+            EngineSettings.Clock.VIRTUAL,
+            schedule,
+            scrutiny,
+            CensusPlan.BARE));
   }
 
   Engine startInRealTime() {
-    return start(new EngineSettings(seed, shards, network, checked).realTime());
+    return start(settings(seed, shards, network, checked).realTime());
   }
 
   private Engine start(EngineSettings settings) {
@@ -230,5 +240,18 @@ final class World {
     public Histogram histogram(String name, String... labels) {
       return nanos -> {};
     }
+  }
+
+  /** Returns the settings of an engine in virtual time, without a schedule. */
+  static EngineSettings settings(long seed, int shards, NetworkPlan network, boolean checked) {
+    return new EngineSettings(
+        seed,
+        shards,
+        network,
+        checked,
+        EngineSettings.Clock.VIRTUAL,
+        null,
+        Scrutiny.NONE,
+        CensusPlan.BARE);
   }
 }

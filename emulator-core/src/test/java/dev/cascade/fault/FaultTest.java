@@ -17,6 +17,7 @@ import dev.cascade.fault.Fault.Partition;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Size;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -70,8 +71,17 @@ class FaultTest {
             dev.cascade.node.Bandwidth.parse("1Mbit/s"),
             Fault.Narrowed.INTERFACE,
             null),
-        new Fault.Errors(Target.of("cluster/pay"), EDGE, "/charge", Ratio.parse("5%"), 503, null),
-        new Fault.Delay(Target.of("zone:a"), null, null, Ratio.parse("100%"), SECOND, SECOND),
+        new Fault.Errors(
+            Target.of("cluster/pay"),
+            EDGE,
+            "/charge",
+            Ratio.parse("5%"),
+            503,
+            null,
+            null,
+            Collections.emptyMap(),
+            null),
+        new Fault.Delay(Target.of("zone:a"), null, null, Ratio.parse("100%"), SECOND, SECOND, null),
         new Fault.Slow(EDGE, null, SECOND, null, SECOND),
         new Fault.Slow(EDGE, "/charge", null, 2.5, null),
         new Cpu(EDGE, 2.0, null, null),
@@ -154,7 +164,11 @@ class FaultTest {
                     dev.cascade.node.Bandwidth.parse("1Mbit/s"),
                     Fault.Narrowed.INTERFACE,
                     null)),
-        row("status (200)", () -> new Fault.Errors(EDGE, null, null, Ratio.ZERO, 200, null)));
+        row(
+            "status (200)",
+            () ->
+                new Fault.Errors(
+                    EDGE, null, null, Ratio.ZERO, 200, null, null, Collections.emptyMap(), null)));
   }
 
   private static Arguments row(String named, ThrowingCallable fault) {

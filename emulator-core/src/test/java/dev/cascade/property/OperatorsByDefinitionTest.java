@@ -90,7 +90,8 @@ class OperatorsByDefinitionTest {
               duration(within),
               duration(isSafety ? 0 : lasting),
               duration(isSafety ? lasting : 0),
-              Severity.ERROR);
+              Severity.ERROR,
+              null);
     }
 
     private static Duration duration(int seconds) {

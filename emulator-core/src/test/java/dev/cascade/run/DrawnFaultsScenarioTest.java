@@ -39,7 +39,7 @@ class DrawnFaultsScenarioTest {
       FaultSpace.of(
           Stream.of(Type.values())
               .filter(type -> !type.isAction() && !type.isOfPrograms())
-              .map(type -> new FaultKind(type, List.of(), null, null, 0))
+              .map(type -> new FaultKind(type, List.of(), null, null, 0, false))
               .toArray(FaultKind[]::new));
 
   private static Emulation under(Object faults) {

@@ -34,7 +34,8 @@ class ClientAssertTest {
           null);
 
   private static Attempt attempt(int second, String uri, int status) {
-    return new Attempt(ofSeconds(second), "GET", uri, Attempt.End.ANSWERED, status, ofMillis(10));
+    return new Attempt(
+        ofSeconds(second), "GET", uri, Attempt.End.ANSWERED, status, ofMillis(10), Payload.NONE);
   }
 
   @Test
@@ -163,7 +164,8 @@ class ClientAssertTest {
   @Test
   void refusedOrHangingAttemptsAreNoRecovery() {
     Attempt good = attempt(1, "/", 200);
-    Attempt open = new Attempt(ofSeconds(3), "GET", "/", Attempt.End.OPEN, 0, Duration.ZERO);
+    Attempt open =
+        new Attempt(ofSeconds(3), "GET", "/", Attempt.End.OPEN, 0, Duration.ZERO, Payload.NONE);
     ClientAssert hanging = new ClientAssert(List.of(good, open), ofSeconds(10), null, null);
     ClientAssert refused = new ClientAssert(List.of(good), ofSeconds(10), ofSeconds(10), null);
 

@@ -275,7 +275,10 @@ class DrawnActionsScenarioTest {
     assertThat(nodes().run().findings().checks().unused()).hasSize(2);
     assertThat(
             search
-                .run(Runner.inCallingThread(), new Search.Terms(1, 10, 1), tally -> {})
+                .run(
+                    Runner.inCallingThread(),
+                    new Search.Terms(1, 10, 1, () -> false, null),
+                    tally -> {})
                 .coverage()
                 .unused())
         .singleElement()

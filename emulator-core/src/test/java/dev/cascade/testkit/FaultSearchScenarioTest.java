@@ -252,7 +252,10 @@ class FaultSearchScenarioTest {
 
     Search.Outcome outcome =
         new Search(scenario, Schedule.RANDOM, List.of("later"), null)
-            .run(Runner.inCallingThread(), new Search.Terms(1, 1, 1), tally -> {});
+            .run(
+                Runner.inCallingThread(),
+                new Search.Terms(1, 1, 1, () -> false, null),
+                tally -> {});
 
     assertThat(outcome.end()).isEqualTo(Search.End.FOUND);
   }

@@ -16,6 +16,7 @@ import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -349,7 +350,15 @@ class PodFaultsScenarioTest {
     }
     Fault errors =
         new Fault.Errors(
-            Target.of("cluster/pay"), Target.of("cluster/shop"), null, new Ratio(1), 500, null);
+            Target.of("cluster/pay"),
+            Target.of("cluster/shop"),
+            null,
+            new Ratio(1),
+            500,
+            null,
+            null,
+            Collections.emptyMap(),
+            null);
     ScenarioBuilder builder = Scenario.named("java").at(ofSeconds(10), "hit", errors);
     file.topology().forEach(builder::entry);
 

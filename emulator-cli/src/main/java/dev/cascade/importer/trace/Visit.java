@@ -33,10 +33,6 @@ public record Visit(
   public record Hop(
       long offsetMicros, long micros, boolean isAwaited, Visit callee, Attempt attempt) {
 
-    public Hop(long offsetMicros, long micros, boolean isAwaited, Visit callee) {
-      this(offsetMicros, micros, isAwaited, callee, new Attempt(0, false, false));
-    }
-
     public boolean isUnanswered() {
       return attempt.isUnanswered();
     }

@@ -9,6 +9,7 @@ import dev.cascade.text.Wrapping;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,8 @@ class ProgressViewTest {
             wall.toMillis(),
             3,
             Map.of("quick", state),
-            control));
+            control,
+            List.of(wall.toMillis())));
   }
 
   @Test

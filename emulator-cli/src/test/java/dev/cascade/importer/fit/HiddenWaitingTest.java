@@ -8,6 +8,7 @@ import dev.cascade.importer.draft.Role;
 import dev.cascade.importer.trace.Traces;
 import dev.cascade.importer.trace.Traces.Request;
 import dev.cascade.importer.trace.Visit;
+import dev.cascade.importer.trace.Visit.Attempt;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +41,8 @@ class HiddenWaitingTest {
       free.add(end);
       long micros = end + outsideMicros / 2 - now;
       Visit callee = new Visit("ads", null, Role.SERVER, "/", now, micros, false, false, List.of());
-      List<Visit.Hop> hops = List.of(new Visit.Hop(0, micros, true, callee));
+      List<Visit.Hop> hops =
+          List.of(new Visit.Hop(0, micros, true, callee, new Attempt(0, false, false)));
       Visit root = new Visit("web", null, Role.SERVER, "/", now, micros, false, true, hops);
       requests.add(new Request(random.nextLong(), "traces", null, root));
     }

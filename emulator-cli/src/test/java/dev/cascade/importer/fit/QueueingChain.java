@@ -3,6 +3,7 @@ package dev.cascade.importer.fit;
 import dev.cascade.importer.draft.Role;
 import dev.cascade.importer.trace.Traces.Request;
 import dev.cascade.importer.trace.Visit;
+import dev.cascade.importer.trace.Visit.Attempt;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -187,7 +188,13 @@ final class QueueingChain {
             callee ->
                 end(
                     start,
-                    List.of(new Visit.Hop(called - start, micros() - called, true, callee)),
+                    List.of(
+                        new Visit.Hop(
+                            called - start,
+                            micros() - called,
+                            true,
+                            callee,
+                            new Attempt(0, false, false))),
                     answer));
       }
     }

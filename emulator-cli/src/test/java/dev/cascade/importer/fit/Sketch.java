@@ -5,6 +5,7 @@ import dev.cascade.importer.draft.Role;
 import dev.cascade.importer.trace.Traces;
 import dev.cascade.importer.trace.Traces.Request;
 import dev.cascade.importer.trace.Visit;
+import dev.cascade.importer.trace.Visit.Attempt;
 import dev.cascade.importer.trace.Visit.Hop;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,14 +63,19 @@ final class Sketch {
   Sketch call(Sketch callee, double outsideMillis) {
     Hop hop =
         new Hop(
-            nowMicros, callee.nowMicros + Math.round(1000 * outsideMillis), true, callee.visit(0));
+            nowMicros,
+            callee.nowMicros + Math.round(1000 * outsideMillis),
+            true,
+            callee.visit(0),
+            new Attempt(0, false, false));
     hops.add(hop);
     nowMicros += hop.micros();
     return this;
   }
 
   Sketch send(Sketch callee) {
-    hops.add(new Hop(nowMicros, callee.nowMicros, false, callee.visit(0)));
+    hops.add(
+        new Hop(nowMicros, callee.nowMicros, false, callee.visit(0), new Attempt(0, false, false)));
     return this;
   }
 
@@ -81,7 +87,11 @@ final class Sketch {
           hop ->
               hops.add(
                   new Hop(
-                      start + hop.offsetMicros(), hop.micros(), hop.isAwaited(), hop.callee())));
+                      start + hop.offsetMicros(),
+                      hop.micros(),
+                      hop.isAwaited(),
+                      hop.callee(),
+                      new Attempt(0, false, false))));
       nowMicros = Math.max(nowMicros, start + branch.nowMicros);
     }
     hops.sort(Comparator.comparingLong(Hop::offsetMicros));

@@ -49,15 +49,6 @@ public record CapacityPlan(
       @Nullable Double guaranteedPerSecond,
       List<String> uncountedLimits) {
 
-    /** A check without named limits. */
-    public Row(
-        Phase phase,
-        LoadCheck check,
-        @Nullable Double capacityAtBest,
-        @Nullable Double guaranteedPerSecond) {
-      this(phase, check, capacityAtBest, guaranteedPerSecond, List.of());
-    }
-
     /** The verdict. */
     public Fit fit() {
       if (check.utilization() > 1) {

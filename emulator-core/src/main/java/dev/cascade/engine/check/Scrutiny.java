@@ -25,12 +25,9 @@ public record Scrutiny(
     long endingNanos,
     long quietNanos,
     List<String> stalledEntries) {
-  public static final Scrutiny NONE = new Scrutiny(false, List.of());
-
-  /** For a run in which no fault begins inside a turn. */
-  public Scrutiny(boolean isStrict, List<Invariant> invariants) {
-    this(isStrict, invariants, List.of(), false, false, Long.MAX_VALUE, Long.MAX_VALUE, List.of());
-  }
+  public static final Scrutiny NONE =
+      new Scrutiny(
+          false, List.of(), List.of(), false, false, Long.MAX_VALUE, Long.MAX_VALUE, List.of());
 
   public Scrutiny {
     invariants = List.copyOf(invariants);

@@ -51,10 +51,6 @@ public record SpaceTime(
    */
   public record Arrow(
       Taped first, int count, boolean isUniform, long lastNanos, boolean led, boolean isRival) {
-    /** An arrow that is no rival. */
-    public Arrow(Taped first, int count, boolean isUniform, long lastNanos, boolean led) {
-      this(first, count, isUniform, lastNanos, led, false);
-    }
 
     static Arrow of(List<Taped> group, boolean led, boolean isRival) {
       return new Arrow(

@@ -39,17 +39,6 @@ public record Toll(
     public static final OtherHarm NONE = new OtherHarm(0, 0, 0);
   }
 
-  /** A toll whose only harm is failed requests. */
-  public Toll(
-      long requests,
-      long failed,
-      Duration measured,
-      Duration violated,
-      List<Load> loads,
-      List<Property> properties) {
-    this(requests, failed, measured, violated, loads, properties, null);
-  }
-
   public Toll {
     loads = List.copyOf(loads);
     properties = List.copyOf(properties);
@@ -81,29 +70,6 @@ public record Toll(
       int reactions,
       List<Long> requestsByTenth,
       @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Streams streams) {
-    /** A load without streams. */
-    public Load(
-        String name,
-        long requests,
-        long failed,
-        @Nullable Long demand,
-        long userSeconds,
-        @Nullable Double thinkSeconds,
-        int steps,
-        int reactions,
-        List<Long> requestsByTenth) {
-      this(
-          name,
-          requests,
-          failed,
-          demand,
-          userSeconds,
-          thinkSeconds,
-          steps,
-          reactions,
-          requestsByTenth,
-          null);
-    }
 
     public Load {
       requestsByTenth = List.copyOf(requestsByTenth);

@@ -125,48 +125,6 @@ public record Metric(
     }
   }
 
-  /** A metric that counts all requests. */
-  public Metric(
-      String name,
-      Meaning means,
-      @Nullable String like,
-      List<String> metrics,
-      double scale,
-      Map<String, String> where,
-      Map<String, String> unless,
-      List<String> service,
-      List<String> namespace,
-      List<String> target,
-      List<String> storeProduct,
-      boolean toDatabase,
-      List<String> path,
-      List<String> method,
-      List<String> scope,
-      Map<String, String> failed,
-      boolean outside,
-      @Nullable String stack) {
-    this(
-        name,
-        means,
-        like,
-        metrics,
-        scale,
-        where,
-        unless,
-        service,
-        namespace,
-        target,
-        storeProduct,
-        toDatabase,
-        path,
-        method,
-        scope,
-        failed,
-        outside,
-        stack,
-        new MetricExtras(false));
-  }
-
   /** Whether it may count only a sample of the requests. */
   public boolean sampled() {
     return extras.sampled();

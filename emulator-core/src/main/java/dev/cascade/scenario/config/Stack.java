@@ -100,36 +100,6 @@ public record Stack(
       }
     }
 
-    /** A place whose variables need no file. */
-    public Place(
-        String key,
-        List<String> flags,
-        List<String> variables,
-        List<String> properties,
-        List<String> annotations,
-        List<String> parameters,
-        @Nullable String unit,
-        @Nullable Integer plus,
-        @Nullable String zero,
-        @Nullable String product,
-        @Nullable String add,
-        @Nullable String plusVariable) {
-      this(
-          key,
-          flags,
-          variables,
-          properties,
-          annotations,
-          parameters,
-          unit,
-          plus,
-          zero,
-          product,
-          add,
-          plusVariable,
-          new PlaceExtras(Collections.emptyMap()));
-    }
-
     /** The name of the file through which a variable acts, by the variable's. */
     public Map<String, String> readBy() {
       return extras.readBy();
@@ -143,8 +113,19 @@ public record Stack(
     /** The meaning of a value that was found elsewhere. */
     public static Place of(String key, @Nullable String unit, int plus, @Nullable String zero) {
       return new Place(
-          key, List.of(), List.of(), List.of(), List.of(), List.of(), unit, plus, zero, null, null,
-          null);
+          key,
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          List.of(),
+          unit,
+          plus,
+          zero,
+          null,
+          null,
+          null,
+          new PlaceExtras(Collections.emptyMap()));
     }
   }
 

@@ -75,12 +75,7 @@ public record Search(
       int runs,
       int enough,
       BooleanSupplier isOutOfTime,
-      @Nullable SearchFile file) {
-    /** Terms without a time or a file. */
-    public Terms(long firstSeed, int runs, int enough) {
-      this(firstSeed, runs, enough, () -> false, null);
-    }
-  }
+      @Nullable SearchFile file) {}
 
   /** Returns the search with as many steps in its schedule as a pilot run has messages. */
   public Search withMeasuredSteps(long number) {

@@ -33,24 +33,6 @@ public record SearchRun(
     @Nullable RunResult failed,
     String traceHash,
     Checks.Contents contents) {
-  /** A summary without hashes. */
-  public SearchRun(
-      long seed,
-      List<String> hits,
-      boolean judged,
-      double wallSeconds,
-      ScheduleCounts counts,
-      @Nullable RunResult failed) {
-    this(
-        new Plan(seed, List.of()),
-        hits,
-        judged,
-        wallSeconds,
-        counts,
-        failed,
-        "",
-        Checks.NONE.contents());
-  }
 
   public SearchRun {
     hits = List.copyOf(hits);

@@ -42,10 +42,18 @@ class BranchingScenarioTest {
   @Test
   void findsAChainThatIndependentRunsMiss() {
     Tally found =
-        LADDER.run(Runner.inCallingThread(), new Search.Terms(1, 2000, 1), tally -> {}).tally();
+        LADDER
+            .run(
+                Runner.inCallingThread(),
+                new Search.Terms(1, 2000, 1, () -> false, null),
+                tally -> {})
+            .tally();
     Tally plain =
         LADDER
-            .run(Runner.inCallingThread(), new Search.Terms(1, 2 * found.runs(), 0), tally -> {})
+            .run(
+                Runner.inCallingThread(),
+                new Search.Terms(1, 2 * found.runs(), 0, () -> false, null),
+                tally -> {})
             .tally();
 
     assertThat(found.hits().get(0).plan().branches()).hasSizeGreaterThan(1);
@@ -64,7 +72,10 @@ class BranchingScenarioTest {
 
     Tally found =
         search
-            .run(Runner.inCallingThread(), new Search.Terms(seed, 32 + 9 * 30, 1), tally -> {})
+            .run(
+                Runner.inCallingThread(),
+                new Search.Terms(seed, 32 + 9 * 30, 1, () -> false, null),
+                tally -> {})
             .tally();
 
     assertThat(found.hits()).hasSize(1);
@@ -80,7 +91,10 @@ class BranchingScenarioTest {
   void tellsHowManyCrashPointsWereTried() {
     Search.Outcome outcome =
         ManyWrites.search(30)
-            .run(Runner.inCallingThread(), new Search.Terms(1, 32 + 9 * 2, 1), tally -> {});
+            .run(
+                Runner.inCallingThread(),
+                new Search.Terms(1, 32 + 9 * 2, 1, () -> false, null),
+                tally -> {});
 
     assertThat(outcome.coverage().lines())
         .contains(new Coverage.Line("crash points", "2 of 30 were tried"));
@@ -101,7 +115,7 @@ class BranchingScenarioTest {
     List<Plan> plans = new ArrayList<>();
     search.run(
         Runner.inCallingThread(),
-        new Search.Terms(seed, 32 + 9 * 10, 1),
+        new Search.Terms(seed, 32 + 9 * 10, 1, () -> false, null),
         tally -> plans.add(Objects.requireNonNull(tally.last()).plan()));
 
     assertThat(plans)
@@ -130,7 +144,7 @@ class BranchingScenarioTest {
       Ladder.search(30, FaultKind.crashes())
           .run(
               runner,
-              new Search.Terms(1, runs, 1),
+              new Search.Terms(1, runs, 1, () -> false, null),
               tally -> plans.add(Objects.requireNonNull(tally.last()).plan()));
     }
     return plans;

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.property.ClopperPearson;
 import dev.cascade.random.RandomStream;
+import dev.cascade.run.Checks;
 import dev.cascade.schedule.ScheduleCounts;
+import dev.cascade.search.Plan;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +14,15 @@ import org.junit.jupiter.api.Test;
 class TallyTest {
   private static SearchRun look(long seed, boolean hit, long choices, long order) {
     List<String> hits = hit ? List.of("p") : List.of();
-    return new SearchRun(seed, hits, true, 0.5, new ScheduleCounts(10, choices, order), null);
+    return new SearchRun(
+        new Plan(seed, List.of()),
+        hits,
+        true,
+        0.5,
+        new ScheduleCounts(10, choices, order),
+        null,
+        "",
+        Checks.NONE.contents());
   }
 
   private static Tally tally(int enough, double rate, int runsMax, RandomStream random) {

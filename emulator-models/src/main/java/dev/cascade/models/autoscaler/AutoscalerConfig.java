@@ -1,6 +1,5 @@
 package dev.cascade.models.autoscaler;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -103,62 +102,6 @@ public record AutoscalerConfig(
           "The unreachableAfter (%s) and replaceAfter (%s) cannot be negative."
               .formatted(unreachableAfter, replaceAfter));
     }
-  }
-
-  /** Creates settings whose target is a ratio. */
-  public AutoscalerConfig(
-      String target,
-      int minReplicas,
-      int maxReplicas,
-      ScalingMetric metric,
-      Ratio averageUtilization,
-      Duration syncPeriod,
-      Ratio tolerance,
-      Duration downscaleStabilization,
-      Duration startTime,
-      Duration terminationGracePeriod,
-      Duration unreachableAfter,
-      Duration replaceAfter) {
-    this(
-        target,
-        minReplicas,
-        maxReplicas,
-        metric,
-        IntOrPercent.of(averageUtilization),
-        syncPeriod,
-        tolerance,
-        downscaleStabilization,
-        startTime,
-        terminationGracePeriod,
-        unreachableAfter,
-        replaceAfter);
-  }
-
-  /** Kubernetes' defaults for replicas that die. */
-  public AutoscalerConfig(
-      String target,
-      int minReplicas,
-      int maxReplicas,
-      ScalingMetric metric,
-      Ratio averageUtilization,
-      Duration syncPeriod,
-      Ratio tolerance,
-      Duration downscaleStabilization,
-      Duration startTime,
-      Duration terminationGracePeriod) {
-    this(
-        target,
-        minReplicas,
-        maxReplicas,
-        metric,
-        averageUtilization,
-        syncPeriod,
-        tolerance,
-        downscaleStabilization,
-        startTime,
-        terminationGracePeriod,
-        defaultOf(AutoscalerConfig.class, "unreachableAfter"),
-        defaultOf(AutoscalerConfig.class, "replaceAfter"));
   }
 
   /** Returns the {@link #targetUtilization} as a ratio. */

@@ -69,16 +69,6 @@ public record LoadBalancerConfig(
     }
   }
 
-  /** A load balancer whose targets scaling groups register. */
-  public LoadBalancerConfig(
-      List<TargetGroupConfig> targetGroups,
-      HealthCheckConfig healthCheck,
-      int targetsMax,
-      Duration idleTimeout,
-      Duration resync) {
-    this(targetGroups, healthCheck, targetsMax, idleTimeout, resync, null);
-  }
-
   /** AWS's defaults, with these groups and checks. */
   public static LoadBalancerConfig of(
       List<TargetGroupConfig> targetGroups, HealthCheckConfig healthCheck) {

@@ -1,6 +1,5 @@
 package dev.cascade.models.aws;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -79,58 +78,6 @@ public record ScalingGroupConfig(
       throw new IllegalArgumentException(
           "The min (" + min + ") must lie between 0 and the max (" + max + ").");
     }
-  }
-
-  /** A group without auto-repair. */
-  public ScalingGroupConfig(
-      int min,
-      int max,
-      String cluster,
-      NodeConfig node,
-      List<String> loadBalancers,
-      Duration launchTime,
-      Duration deregistrationDelay,
-      boolean replaceUnhealthy,
-      Duration statusCheckInterval,
-      int statusCheckFailures,
-      Duration retry) {
-    this(
-        min,
-        max,
-        cluster,
-        node,
-        loadBalancers,
-        launchTime,
-        deregistrationDelay,
-        replaceUnhealthy,
-        statusCheckInterval,
-        statusCheckFailures,
-        retry,
-        null);
-  }
-
-  /** A group with the usual status checks. */
-  public ScalingGroupConfig(
-      int min,
-      int max,
-      String cluster,
-      NodeConfig node,
-      List<String> loadBalancers,
-      Duration launchTime,
-      Duration deregistrationDelay,
-      Duration retry) {
-    this(
-        min,
-        max,
-        cluster,
-        node,
-        loadBalancers,
-        launchTime,
-        deregistrationDelay,
-        defaultOf(ScalingGroupConfig.class, "replaceUnhealthy"),
-        defaultOf(ScalingGroupConfig.class, "statusCheckInterval"),
-        defaultOf(ScalingGroupConfig.class, "statusCheckFailures"),
-        retry);
   }
 
   /** The defaults. */

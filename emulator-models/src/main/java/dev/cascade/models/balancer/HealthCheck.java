@@ -109,16 +109,6 @@ public record HealthCheck(
     }
   }
 
-  /** Creates an HTTP check that does not observe requests. */
-  public HealthCheck(
-      String path,
-      Duration interval,
-      Duration timeout,
-      int unhealthyThreshold,
-      int healthyThreshold) {
-    this(path, interval, timeout, unhealthyThreshold, healthyThreshold, null, null, null);
-  }
-
   /** Returns the path of an HTTP check. */
   public String path() {
     return requireNonNullElse(givenPath, "/");

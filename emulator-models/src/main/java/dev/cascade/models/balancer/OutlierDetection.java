@@ -1,7 +1,5 @@
 package dev.cascade.models.balancer;
 
-import static dev.cascade.scenario.Settings.defaultOf;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -91,27 +89,6 @@ public record OutlierDetection(
               .formatted(
                   successRateMinimumHosts, successRateRequestVolume, successRateStdevFactor));
     }
-  }
-
-  /** Uses Envoy's defaults for alwaysEjectOneHost and the success rate settings. */
-  public OutlierDetection(
-      int consecutive5xx,
-      Duration interval,
-      Duration baseEjectionTime,
-      Duration maxEjectionTime,
-      Ratio maxEjectionPercent,
-      boolean successfulActiveHealthCheckUnejectHost) {
-    this(
-        consecutive5xx,
-        interval,
-        baseEjectionTime,
-        maxEjectionTime,
-        maxEjectionPercent,
-        defaultOf(OutlierDetection.class, "alwaysEjectOneHost"),
-        successfulActiveHealthCheckUnejectHost,
-        defaultOf(OutlierDetection.class, "successRateMinimumHosts"),
-        defaultOf(OutlierDetection.class, "successRateRequestVolume"),
-        defaultOf(OutlierDetection.class, "successRateStdevFactor"));
   }
 
   /** Returns a copy that may always eject one host. */

@@ -59,16 +59,6 @@ public record Route(
     }
   }
 
-  /** A route whose only limit of its own is a timeout. */
-  public Route(
-      @Nullable String path,
-      @Nullable String prefix,
-      @Nullable String host,
-      String target,
-      @Nullable Timeout timeout) {
-    this(path, prefix, host, target, timeout, RouteExtras.NONE);
-  }
-
   private static void requireSlash(String key, @Nullable String text) {
     if (text != null && !text.startsWith("/")) {
       throw new IllegalArgumentException(
@@ -78,7 +68,7 @@ public record Route(
 
   /** Returns the route that takes every request. */
   static Route toAll(String target) {
-    return new Route(null, null, null, target, null);
+    return new Route(null, null, null, target, null, RouteExtras.NONE);
   }
 
   boolean takesPath(String asked) {

@@ -1,6 +1,5 @@
 package dev.cascade.models.broker;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -11,7 +10,6 @@ import dev.cascade.node.DiskSpace;
 import dev.cascade.node.LevelSpec;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.random.DurationDistribution;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -88,75 +86,6 @@ public record BrokerConfig(
               + groupInitialRebalanceDelay
               + ") cannot be negative. Maybe 3s?");
     }
-  }
-
-  /** Creates settings with the defaults of all later keys. */
-  public BrokerConfig(
-      List<Topic> topics,
-      int ioThreads,
-      QueueSpec queue,
-      DurationDistribution requestCpu,
-      Bandwidth diskBandwidth,
-      Duration groupInitialRebalanceDelay,
-      int cores,
-      Replication replication,
-      @Nullable DiskSpace diskSpace,
-      DiskUse diskUse) {
-    this(
-        topics,
-        ioThreads,
-        queue,
-        requestCpu,
-        diskBandwidth,
-        groupInitialRebalanceDelay,
-        cores,
-        replication,
-        diskSpace,
-        diskUse,
-        Settings.defaults(BrokerExtras.class));
-  }
-
-  /** Brokers whose disks never fill up. */
-  public BrokerConfig(
-      List<Topic> topics,
-      int ioThreads,
-      QueueSpec queue,
-      DurationDistribution requestCpu,
-      Bandwidth diskBandwidth,
-      Duration groupInitialRebalanceDelay,
-      int cores,
-      Replication replication) {
-    this(
-        topics,
-        ioThreads,
-        queue,
-        requestCpu,
-        diskBandwidth,
-        groupInitialRebalanceDelay,
-        cores,
-        replication,
-        null,
-        defaultOf(BrokerConfig.class, "diskUse"));
-  }
-
-  /** Brokers with Kafka's defaults of replication. */
-  public BrokerConfig(
-      List<Topic> topics,
-      int ioThreads,
-      QueueSpec queue,
-      DurationDistribution requestCpu,
-      Bandwidth diskBandwidth,
-      Duration groupInitialRebalanceDelay,
-      int cores) {
-    this(
-        topics,
-        ioThreads,
-        queue,
-        requestCpu,
-        diskBandwidth,
-        groupInitialRebalanceDelay,
-        cores,
-        defaultOf(BrokerConfig.class, "replication"));
   }
 
   /** Whether any topic has replicas: only then is there a controller. */

@@ -1,6 +1,5 @@
 package dev.cascade.models.broker;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -20,7 +19,6 @@ import dev.cascade.node.PathPattern;
 import dev.cascade.node.Resources;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
@@ -177,140 +175,6 @@ public record ConsumerConfig(
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (" + cores + ") must be at least 1. Maybe 4?");
     }
-  }
-
-  /** Consumers with one kind of record. */
-  public ConsumerConfig(
-      String broker,
-      String topic,
-      @Nullable String group,
-      AutoOffsetReset autoOffsetReset,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      int maxPollRecords,
-      Duration maxPollInterval,
-      Duration sessionTimeout,
-      Duration heartbeatInterval,
-      Duration autoCommitInterval,
-      Assignor partitionAssignmentStrategy,
-      Duration fetchMaxWait,
-      Size maxPartitionFetchBytes,
-      Duration requestTimeout,
-      int cores,
-      boolean staticMembership,
-      List<Call> calls,
-      @Nullable KeyDistribution keys,
-      ErrorHandler errorHandler,
-      OnPoison onPoison,
-      @Nullable MemoryUse memory,
-      @Nullable Resources resources) {
-    this(
-        broker,
-        topic,
-        group,
-        autoOffsetReset,
-        cpu,
-        hold,
-        maxPollRecords,
-        maxPollInterval,
-        sessionTimeout,
-        heartbeatInterval,
-        autoCommitInterval,
-        partitionAssignmentStrategy,
-        fetchMaxWait,
-        maxPartitionFetchBytes,
-        requestTimeout,
-        cores,
-        staticMembership,
-        calls,
-        keys,
-        errorHandler,
-        onPoison,
-        memory,
-        resources,
-        Settings.defaults(ConsumerExtras.class));
-  }
-
-  /** Consumers that make no calls. */
-  public ConsumerConfig(
-      String broker,
-      String topic,
-      @Nullable String group,
-      AutoOffsetReset autoOffsetReset,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      int maxPollRecords,
-      Duration maxPollInterval,
-      Duration sessionTimeout,
-      Duration heartbeatInterval,
-      Duration autoCommitInterval,
-      Assignor partitionAssignmentStrategy,
-      Duration fetchMaxWait,
-      Size maxPartitionFetchBytes,
-      Duration requestTimeout,
-      int cores,
-      boolean staticMembership) {
-    this(
-        broker,
-        topic,
-        group,
-        autoOffsetReset,
-        cpu,
-        hold,
-        maxPollRecords,
-        maxPollInterval,
-        sessionTimeout,
-        heartbeatInterval,
-        autoCommitInterval,
-        partitionAssignmentStrategy,
-        fetchMaxWait,
-        maxPartitionFetchBytes,
-        requestTimeout,
-        cores,
-        staticMembership,
-        List.of(),
-        null,
-        defaultOf(ConsumerConfig.class, "errorHandler"),
-        defaultOf(ConsumerConfig.class, "onPoison"),
-        null,
-        null);
-  }
-
-  /** Consumers that begin at the oldest record. */
-  public ConsumerConfig(
-      String broker,
-      String topic,
-      @Nullable String group,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      int maxPollRecords,
-      Duration maxPollInterval,
-      Duration sessionTimeout,
-      Duration heartbeatInterval,
-      Duration autoCommitInterval,
-      Assignor partitionAssignmentStrategy,
-      Duration fetchMaxWait,
-      Size maxPartitionFetchBytes,
-      Duration requestTimeout,
-      int cores) {
-    this(
-        broker,
-        topic,
-        group,
-        AutoOffsetReset.EARLIEST,
-        cpu,
-        hold,
-        maxPollRecords,
-        maxPollInterval,
-        sessionTimeout,
-        heartbeatInterval,
-        autoCommitInterval,
-        partitionAssignmentStrategy,
-        fetchMaxWait,
-        maxPartitionFetchBytes,
-        requestTimeout,
-        cores,
-        defaultOf(ConsumerConfig.class, "staticMembership"));
   }
 
   /**

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationText;
-import dev.cascade.scenario.Settings;
 import java.time.Duration;
 
 /** Producers of one topic, one for each replica, with the defaults of Kafka 4.0's Java producer. */
@@ -77,30 +76,6 @@ public record ProducerConfig(
                   DurationText.format(linger),
                   DurationText.format(requestTimeout)));
     }
-  }
-
-  /** Producers with the defaults of all further settings. */
-  public ProducerConfig(
-      String broker,
-      String topic,
-      Duration linger,
-      Size batchSize,
-      Size bufferMemory,
-      Duration maxBlock,
-      int maxInFlight,
-      Duration requestTimeout,
-      Duration deliveryTimeout) {
-    this(
-        broker,
-        topic,
-        linger,
-        batchSize,
-        bufferMemory,
-        maxBlock,
-        maxInFlight,
-        requestTimeout,
-        deliveryTimeout,
-        Settings.defaults(ProducerExtras.class));
   }
 
   boolean numbersBatches() {

@@ -1,6 +1,5 @@
 package dev.cascade.models.cache;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -16,7 +15,6 @@ import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -102,89 +100,6 @@ public record CacheConfig(
       throw new IllegalArgumentException(
           "The maxMemory (" + maxMemory + ") is more than can be emulated. Maybe 1Gi?");
     }
-  }
-
-  /** Creates settings with the defaults of all later keys. */
-  public CacheConfig(
-      Size maxMemory,
-      Eviction eviction,
-      Size itemOverhead,
-      DurationDistribution getCpu,
-      DurationDistribution setCpu,
-      int threads,
-      QueueSpec queue,
-      int cores,
-      @Nullable Origin origin,
-      @Nullable MemoryUse memory,
-      @Nullable Resources resources,
-      ExpiryClock expiryClock) {
-    this(
-        maxMemory,
-        eviction,
-        itemOverhead,
-        getCpu,
-        setCpu,
-        threads,
-        queue,
-        cores,
-        origin,
-        memory,
-        resources,
-        expiryClock,
-        Settings.defaults(CacheExtras.class));
-  }
-
-  /** A cache whose items expire by the default clock. */
-  public CacheConfig(
-      Size maxMemory,
-      Eviction eviction,
-      Size itemOverhead,
-      DurationDistribution getCpu,
-      DurationDistribution setCpu,
-      int threads,
-      QueueSpec queue,
-      int cores,
-      @Nullable Origin origin,
-      @Nullable MemoryUse memory,
-      @Nullable Resources resources) {
-    this(
-        maxMemory,
-        eviction,
-        itemOverhead,
-        getCpu,
-        setCpu,
-        threads,
-        queue,
-        cores,
-        origin,
-        memory,
-        resources,
-        defaultOf(CacheConfig.class, "expiryClock"));
-  }
-
-  /** A cache that only its host limits. */
-  public CacheConfig(
-      Size maxMemory,
-      Eviction eviction,
-      Size itemOverhead,
-      DurationDistribution getCpu,
-      DurationDistribution setCpu,
-      int threads,
-      QueueSpec queue,
-      int cores,
-      @Nullable Origin origin) {
-    this(
-        maxMemory,
-        eviction,
-        itemOverhead,
-        getCpu,
-        setCpu,
-        threads,
-        queue,
-        cores,
-        origin,
-        null,
-        null);
   }
 
   /**

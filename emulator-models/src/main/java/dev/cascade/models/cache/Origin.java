@@ -1,6 +1,5 @@
 package dev.cascade.models.cache;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -98,27 +97,6 @@ public record Origin(
       throw new IllegalArgumentException(
           "The maxFetching (" + maxFetching + ") must be at least 1. Maybe 512?");
     }
-  }
-
-  /** An origin whose lock, if there is one, has nginx's defaults. */
-  public Origin(
-      Call call,
-      @Nullable Duration ttl,
-      Ratio ttlJitter,
-      @Nullable Duration staleWhileRevalidate,
-      boolean cacheLock,
-      Size itemSize,
-      int maxFetching) {
-    this(
-        call,
-        ttl,
-        ttlJitter,
-        staleWhileRevalidate,
-        cacheLock,
-        defaultOf(Origin.class, "cacheLockTimeout"),
-        defaultOf(Origin.class, "cacheLockAge"),
-        itemSize,
-        maxFetching);
   }
 
   /** Returns an origin without a cache lock: every miss fetches separately. */

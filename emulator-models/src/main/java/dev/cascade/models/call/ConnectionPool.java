@@ -118,28 +118,6 @@ public record ConnectionPool(
     }
   }
 
-  /** A pool without a limit of idle connections, whose requests fail with their connections. */
-  public ConnectionPool(
-      int maxConnections,
-      int maxPendingRequests,
-      @Nullable Duration pendingTimeout,
-      @Nullable String name,
-      ConnectionReuse reuse,
-      @Nullable Integer minIdle,
-      boolean requiredAtStart,
-      boolean cancelOnTimeout) {
-    this(
-        maxConnections,
-        maxPendingRequests,
-        pendingTimeout,
-        name,
-        reuse,
-        minIdle,
-        requiredAtStart,
-        cancelOnTimeout,
-        PoolExtras.NONE);
-  }
-
   /** A pool that opens connections only for requests. */
   public ConnectionPool(
       int maxConnections,
@@ -147,13 +125,16 @@ public record ConnectionPool(
       @Nullable Duration pendingTimeout,
       @Nullable String name,
       ConnectionReuse reuse) {
-    this(maxConnections, maxPendingRequests, pendingTimeout, name, reuse, null, false, false);
-  }
-
-  /** A call's own pool, of connections for one request each. */
-  public ConnectionPool(
-      int maxConnections, int maxPendingRequests, @Nullable Duration pendingTimeout) {
-    this(maxConnections, maxPendingRequests, pendingTimeout, null, ConnectionReuse.NONE);
+    this(
+        maxConnections,
+        maxPendingRequests,
+        pendingTimeout,
+        name,
+        reuse,
+        null,
+        false,
+        false,
+        PoolExtras.NONE);
   }
 
   /** A pool of HTTP/1.1 connections, which stay open if there is an idle timeout. */
@@ -192,7 +173,7 @@ public record ConnectionPool(
 
   /** Returns a pool of the given size without a pending queue. */
   public static ConnectionPool withoutPending(int maxConnections) {
-    return new ConnectionPool(maxConnections, 0, null);
+    return new ConnectionPool(maxConnections, 0, null, null, ConnectionReuse.NONE);
   }
 
   /** The longest wait of a transaction for a connection, and of a login for its answer. */

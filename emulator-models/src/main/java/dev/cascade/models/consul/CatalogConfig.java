@@ -55,17 +55,6 @@ public record CatalogConfig(
     }
   }
 
-  /** Creates settings with the default scanCpu. */
-  public CatalogConfig(Duration entryCpu, Duration reconcileInterval, int reconcileQueue) {
-    this(entryCpu, reconcileInterval, reconcileQueue, DEFAULT.scanCpu());
-  }
-
-  /** Creates settings with the default watchLimit. */
-  public CatalogConfig(
-      Duration entryCpu, Duration reconcileInterval, int reconcileQueue, Duration scanCpu) {
-    this(entryCpu, reconcileInterval, reconcileQueue, scanCpu, DEFAULT.extras());
-  }
-
   public int watchLimit() {
     return extras.watchLimit();
   }

@@ -51,11 +51,6 @@ public record ConsulModelConfig(
     }
   }
 
-  /** Creates the settings of servers that know no failed member. */
-  public ConsulModelConfig(ConsulConfig server, CatalogConfig catalog, GossipConfig gossip) {
-    this(server, catalog, gossip, new ConsulModelExtras(List.of()));
-  }
-
   int givenFailedCount() {
     return givenFailed().stream().mapToInt(GivenFailed::count).sum();
   }

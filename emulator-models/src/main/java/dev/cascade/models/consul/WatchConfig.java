@@ -52,11 +52,6 @@ public record WatchConfig(
     }
   }
 
-  /** Creates watchers of the list of all services. */
-  public WatchConfig(int count, Duration pause, Duration blockFor) {
-    this(count, pause, blockFor, new WatchExtras(null));
-  }
-
   @Nullable String service() {
     return extras.service();
   }

@@ -1,7 +1,5 @@
 package dev.cascade.models.coreos;
 
-import static dev.cascade.scenario.Settings.defaultOf;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.systemd.FatalWrite;
@@ -37,21 +35,6 @@ public record DaemonConfig(
         @JsonPropertyDescription(
             "Write to a broken standard output that kills the daemon unless it ignores SIGPIPE: the tenth if it is built with Go before 1.6, the first since.")
         FatalWrite fatalWrite) {
-  /** A daemon that is built with Go before 1.6. */
-  public DaemonConfig(
-      Restart restart,
-      Duration restartSec,
-      StartLimit startLimit,
-      Duration idleLine,
-      boolean ignoresSigpipe) {
-    this(
-        restart,
-        restartSec,
-        startLimit,
-        idleLine,
-        ignoresSigpipe,
-        defaultOf(DaemonConfig.class, "fatalWrite"));
-  }
 
   /** Applies these settings to a unit file. */
   UnitFile unit(UnitFile file) {

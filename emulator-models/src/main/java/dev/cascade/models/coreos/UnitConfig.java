@@ -1,7 +1,5 @@
 package dev.cascade.models.coreos;
 
-import static dev.cascade.scenario.Settings.defaultOf;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.consul.ConsulConfig;
@@ -103,54 +101,6 @@ public record UnitConfig(
           @JsonPropertyDescription(
               "Whether the program reads its settings from Consul. If not, they are in its image.")
           boolean enabled) {}
-
-  /** Units that do not bind themselves to the daemon. */
-  public UnitConfig(
-      String name,
-      int count,
-      List<Integer> machines,
-      @Nullable Role role,
-      boolean enabled,
-      @Nullable ConsulConfig consul,
-      @Nullable RegistryConfig registry,
-      @Nullable SettingsConfig settings,
-      @Nullable ApplicationConfig application,
-      boolean docker,
-      @Nullable String container,
-      int images,
-      @Nullable String from,
-      boolean pull,
-      boolean clean,
-      boolean volume,
-      Restart restart,
-      Duration restartSec,
-      StartLimit startLimit,
-      boolean requiresDocker,
-      @Nullable Duration idleLine) {
-    this(
-        name,
-        count,
-        machines,
-        role,
-        enabled,
-        consul,
-        registry,
-        settings,
-        application,
-        docker,
-        container,
-        images,
-        from,
-        pull,
-        clean,
-        volume,
-        restart,
-        restartSec,
-        startLimit,
-        requiresDocker,
-        idleLine,
-        defaultOf(UnitConfig.class, "bindsToDocker"));
-  }
 
   public UnitConfig {
     machines = List.copyOf(machines);

@@ -1,7 +1,5 @@
 package dev.cascade.models.database;
 
-import static dev.cascade.scenario.Settings.defaultOf;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -105,74 +103,6 @@ public record FailoverConfig(
       throw new IllegalArgumentException(
           "The failsafe has no effect without fencing, as the primary goes on anyway. Maybe fencing: true?");
     }
-  }
-
-  /** Failover without a probe. */
-  public FailoverConfig(
-      Duration heartbeat,
-      Duration detection,
-      DurationDistribution promotion,
-      Duration dnsTtl,
-      boolean fencing,
-      boolean rejoin,
-      @Nullable String zone,
-      @Nullable Duration retryTimeout,
-      Size maxLag,
-      Duration recovery,
-      Duration startTimeout,
-      boolean failsafe,
-      boolean rewind) {
-    this(
-        heartbeat,
-        detection,
-        promotion,
-        dnsTtl,
-        fencing,
-        rejoin,
-        zone,
-        retryTimeout,
-        maxLag,
-        recovery,
-        startTimeout,
-        failsafe,
-        rewind,
-        new FailoverExtras(null, null));
-  }
-
-  /** Failover with the defaults for crashes, lag and a monitor that is out of reach. */
-  public FailoverConfig(
-      Duration heartbeat,
-      Duration detection,
-      DurationDistribution promotion,
-      Duration dnsTtl,
-      boolean fencing,
-      boolean rejoin,
-      @Nullable String zone) {
-    this(
-        heartbeat,
-        detection,
-        promotion,
-        dnsTtl,
-        fencing,
-        rejoin,
-        zone,
-        null,
-        defaultOf(FailoverConfig.class, "maxLag"),
-        defaultOf(FailoverConfig.class, "recovery"),
-        defaultOf(FailoverConfig.class, "startTimeout"),
-        defaultOf(FailoverConfig.class, "failsafe"),
-        defaultOf(FailoverConfig.class, "rewind"));
-  }
-
-  /** Failover by a monitor that is pinned to no zone. */
-  public FailoverConfig(
-      Duration heartbeat,
-      Duration detection,
-      DurationDistribution promotion,
-      Duration dnsTtl,
-      boolean fencing,
-      boolean rejoin) {
-    this(heartbeat, detection, promotion, dnsTtl, fencing, rejoin, null);
   }
 
   private static Duration longestRetry(Duration heartbeat, Duration detection) {

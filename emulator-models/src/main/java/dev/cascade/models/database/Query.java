@@ -1,7 +1,5 @@
 package dev.cascade.models.database;
 
-import static dev.cascade.scenario.Settings.defaultOf;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Meaning;
@@ -68,40 +66,6 @@ public record Query(
               + path
               + ") has mustExist, which only a read with a table can have. Maybe add the table?");
     }
-  }
-
-  /** A query with the database's statement time-out. */
-  public Query(
-      String name,
-      String path,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      @Nullable RowLock lock,
-      boolean write,
-      @Nullable String table,
-      boolean mustExist) {
-    this(
-        name,
-        path,
-        cpu,
-        hold,
-        lock,
-        write,
-        table,
-        mustExist,
-        null,
-        defaultOf(Query.class, "singleStatement"));
-  }
-
-  /** A query that names no row. */
-  public Query(
-      String name,
-      String path,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      @Nullable RowLock lock,
-      boolean write) {
-    this(name, path, cpu, hold, lock, write, null, defaultOf(Query.class, "mustExist"));
   }
 
   /** Returns a copy that accesses a row of the given table. */

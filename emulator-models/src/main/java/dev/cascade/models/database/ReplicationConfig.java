@@ -1,7 +1,5 @@
 package dev.cascade.models.database;
 
-import static dev.cascade.scenario.Settings.defaultOf;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -35,18 +33,6 @@ public record ReplicationConfig(
       throw new IllegalArgumentException(
           "Without failover the primary chooses no standbys, so that strict and quorum have no effect. Maybe add failover: {}?");
     }
-  }
-
-  /** Replication whose recovery is free. */
-  public ReplicationConfig(
-      @Nullable SynchronousConfig synchronous, @Nullable FailoverConfig failover, Size changeSize) {
-    this(synchronous, failover, changeSize, new ReplicationExtras(null));
-  }
-
-  /** Replication of changes of the default size. */
-  public ReplicationConfig(
-      @Nullable SynchronousConfig synchronous, @Nullable FailoverConfig failover) {
-    this(synchronous, failover, defaultOf(ReplicationConfig.class, "changeSize"));
   }
 
   /** The settings by which a primary chooses standbys, as with Patroni; null if it does not. */

@@ -97,16 +97,6 @@ public record RowLock(
     }
   }
 
-  /** An exclusive lock on a row. */
-  public RowLock(
-      String table,
-      @Nullable Integer keys,
-      KeyDistribution.Law distribution,
-      double exponent,
-      Duration timeout) {
-    this(table, keys, distribution, exponent, timeout, Mode.EXCLUSIVE, Scope.ROW);
-  }
-
   /** Returns a lock on one of {@code keys} equally likely rows, with the database's time-out. */
   public static RowLock uniform(int keys) {
     return withDefaults(RowLockCopy.builder())

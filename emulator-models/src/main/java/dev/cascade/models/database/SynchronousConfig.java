@@ -1,7 +1,5 @@
 package dev.cascade.models.database;
 
-import static dev.cascade.scenario.Settings.defaultOf;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -55,15 +53,5 @@ public record SynchronousConfig(
                 .formatted(DurationText.format(timeout)));
       }
     }
-  }
-
-  /** Synchronous replication that is neither strict nor by a quorum. */
-  public SynchronousConfig(int replicas, WaitFor waitFor, @Nullable Duration timeout) {
-    this(
-        replicas,
-        waitFor,
-        timeout,
-        defaultOf(SynchronousConfig.class, "strict"),
-        defaultOf(SynchronousConfig.class, "quorum"));
   }
 }

@@ -64,24 +64,19 @@ public record Dns(
     }
   }
 
-  /** A client whose lookups take no time and never fail. */
-  public Dns(Duration ttl, ClientCache clientCache, @Nullable Duration clientCacheTime) {
-    this(ttl, clientCache, clientCacheTime, new DnsExtras(null));
-  }
-
   /** A client that keeps an answer until its time to live has passed. */
   public static Dns respectingTtl(Duration ttl) {
-    return new Dns(ttl, ClientCache.RESPECT_TTL, null);
+    return new Dns(ttl, ClientCache.RESPECT_TTL, null, new DnsExtras(null));
   }
 
   /** A client that keeps an answer for a fixed time. */
   public static Dns fixed(Duration ttl, Duration clientCacheTime) {
-    return new Dns(ttl, ClientCache.FIXED, clientCacheTime);
+    return new Dns(ttl, ClientCache.FIXED, clientCacheTime, new DnsExtras(null));
   }
 
   /** A client that looks the name up once. */
   public static Dns once() {
-    return new Dns(defaultOf(Dns.class, "ttl"), ClientCache.FOREVER, null);
+    return new Dns(defaultOf(Dns.class, "ttl"), ClientCache.FOREVER, null, new DnsExtras(null));
   }
 
   /** Returns the cache time that applies with {@code clientCache: fixed}. */

@@ -1,7 +1,5 @@
 package dev.cascade.models.docker;
 
-import static dev.cascade.scenario.Settings.defaultOf;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.systemd.FatalWrite;
@@ -98,47 +96,6 @@ public record DockerConfig(
     CLIENT,
     /** The daemon. */
     DAEMON
-  }
-
-  /** A daemon as of 1.9 and 1.10, in a unit as of 2016. */
-  public DockerConfig(
-      RemoveBy removeBy,
-      boolean ignoresSigpipe,
-      boolean liveRestore,
-      Duration load,
-      Duration loadContainer,
-      Duration create,
-      Duration run,
-      Duration remove,
-      Duration call,
-      Duration line,
-      Duration stream,
-      int streams,
-      Duration idleLine,
-      int layersAtOnce,
-      int layerTries,
-      Duration layerPause,
-      Duration pullTimeout) {
-    this(
-        removeBy,
-        ignoresSigpipe,
-        liveRestore,
-        load,
-        loadContainer,
-        create,
-        run,
-        remove,
-        call,
-        line,
-        stream,
-        streams,
-        idleLine,
-        layersAtOnce,
-        layerTries,
-        layerPause,
-        pullTimeout,
-        defaultOf(DockerConfig.class, "fatalWrite"),
-        defaultOf(DockerConfig.class, "restart"));
   }
 
   public DockerConfig {

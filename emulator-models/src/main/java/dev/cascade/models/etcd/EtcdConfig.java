@@ -1,6 +1,5 @@
 package dev.cascade.models.etcd;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.defaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -61,33 +60,6 @@ public record EtcdConfig(
         long catchUpEntries) {
   /** The default settings. */
   public static final EtcdConfig DEFAULT = defaults(EtcdConfig.class);
-
-  /** A member of etcd 2. */
-  public EtcdConfig(
-      Duration heartbeatInterval,
-      Duration electionTimeout,
-      long snapshotCount,
-      Duration requestTimeout,
-      Duration expiryInterval,
-      int history,
-      int watches,
-      int openCalls,
-      Duration messageCpu,
-      Duration sync) {
-    this(
-        heartbeatInterval,
-        electionTimeout,
-        snapshotCount,
-        requestTimeout,
-        expiryInterval,
-        history,
-        watches,
-        openCalls,
-        messageCpu,
-        sync,
-        defaultOf(EtcdConfig.class, "checkQuorum"),
-        defaultOf(EtcdConfig.class, "catchUpEntries"));
-  }
 
   public EtcdConfig {
     Durations.requirePositive("requestTimeout", requestTimeout);

@@ -6,7 +6,6 @@ import dev.cascade.node.Bandwidth;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import dev.cascade.node.HostSpec.CpuDiscipline;
-import dev.cascade.scenario.Settings;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -215,17 +214,6 @@ public record GossipConfig(
       Durations.requirePositive("rewrite", rewrite);
       CostConfig.requireNotNegative("lineCpu", lineCpu, "1370ns");
     }
-
-    /** Creates settings with the default lineCpu and throughput. */
-    public SnapshotConfig(boolean inline, int capacity, int limitBytes, Duration rewrite) {
-      this(
-          inline,
-          capacity,
-          limitBytes,
-          rewrite,
-          Settings.defaultOf(SnapshotConfig.class, "lineCpu"),
-          Settings.defaultOf(SnapshotConfig.class, "throughput"));
-    }
   }
 
   /** How packets and tables are encrypted. */
@@ -270,75 +258,6 @@ public record GossipConfig(
     CostConfig.requireNotNegative("packetCpu", packetCpu, "89us");
     CostConfig.requireNotNegative("newsCpu", newsCpu, "33us");
     CostConfig.requireNotNegative("entryCpu", entryCpu, "10us");
-  }
-
-  /** Creates settings with the default costs and the emulated names. */
-  public GossipConfig(
-      Preset preset,
-      @Nullable Duration probeInterval,
-      @Nullable Duration probeTimeout,
-      @Nullable Integer indirectChecks,
-      @Nullable Integer suspicionMult,
-      @Nullable Integer suspicionMaxTimeoutMult,
-      @Nullable Integer retransmitMult,
-      @Nullable Duration gossipInterval,
-      @Nullable Integer gossipNodes,
-      @Nullable Duration pushPullInterval,
-      @Nullable Duration tcpTimeout,
-      boolean forgetsDead,
-      Duration reconnectInterval,
-      Detector detector,
-      Phases phases,
-      List<String> joins,
-      boolean formed,
-      @Nullable String log,
-      HandoffConfig handoff,
-      boolean intents,
-      SnapshotConfig snapshot,
-      int socketPackets,
-      int maxExchanges,
-      @Nullable Encryption encryption,
-      int metadataBytes,
-      Duration packetCpu,
-      Duration newsCpu,
-      Duration entryCpu,
-      int cores,
-      CpuDiscipline cpuDiscipline,
-      Duration timeSlice) {
-    this(
-        preset,
-        probeInterval,
-        probeTimeout,
-        indirectChecks,
-        suspicionMult,
-        suspicionMaxTimeoutMult,
-        retransmitMult,
-        gossipInterval,
-        gossipNodes,
-        pushPullInterval,
-        tcpTimeout,
-        forgetsDead,
-        reconnectInterval,
-        detector,
-        phases,
-        joins,
-        formed,
-        log,
-        handoff,
-        intents,
-        snapshot,
-        socketPackets,
-        maxExchanges,
-        encryption,
-        metadataBytes,
-        packetCpu,
-        newsCpu,
-        entryCpu,
-        cores,
-        cpuDiscipline,
-        timeSlice,
-        Settings.defaults(CostConfig.class),
-        null);
   }
 
   private static void requirePositive(String key, @Nullable Duration value) {

@@ -49,14 +49,9 @@ public record Backoff(
     }
   }
 
-  /** Creates an exponential backoff. */
-  public Backoff(Duration base, Duration max, Jitter jitter, Duration min) {
-    this(base, max, jitter, min, BackoffExtras.DEFAULTS);
-  }
-
   /** Creates a backoff with no minimum wait. */
   public Backoff(Duration base, Duration max, Jitter jitter) {
-    this(base, max, jitter, defaultOf(Backoff.class, "min"));
+    this(base, max, jitter, defaultOf(Backoff.class, "min"), BackoffExtras.DEFAULTS);
   }
 
   /**

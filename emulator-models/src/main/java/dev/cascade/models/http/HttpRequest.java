@@ -50,14 +50,9 @@ public record HttpRequest(
     }
   }
 
-  /** Creates a request without headers. */
-  public HttpRequest(String path, ReplyTo replyTo, long startNanos, long deadlineNanos, long key) {
-    this(path, replyTo, startNanos, deadlineNanos, key, Collections.emptySortedMap(), "");
-  }
-
   /** Creates a request without start time, deadline or key. */
   public HttpRequest(String path, ReplyTo replyTo) {
-    this(path, replyTo, UNKNOWN, UNKNOWN, UNKNOWN);
+    this(path, replyTo, UNKNOWN, UNKNOWN, UNKNOWN, Collections.emptySortedMap(), "");
   }
 
   /** Returns a request with a deadline and no key. */
@@ -67,7 +62,8 @@ public record HttpRequest(
 
   /** Returns a request with a deadline and a key. */
   public static HttpRequest until(long deadlineNanos, String path, long key, ReplyTo replyTo) {
-    return new HttpRequest(path, replyTo, UNKNOWN, deadlineNanos, key);
+    return new HttpRequest(
+        path, replyTo, UNKNOWN, deadlineNanos, key, Collections.emptySortedMap(), "");
   }
 
   /** Returns the request that a proxy sends for this one on a connection of its own. */

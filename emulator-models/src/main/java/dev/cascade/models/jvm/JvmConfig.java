@@ -9,7 +9,6 @@ import dev.cascade.models.program.Lifecycle;
 import dev.cascade.models.program.ProgramConfig;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
@@ -147,54 +146,6 @@ public record JvmConfig(
     }
     opens.forEach(JvmConfig::checkOpens);
     HostFileTexts.check(files.keySet());
-  }
-
-  /** Creates the settings of release 0.6. */
-  public JvmConfig(
-      String main,
-      List<String> arguments,
-      List<String> jars,
-      List<String> upgradeTo,
-      @Nullable String relativeTo,
-      List<String> setUp,
-      Map<String, String> properties,
-      Map<String, String> environment,
-      Map<String, String> files,
-      List<String> opens,
-      @Nullable Integer httpPort,
-      List<String> decoders,
-      int cores,
-      List<CostRule> costs,
-      @Nullable DiskSpace diskSpace,
-      Duration restartAfter,
-      @Nullable ReadyWhen readyWhen,
-      @Nullable Duration readyAfter,
-      boolean lastCheck,
-      Duration grace,
-      @Nullable Classes classes) {
-    this(
-        main,
-        arguments,
-        jars,
-        upgradeTo,
-        relativeTo,
-        setUp,
-        properties,
-        environment,
-        files,
-        opens,
-        httpPort,
-        decoders,
-        cores,
-        costs,
-        diskSpace,
-        restartAfter,
-        readyWhen,
-        readyAfter,
-        lastCheck,
-        grace,
-        classes,
-        Settings.defaults(JvmExtras.class));
   }
 
   /** Returns the settings of its supervisor. No API. */

@@ -61,27 +61,6 @@ public record KinesisConsumerConfig(
     }
   }
 
-  /** An application that begins at the oldest record. */
-  public KinesisConsumerConfig(
-      String stream,
-      Duration pollInterval,
-      FanOut fanOut,
-      Duration lineCpu,
-      Duration lineHold,
-      boolean shows,
-      int cores) {
-    this(
-        stream,
-        ClientLibrary.KCL_1,
-        InitialPosition.TRIM_HORIZON,
-        pollInterval,
-        fanOut,
-        lineCpu,
-        lineHold,
-        shows,
-        cores);
-  }
-
   /** Returns the configured interval, or the library's default. */
   @Override
   public Duration pollInterval() {

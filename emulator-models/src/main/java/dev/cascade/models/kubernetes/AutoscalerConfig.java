@@ -1,6 +1,5 @@
 package dev.cascade.models.kubernetes;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -68,29 +67,6 @@ public record AutoscalerConfig(
       throw new IllegalArgumentException(
           "The nodesMin (" + nodesMin + ") must not exceed the nodesMax (" + nodesMax + ").");
     }
-  }
-
-  /** Creates settings with the default timeouts for unready nodes and machines that never join. */
-  public AutoscalerConfig(
-      String group,
-      Duration interval,
-      int nodesMin,
-      int nodesMax,
-      boolean scaleDown,
-      double scaleDownThreshold,
-      Duration scaleDownUnneeded,
-      Duration scaleDownAfterAdd) {
-    this(
-        group,
-        interval,
-        nodesMin,
-        nodesMax,
-        scaleDown,
-        scaleDownThreshold,
-        scaleDownUnneeded,
-        defaultOf(AutoscalerConfig.class, "scaleDownUnready"),
-        scaleDownAfterAdd,
-        defaultOf(AutoscalerConfig.class, "provisionMax"));
   }
 
   /** The defaults for a group. */

@@ -1,6 +1,5 @@
 package dev.cascade.models.kubernetes;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.defaults;
 import static dev.cascade.scenario.Settings.withDefaults;
 
@@ -19,7 +18,6 @@ import dev.cascade.node.Reference;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.WorkloadConfig;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -129,47 +127,6 @@ public record ClusterConfig(
           @Nullable String zone) {
     /** Kubernetes' defaults. */
     public static final Control DEFAULT = defaults(Control.class);
-
-    /** Creates settings of a control plane that is not pinned to a zone. */
-    public Control(
-        Duration controllerInterval,
-        Duration schedulerInterval,
-        int podsPerSecond,
-        Duration nodeMonitorPeriod,
-        Duration nodeMonitorGracePeriod,
-        Duration nodeStartupGracePeriod,
-        Duration podEvictionTimeout,
-        Eviction eviction) {
-      this(
-          controllerInterval,
-          schedulerInterval,
-          podsPerSecond,
-          nodeMonitorPeriod,
-          nodeMonitorGracePeriod,
-          nodeStartupGracePeriod,
-          podEvictionTimeout,
-          eviction,
-          null);
-    }
-
-    /** Creates settings with the default eviction limits and startup grace period. */
-    public Control(
-        Duration controllerInterval,
-        Duration schedulerInterval,
-        int podsPerSecond,
-        Duration nodeMonitorPeriod,
-        Duration nodeMonitorGracePeriod,
-        Duration podEvictionTimeout) {
-      this(
-          controllerInterval,
-          schedulerInterval,
-          podsPerSecond,
-          nodeMonitorPeriod,
-          nodeMonitorGracePeriod,
-          defaultOf(Control.class, "nodeStartupGracePeriod"),
-          podEvictionTimeout,
-          defaultOf(Control.class, "eviction"));
-    }
 
     public Control {
       Durations.requirePositive("controllerInterval", controllerInterval);
@@ -350,69 +307,6 @@ public record ClusterConfig(
 
   List<String> deploymentNames() {
     return deployments.stream().map(DeploymentConfig::name).toList();
-  }
-
-  /** A cluster whose API server has no costs. */
-  public ClusterConfig(
-      List<DeploymentConfig> deployments,
-      Control control,
-      Scoring scoring,
-      boolean topologySpread,
-      @Nullable AutoscalerConfig autoscaler,
-      NodeConfig node,
-      boolean warmStart,
-      List<SharedService> sharedServices,
-      @Nullable DeschedulerConfig descheduler,
-      @Nullable WebhookConfig webhook) {
-    this(
-        deployments,
-        control,
-        scoring,
-        topologySpread,
-        autoscaler,
-        node,
-        warmStart,
-        sharedServices,
-        descheduler,
-        webhook,
-        Settings.defaults(ClusterExtras.class));
-  }
-
-  /** A cluster that starts without pods. */
-  public ClusterConfig(
-      List<DeploymentConfig> deployments,
-      Control control,
-      Scoring scoring,
-      boolean topologySpread,
-      @Nullable AutoscalerConfig autoscaler,
-      NodeConfig node) {
-    this(
-        deployments,
-        control,
-        scoring,
-        topologySpread,
-        autoscaler,
-        node,
-        false,
-        List.of(),
-        null,
-        null);
-  }
-
-  /** A cluster whose scheduler spreads pods over nodes and zones. */
-  public ClusterConfig(
-      List<DeploymentConfig> deployments,
-      Control control,
-      Scoring scoring,
-      @Nullable AutoscalerConfig autoscaler,
-      NodeConfig node) {
-    this(
-        deployments,
-        control,
-        scoring,
-        defaultOf(ClusterConfig.class, "topologySpread"),
-        autoscaler,
-        node);
   }
 
   /** A cluster with the default control plane, and without machines of its own. */

@@ -1,7 +1,5 @@
 package dev.cascade.models.kubernetes;
 
-import static dev.cascade.scenario.Settings.defaultOf;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -20,7 +18,6 @@ import dev.cascade.node.Resources;
 import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.node.WorkloadConfig;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -225,148 +222,6 @@ public record DeploymentConfig(
       throw new IllegalArgumentException(
           "The rollingUpdate has no effect on a StatefulSet, which replaces one pod at a time. Maybe leave it out?");
     }
-  }
-
-  /** Creates a deployment without an informer. */
-  public DeploymentConfig(
-      String name,
-      int replicas,
-      double cores,
-      List<Integer> nodePorts,
-      TrafficPolicy externalTrafficPolicy,
-      @Nullable ServerConfig server,
-      @Nullable IngressConfig ingress,
-      @Nullable ProbeConfig readiness,
-      @Nullable ProbeConfig liveness,
-      Sigterm onSigterm,
-      Duration preStop,
-      List<SidecarConfig> sidecars,
-      @Nullable StartupConfig startup,
-      @Nullable LogConfig logs,
-      @Nullable ProbeConfig startupProbe,
-      @Nullable Duration terminationGracePeriod,
-      RollingUpdate rollingUpdate,
-      @Nullable HorizontalAutoscalerConfig hpa,
-      WorkloadKind kind,
-      int minReadySeconds,
-      @Nullable DisruptionBudget disruptionBudget,
-      @Nullable Resources resources,
-      @Nullable String model,
-      @Nullable WorkloadConfig<?> config,
-      List<InitContainerConfig> initContainers,
-      int volumes,
-      @Nullable PodDiskUse diskUse) {
-    this(
-        name,
-        replicas,
-        cores,
-        nodePorts,
-        externalTrafficPolicy,
-        server,
-        ingress,
-        readiness,
-        liveness,
-        onSigterm,
-        preStop,
-        sidecars,
-        startup,
-        logs,
-        startupProbe,
-        terminationGracePeriod,
-        rollingUpdate,
-        hpa,
-        kind,
-        minReadySeconds,
-        disruptionBudget,
-        resources,
-        model,
-        config,
-        initContainers,
-        volumes,
-        diskUse,
-        Settings.defaults(DeploymentExtras.class));
-  }
-
-  /** Creates a Deployment of servers or ingresses that request only CPU. */
-  public DeploymentConfig(
-      String name,
-      int replicas,
-      double cores,
-      List<Integer> nodePorts,
-      TrafficPolicy externalTrafficPolicy,
-      @Nullable ServerConfig server,
-      @Nullable IngressConfig ingress,
-      @Nullable ProbeConfig readiness,
-      @Nullable ProbeConfig liveness,
-      Sigterm onSigterm,
-      Duration preStop,
-      List<SidecarConfig> sidecars,
-      @Nullable StartupConfig startup,
-      @Nullable LogConfig logs,
-      @Nullable ProbeConfig startupProbe,
-      @Nullable Duration terminationGracePeriod,
-      RollingUpdate rollingUpdate,
-      @Nullable HorizontalAutoscalerConfig hpa) {
-    this(
-        name,
-        replicas,
-        cores,
-        nodePorts,
-        externalTrafficPolicy,
-        server,
-        ingress,
-        readiness,
-        liveness,
-        onSigterm,
-        preStop,
-        sidecars,
-        startup,
-        logs,
-        startupProbe,
-        terminationGracePeriod,
-        rollingUpdate,
-        hpa,
-        WorkloadKind.DEPLOYMENT,
-        0,
-        null,
-        null,
-        null,
-        null,
-        List.of(),
-        0,
-        null);
-  }
-
-  /** Creates a deployment whose programs exit immediately on SIGTERM. */
-  public DeploymentConfig(
-      String name,
-      int replicas,
-      double cores,
-      List<Integer> nodePorts,
-      TrafficPolicy externalTrafficPolicy,
-      @Nullable ServerConfig server,
-      @Nullable IngressConfig ingress,
-      @Nullable ProbeConfig readiness,
-      @Nullable ProbeConfig liveness) {
-    this(
-        name,
-        replicas,
-        cores,
-        nodePorts,
-        externalTrafficPolicy,
-        server,
-        ingress,
-        readiness,
-        liveness,
-        defaultOf(DeploymentConfig.class, "onSigterm"),
-        defaultOf(DeploymentConfig.class, "preStop"),
-        List.of(),
-        null,
-        null,
-        null,
-        null,
-        defaultOf(DeploymentConfig.class, "rollingUpdate"),
-        null);
   }
 
   /** Whether its pods are described by resources, and not by cores alone. */

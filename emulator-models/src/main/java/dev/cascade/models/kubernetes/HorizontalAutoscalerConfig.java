@@ -55,23 +55,6 @@ public record HorizontalAutoscalerConfig(
     }
   }
 
-  /** Creates settings whose target is at most 100%. */
-  public HorizontalAutoscalerConfig(
-      int minReplicas,
-      int maxReplicas,
-      Ratio averageUtilization,
-      Duration syncPeriod,
-      Ratio tolerance,
-      Duration downscaleStabilization) {
-    this(
-        minReplicas,
-        maxReplicas,
-        IntOrPercent.of(averageUtilization),
-        syncPeriod,
-        tolerance,
-        downscaleStabilization);
-  }
-
   /** Returns the {@link #targetUtilization} as a ratio, which ends at 100%. */
   public Ratio averageUtilization() {
     return targetUtilization.toRatio();

@@ -32,11 +32,6 @@ public record IngressConfig(
             "Rate limit of each pod, above which it answers 429; none if absent. It does not apply to the healthPath.")
         @Nullable RateLimit rateLimit) {
 
-  /** Creates a proxy without a rate limit. */
-  public IngressConfig(String healthPath, Map<String, String> routes, DurationDistribution cpu) {
-    this(healthPath, routes, cpu, null);
-  }
-
   /**
    * Returns the service of the longest route that is a prefix of a path; null if there is none, or
    * the proxy answers itself.

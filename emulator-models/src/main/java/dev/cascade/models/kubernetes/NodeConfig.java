@@ -1,6 +1,5 @@
 package dev.cascade.models.kubernetes;
 
-import static dev.cascade.scenario.Settings.defaults;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -141,114 +140,6 @@ public record NodeConfig(
               + restartBackoff
               + ").");
     }
-  }
-
-  /** Creates a node whose kube-proxy needs no time to write its rules. */
-  public NodeConfig(
-      int cores,
-      double allocatableCores,
-      Duration registerAfter,
-      Duration statusInterval,
-      DurationDistribution podStart,
-      Duration podStop,
-      Duration restartBackoff,
-      Duration restartBackoffMax,
-      Duration relistInterval,
-      Duration proxyResync,
-      Duration proxySyncMin,
-      @Nullable RuntimeConfig runtime,
-      @Nullable Size memory,
-      @Nullable EphemeralPorts ports,
-      @Nullable Integer maxPods,
-      @Nullable Integer maxVolumes,
-      @Nullable Integer kubeApiQps,
-      @Nullable Duration thrashing,
-      @Nullable DiskSpace diskSpace) {
-    this(
-        cores,
-        allocatableCores,
-        registerAfter,
-        statusInterval,
-        podStart,
-        podStop,
-        restartBackoff,
-        restartBackoffMax,
-        relistInterval,
-        proxyResync,
-        proxySyncMin,
-        runtime,
-        memory,
-        ports,
-        maxPods,
-        maxVolumes,
-        kubeApiQps,
-        thrashing,
-        diskSpace,
-        defaults(NodeExtras.class));
-  }
-
-  /** Creates a node with unlimited memory and ports. */
-  public NodeConfig(
-      int cores,
-      double allocatableCores,
-      Duration registerAfter,
-      Duration statusInterval,
-      DurationDistribution podStart,
-      Duration podStop,
-      Duration restartBackoff,
-      Duration restartBackoffMax,
-      Duration relistInterval,
-      Duration proxyResync,
-      Duration proxySyncMin,
-      @Nullable RuntimeConfig runtime) {
-    this(
-        cores,
-        allocatableCores,
-        registerAfter,
-        statusInterval,
-        podStart,
-        podStop,
-        restartBackoff,
-        restartBackoffMax,
-        relistInterval,
-        proxyResync,
-        proxySyncMin,
-        runtime,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null,
-        null);
-  }
-
-  /** Creates a node without a shared container daemon. */
-  public NodeConfig(
-      int cores,
-      double allocatableCores,
-      Duration registerAfter,
-      Duration statusInterval,
-      DurationDistribution podStart,
-      Duration podStop,
-      Duration restartBackoff,
-      Duration restartBackoffMax,
-      Duration relistInterval,
-      Duration proxyResync,
-      Duration proxySyncMin) {
-    this(
-        cores,
-        allocatableCores,
-        registerAfter,
-        statusInterval,
-        podStart,
-        podStop,
-        restartBackoff,
-        restartBackoffMax,
-        relistInterval,
-        proxyResync,
-        proxySyncMin,
-        null);
   }
 
   private static void requireAtLeast(int least, String key, @Nullable Integer value) {

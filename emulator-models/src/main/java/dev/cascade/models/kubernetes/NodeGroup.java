@@ -43,11 +43,6 @@ public final class NodeGroup {
       List<String> instances)
       implements WireMessage {
 
-    /** A group whose machines' memory is not modeled. */
-    public Description(int desired, int min, int max, double cores, List<String> instances) {
-      this(desired, min, max, cores, Requests.UNLIMITED, Slots.UNLIMITED, instances);
-    }
-
     @Override
     public int sizeBytes() {
       return CALL_BYTES + 500 * instances.size(); // XML of each instance: a guess

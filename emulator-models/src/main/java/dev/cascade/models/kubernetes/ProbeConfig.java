@@ -7,7 +7,6 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.random.DurationDistribution;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -90,39 +89,6 @@ public record ProbeConfig(
     if (type != Type.HTTP && !extras.headers().isEmpty()) {
       throw new IllegalArgumentException("Only an HTTP probe has headers. Maybe leave them out?");
     }
-  }
-
-  /** Creates a probe without a port or headers. */
-  public ProbeConfig(
-      @Nullable String path,
-      Duration initialDelay,
-      Duration period,
-      Duration timeout,
-      int successThreshold,
-      int failureThreshold,
-      Type type,
-      @Nullable DurationDistribution cpu) {
-    this(
-        path,
-        initialDelay,
-        period,
-        timeout,
-        successThreshold,
-        failureThreshold,
-        type,
-        cpu,
-        Settings.defaults(ProbeExtras.class));
-  }
-
-  /** Creates an HTTP probe. */
-  public ProbeConfig(
-      String path,
-      Duration initialDelay,
-      Duration period,
-      Duration timeout,
-      int successThreshold,
-      int failureThreshold) {
-    this(path, initialDelay, period, timeout, successThreshold, failureThreshold, Type.HTTP, null);
   }
 
   /** CPU time of an exec probe's command. */

@@ -32,11 +32,6 @@ public record RollingUpdate(
     unavailableLimit.requireAtMostAll("maxUnavailable");
   }
 
-  /** Creates limits that are shares of the wanted pods. */
-  public RollingUpdate(Ratio maxSurge, Ratio maxUnavailable) {
-    this(IntOrPercent.of(maxSurge), IntOrPercent.of(maxUnavailable));
-  }
-
   /** Returns the {@link #surgeLimit} if it is a share; a number of pods above 0 gives 100%. */
   public Ratio maxSurge() {
     return surgeLimit.toRatio();

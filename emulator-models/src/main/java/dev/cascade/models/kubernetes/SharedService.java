@@ -6,7 +6,6 @@ import dev.cascade.models.discovery.Split;
 import dev.cascade.models.http.Headers;
 import dev.cascade.node.Address;
 import dev.cascade.node.Suggestion;
-import dev.cascade.scenario.Settings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -88,24 +87,6 @@ public record SharedService(
       requireWeights(weights, known);
     }
     routes.forEach(route -> requireSubset(route.to(), known));
-  }
-
-  /** Creates a service with a virtual address. */
-  public SharedService(
-      String name,
-      List<String> deployments,
-      List<Integer> nodePorts,
-      Map<String, List<String>> subsets,
-      Map<String, Integer> weights,
-      List<Route> routes) {
-    this(
-        name,
-        deployments,
-        nodePorts,
-        subsets,
-        weights,
-        routes,
-        Settings.defaults(SharedServiceExtras.class));
   }
 
   private static void requireDistinct(String what, List<String> names) {

@@ -10,7 +10,6 @@ import dev.cascade.node.MemoryUse;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Resources;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
@@ -89,44 +88,6 @@ public record SidecarConfig(
       throw new IllegalArgumentException(
           "A sidecar serves no requests, so its memory can have no perRequest or leakPerRequest. Maybe a base or a leakPerMinute?");
     }
-  }
-
-  /** Creates a sidecar that is no proxy. */
-  public SidecarConfig(
-      @Nullable String consul,
-      List<String> services,
-      GossipConfig gossip,
-      @Nullable ShipperConfig shipper,
-      boolean waits,
-      boolean leaves,
-      Ratio share,
-      @Nullable String name,
-      @Nullable Resources resources,
-      @Nullable MemoryUse memory) {
-    this(
-        consul,
-        services,
-        gossip,
-        shipper,
-        waits,
-        leaves,
-        share,
-        name,
-        resources,
-        memory,
-        Settings.defaults(SidecarExtras.class));
-  }
-
-  /** Creates an agent or a shipper without resources. */
-  public SidecarConfig(
-      @Nullable String consul,
-      List<String> services,
-      GossipConfig gossip,
-      @Nullable ShipperConfig shipper,
-      boolean waits,
-      boolean leaves,
-      Ratio share) {
-    this(consul, services, gossip, shipper, waits, leaves, share, null, null, null);
   }
 
   /** Whether the pod with this number has the sidecar. */

@@ -21,10 +21,8 @@ import dev.cascade.node.Rate;
 import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationDistribution;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -267,139 +265,6 @@ public record LoadConfig(
       throw new IllegalArgumentException(
           "The %s (%d) must be at most %d.".formatted(key, users, MAX_USERS));
     }
-  }
-
-  /** Creates a load of plain requests. */
-  public LoadConfig(
-      Executor executor,
-      String target,
-      @Nullable String path,
-      List<PathWeight> paths,
-      @Nullable Rate rate,
-      @Nullable Rate startRate,
-      List<Stage> stages,
-      Arrivals arrivals,
-      @Nullable Integer vus,
-      DurationDistribution thinkTime,
-      int maxVus,
-      Duration timeout,
-      @Nullable Retries retries,
-      Pick pick,
-      @Nullable Integer startVus,
-      @Nullable KeyDistribution keys,
-      @Nullable Dns dns,
-      @Nullable Timers timers,
-      @Nullable ConnectionReuse connections,
-      Map<String, String> headers) {
-    this(
-        executor,
-        target,
-        path,
-        paths,
-        rate,
-        startRate,
-        stages,
-        arrivals,
-        vus,
-        thinkTime,
-        maxVus,
-        timeout,
-        retries,
-        pick,
-        startVus,
-        keys,
-        dns,
-        timers,
-        connections,
-        headers,
-        Settings.defaults(LoadExtras.class));
-  }
-
-  /** Creates a load without headers, whose attempts each open a connection. */
-  public LoadConfig(
-      Executor executor,
-      String target,
-      @Nullable String path,
-      List<PathWeight> paths,
-      @Nullable Rate rate,
-      @Nullable Rate startRate,
-      List<Stage> stages,
-      Arrivals arrivals,
-      @Nullable Integer vus,
-      DurationDistribution thinkTime,
-      int maxVus,
-      Duration timeout,
-      @Nullable Retries retries,
-      Pick pick,
-      @Nullable Integer startVus,
-      @Nullable KeyDistribution keys,
-      @Nullable Dns dns,
-      @Nullable Timers timers) {
-    this(
-        executor,
-        target,
-        path,
-        paths,
-        rate,
-        startRate,
-        stages,
-        arrivals,
-        vus,
-        thinkTime,
-        maxVus,
-        timeout,
-        retries,
-        pick,
-        startVus,
-        keys,
-        dns,
-        timers,
-        null,
-        Collections.emptyMap());
-  }
-
-  /** Creates a load without DNS lookups: it sees address changes of its target at once. */
-  public LoadConfig(
-      Executor executor,
-      String target,
-      @Nullable String path,
-      List<PathWeight> paths,
-      @Nullable Rate rate,
-      @Nullable Rate startRate,
-      List<Stage> stages,
-      Arrivals arrivals,
-      @Nullable Integer vus,
-      DurationDistribution thinkTime,
-      int maxVus,
-      Duration timeout,
-      @Nullable Retries retries,
-      Pick pick,
-      @Nullable Integer startVus,
-      @Nullable KeyDistribution keys) {
-    this(
-        executor, target, path, paths, rate, startRate, stages, arrivals, vus, thinkTime, maxVus,
-        timeout, retries, pick, startVus, keys, null, null);
-  }
-
-  /** Creates a load without keys or ramping users. */
-  public LoadConfig(
-      Executor executor,
-      String target,
-      @Nullable String path,
-      List<PathWeight> paths,
-      @Nullable Rate rate,
-      @Nullable Rate startRate,
-      List<Stage> stages,
-      Arrivals arrivals,
-      @Nullable Integer vus,
-      DurationDistribution thinkTime,
-      int maxVus,
-      Duration timeout,
-      @Nullable Retries retries,
-      Pick pick) {
-    this(
-        executor, target, path, paths, rate, startRate, stages, arrivals, vus, thinkTime, maxVus,
-        timeout, retries, pick, null, null);
   }
 
   /** Checks that a key is set if and only if the executor that owns it is selected. */

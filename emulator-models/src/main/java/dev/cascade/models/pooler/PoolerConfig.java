@@ -12,7 +12,6 @@ import dev.cascade.node.Presets;
 import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.node.Timeout;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -64,24 +63,6 @@ public record PoolerConfig(
     Durations.requirePositive("queryWaitTimeout", queryWaitTimeout.duration());
     Durations.requirePositive("serverLoginRetry", serverLoginRetry);
     Durations.requirePositive("serverIdleTimeout", serverIdleTimeout);
-  }
-
-  /** Creates settings with the defaults of all later keys. */
-  public PoolerConfig(
-      String target,
-      int poolSize,
-      int maxClientConn,
-      Timeout queryWaitTimeout,
-      Duration serverLoginRetry,
-      Duration serverIdleTimeout) {
-    this(
-        target,
-        poolSize,
-        maxClientConn,
-        queryWaitTimeout,
-        serverLoginRetry,
-        serverIdleTimeout,
-        Settings.defaults(PoolerExtras.class));
   }
 
   /** Returns a pooler with these limits; without a wait, queries wait for ever. */

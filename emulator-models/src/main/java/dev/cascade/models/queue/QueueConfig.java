@@ -13,7 +13,6 @@ import dev.cascade.node.Means;
 import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationText;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Objects;
@@ -107,51 +106,6 @@ public record QueueConfig(
       throw new IllegalArgumentException(
           "The diskUse has no effect on a disk without a size. Maybe add diskSpace: {size: 10Gi}?");
     }
-  }
-
-  /** Creates settings with the defaults of all later keys. */
-  public QueueConfig(
-      Protocol protocol,
-      @Nullable Duration visibilityTimeout,
-      @Nullable Integer maxReceives,
-      @Nullable String deadLetterQueue,
-      @Nullable Duration retention,
-      @Nullable Integer maxInFlight,
-      int maxLength,
-      @Nullable DiskSpace diskSpace,
-      @Nullable DiskUse diskUse) {
-    this(
-        protocol,
-        visibilityTimeout,
-        maxReceives,
-        deadLetterQueue,
-        retention,
-        maxInFlight,
-        maxLength,
-        diskSpace,
-        diskUse,
-        Settings.defaults(QueueExtras.class));
-  }
-
-  /** A queue whose disk never fills up. */
-  public QueueConfig(
-      Protocol protocol,
-      @Nullable Duration visibilityTimeout,
-      @Nullable Integer maxReceives,
-      @Nullable String deadLetterQueue,
-      @Nullable Duration retention,
-      @Nullable Integer maxInFlight,
-      int maxLength) {
-    this(
-        protocol,
-        visibilityTimeout,
-        maxReceives,
-        deadLetterQueue,
-        retention,
-        maxInFlight,
-        maxLength,
-        null,
-        null);
   }
 
   /** A queue with all defaults of a protocol. */

@@ -1,6 +1,5 @@
 package dev.cascade.models.queue;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -124,58 +123,6 @@ public record WorkerConfig(
     if (cores < 1) {
       throw new IllegalArgumentException("The cores (" + cores + ") must be at least 1. Maybe 4?");
     }
-  }
-
-  /** Workers that acknowledge late, and leave failed jobs to their queue. */
-  public WorkerConfig(
-      String queue,
-      int threads,
-      @Nullable Integer prefetch,
-      @Nullable Duration heartbeatInterval,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      List<Call> calls,
-      int cores,
-      OnPoison onPoison,
-      @Nullable MemoryUse memory,
-      @Nullable Resources resources) {
-    this(
-        queue,
-        threads,
-        prefetch,
-        heartbeatInterval,
-        cpu,
-        hold,
-        calls,
-        cores,
-        onPoison,
-        memory,
-        resources,
-        defaultOf(WorkerConfig.class, "extras"));
-  }
-
-  /** Workers that only their hosts limit. */
-  public WorkerConfig(
-      String queue,
-      int threads,
-      @Nullable Integer prefetch,
-      @Nullable Duration heartbeatInterval,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      List<Call> calls,
-      int cores) {
-    this(
-        queue,
-        threads,
-        prefetch,
-        heartbeatInterval,
-        cpu,
-        hold,
-        calls,
-        cores,
-        defaultOf(WorkerConfig.class, "onPoison"),
-        null,
-        null);
   }
 
   /** Returns workers whose jobs take the given time and make no calls. */

@@ -146,6 +146,7 @@ record QuorumConfig(
 
   /** The members as plain servers. */
   ServiceConfig service() {
-    return new ServiceConfig(server, cores, CpuDiscipline.PROCESSOR_SHARING, null, resources);
+    return new ServiceConfig(
+        server, cores, CpuDiscipline.PROCESSOR_SHARING, null, resources, null, null);
   }
 }

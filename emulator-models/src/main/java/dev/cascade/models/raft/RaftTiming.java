@@ -124,28 +124,4 @@ public record RaftTiming(
         Duration.ZERO,
         false);
   }
-
-  /** Creates etcd-style timing: any later term restarts a follower's election timer. */
-  public RaftTiming(
-      Duration heartbeatMin,
-      Duration heartbeatMax,
-      Duration followerTimeout,
-      Duration electionTimeout,
-      Duration lease,
-      Duration commitDelay,
-      int batch,
-      long snapshotEntries) {
-    this(
-        heartbeatMin,
-        heartbeatMax,
-        followerTimeout,
-        electionTimeout,
-        lease,
-        commitDelay,
-        batch,
-        snapshotEntries,
-        true,
-        true,
-        0);
-  }
 }

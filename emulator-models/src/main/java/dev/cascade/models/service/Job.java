@@ -1,6 +1,5 @@
 package dev.cascade.models.service;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -14,7 +13,6 @@ import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 
@@ -74,37 +72,6 @@ public record Job(
               + MAX_CONCURRENCY
               + ".");
     }
-  }
-
-  /** A job that asks no endpoint. */
-  public Job(
-      String name,
-      Duration every,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      int maxConcurrency,
-      boolean inStep,
-      Size extraMemory) {
-    this(
-        name,
-        every,
-        cpu,
-        hold,
-        maxConcurrency,
-        inStep,
-        extraMemory,
-        Settings.defaults(JobExtras.class));
-  }
-
-  /** A job that uses no memory. */
-  public Job(
-      String name,
-      Duration every,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      int maxConcurrency,
-      boolean inStep) {
-    this(name, every, cpu, hold, maxConcurrency, inStep, defaultOf(Job.class, "extraMemory"));
   }
 
   /** A job that only uses CPU, one run at a time. */

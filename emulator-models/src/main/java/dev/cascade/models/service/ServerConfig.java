@@ -193,38 +193,6 @@ public record ServerConfig(
     }
   }
 
-  /** A server of one process, which starts at once and serves every request that it has taken. */
-  public ServerConfig(
-      int threads,
-      QueueSpec queue,
-      List<Endpoint> endpoints,
-      boolean deadlines,
-      Style style,
-      @Nullable Integer maxInFlight,
-      @Nullable ConcurrencyLimit concurrencyLimit,
-      List<Job> jobs,
-      @Nullable Duration keepAliveTimeout,
-      @Nullable Duration maxConnectionAge,
-      @Nullable RateLimit rateLimit,
-      @Nullable MemoryUse memory,
-      @Nullable EphemeralPorts ports) {
-    this(
-        threads,
-        queue,
-        endpoints,
-        deadlines,
-        style,
-        maxInFlight,
-        concurrencyLimit,
-        jobs,
-        keepAliveTimeout,
-        maxConnectionAge,
-        rateLimit,
-        memory,
-        ports,
-        Settings.defaults(ServerExtras.class));
-  }
-
   /** Creates a server that ignores deadlines. */
   public ServerConfig(int threads, QueueSpec queue, List<Endpoint> endpoints) {
     this(
@@ -234,45 +202,14 @@ public record ServerConfig(
         defaultOf(ServerConfig.class, "deadlines"),
         defaultOf(ServerConfig.class, "style"),
         null,
-        null);
-  }
-
-  /** A server without jobs. */
-  public ServerConfig(
-      int threads,
-      QueueSpec queue,
-      List<Endpoint> endpoints,
-      boolean deadlines,
-      Style style,
-      @Nullable Integer maxInFlight,
-      @Nullable ConcurrencyLimit concurrencyLimit) {
-    this(threads, queue, endpoints, deadlines, style, maxInFlight, concurrencyLimit, List.of());
-  }
-
-  /** A server with one connection for each request. */
-  public ServerConfig(
-      int threads,
-      QueueSpec queue,
-      List<Endpoint> endpoints,
-      boolean deadlines,
-      Style style,
-      @Nullable Integer maxInFlight,
-      @Nullable ConcurrencyLimit concurrencyLimit,
-      List<Job> jobs) {
-    this(
-        threads,
-        queue,
-        endpoints,
-        deadlines,
-        style,
-        maxInFlight,
-        concurrencyLimit,
-        jobs,
+        null,
+        List.of(),
         null,
         null,
         null,
         null,
-        null);
+        null,
+        Settings.defaults(ServerExtras.class));
   }
 
   /** Returns a server of several worker processes, each with these threads. */

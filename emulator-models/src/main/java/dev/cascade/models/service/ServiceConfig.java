@@ -1,6 +1,5 @@
 package dev.cascade.models.service;
 
-import static dev.cascade.scenario.Settings.defaultOf;
 import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -66,76 +65,6 @@ public record ServiceConfig(
     }
   }
 
-  /** A service whose disks never fill up. */
-  public ServiceConfig(
-      ServerConfig server,
-      int cores,
-      CpuDiscipline cpuDiscipline,
-      @Nullable LogConfig logs,
-      @Nullable Resources resources) {
-    this(server, cores, cpuDiscipline, logs, resources, null, null);
-  }
-
-  /** A service whose server has the given settings, and the defaults of the others. */
-  public ServiceConfig(
-      int threads,
-      QueueSpec queue,
-      List<Endpoint> endpoints,
-      int cores,
-      CpuDiscipline cpuDiscipline,
-      boolean deadlines,
-      Style style,
-      @Nullable Integer maxInFlight,
-      @Nullable ConcurrencyLimit concurrencyLimit,
-      @Nullable LogConfig logs,
-      List<Job> jobs,
-      @Nullable Duration keepAliveTimeout) {
-    this(
-        ServerConfigCopy.of(
-                new ServerConfig(
-                    threads,
-                    queue,
-                    endpoints,
-                    deadlines,
-                    style,
-                    maxInFlight,
-                    concurrencyLimit,
-                    jobs))
-            .keepAliveTimeout(keepAliveTimeout)
-            .build(),
-        cores,
-        cpuDiscipline,
-        logs,
-        null);
-  }
-
-  /** A service without jobs. */
-  public ServiceConfig(
-      int threads,
-      QueueSpec queue,
-      List<Endpoint> endpoints,
-      int cores,
-      CpuDiscipline cpuDiscipline,
-      boolean deadlines,
-      Style style,
-      @Nullable Integer maxInFlight,
-      @Nullable ConcurrencyLimit concurrencyLimit,
-      @Nullable LogConfig logs) {
-    this(
-        threads,
-        queue,
-        endpoints,
-        cores,
-        cpuDiscipline,
-        deadlines,
-        style,
-        maxInFlight,
-        concurrencyLimit,
-        logs,
-        List.of(),
-        null);
-  }
-
   /** Creates a service that ignores deadlines. */
   public ServiceConfig(
       int threads,
@@ -143,17 +72,7 @@ public record ServiceConfig(
       List<Endpoint> endpoints,
       int cores,
       CpuDiscipline cpuDiscipline) {
-    this(
-        threads,
-        queue,
-        endpoints,
-        cores,
-        cpuDiscipline,
-        defaultOf(ServerConfig.class, "deadlines"),
-        defaultOf(ServerConfig.class, "style"),
-        null,
-        null,
-        null);
+    this(new ServerConfig(threads, queue, endpoints), cores, cpuDiscipline, null, null, null, null);
   }
 
   /** A service with the default hosts. */

@@ -1,7 +1,5 @@
 package dev.cascade.models.systemd;
 
-import static dev.cascade.scenario.Settings.defaultOf;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Durations;
@@ -33,10 +31,5 @@ public record JournaldConfig(
         Streams streams) {
   public JournaldConfig {
     Durations.requirePositive("line", line);
-  }
-
-  /** journald as of systemd 219 to 232. */
-  public JournaldConfig(Duration line, boolean oldJournals, Ratio burn) {
-    this(line, oldJournals, burn, defaultOf(JournaldConfig.class, "streams"));
   }
 }

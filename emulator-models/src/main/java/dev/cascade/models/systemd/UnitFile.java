@@ -70,36 +70,6 @@ public record UnitFile(
     bindsTo = List.copyOf(bindsTo);
   }
 
-  /** Creates a unit without BindsTo=. */
-  public UnitFile(
-      String name,
-      String process,
-      String kind,
-      List<Step> before,
-      Program main,
-      Restart restart,
-      Duration restartSec,
-      StartLimit limit,
-      List<String> requires,
-      Language language,
-      @Nullable Duration idleLine,
-      @Nullable String socket) {
-    this(
-        name,
-        process,
-        kind,
-        before,
-        main,
-        restart,
-        restartSec,
-        limit,
-        requires,
-        language,
-        idleLine,
-        socket,
-        List.of());
-  }
-
   /** All units that are started before it. */
   List<String> needs() {
     return Stream.concat(requires.stream(), bindsTo.stream()).distinct().toList();
@@ -119,7 +89,8 @@ public record UnitFile(
         List.of(),
         Language.IGNORES_SIGPIPE,
         null,
-        null);
+        null,
+        List.of());
   }
 
   /** Returns a copy with the given restart policy. */

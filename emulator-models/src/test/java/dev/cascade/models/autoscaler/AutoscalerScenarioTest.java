@@ -71,7 +71,7 @@ class AutoscalerScenarioTest {
   }
 
   private static EngineSettings settings(int shards) {
-    return new EngineSettings(1, shards, TestWorld.WITHOUT_RETRANSMITS, shards > 1);
+    return TestWorld.settings(1, shards, TestWorld.WITHOUT_RETRANSMITS, shards > 1);
   }
 
   private static final AutoscalerConfig CPU =

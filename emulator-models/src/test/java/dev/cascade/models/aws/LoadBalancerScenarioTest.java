@@ -1,5 +1,6 @@
 package dev.cascade.models.aws;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.Entry;
@@ -167,7 +168,13 @@ class LoadBalancerScenarioTest {
   @Test
   void moreTargetsThanTheQuotaAreTurnedAway() {
     LoadBalancerConfig three =
-        new LoadBalancerConfig(GROUPS, CHECK, 3, Duration.ofSeconds(60), Duration.ofSeconds(10));
+        withDefaults(LoadBalancerConfigCopy.builder())
+            .targetGroups(GROUPS)
+            .healthCheck(CHECK)
+            .targetsMax(3)
+            .idleTimeout(Duration.ofSeconds(60))
+            .resync(Duration.ofSeconds(10))
+            .build();
     try (TestWorld world = world(5, three)) {
       world.runFor(Duration.ofSeconds(30));
 

@@ -1,15 +1,16 @@
 package dev.cascade.models.aws;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.Engine;
-import dev.cascade.engine.EngineSettings;
 import dev.cascade.engine.Entry;
 import dev.cascade.engine.RecordedEvent;
 import dev.cascade.models.aws.LoadBalancerConfig.TargetGroupConfig;
 import dev.cascade.models.kubernetes.AutoscalerConfig;
 import dev.cascade.models.kubernetes.ClusterConfig;
 import dev.cascade.models.kubernetes.DeploymentConfig;
+import dev.cascade.models.kubernetes.DeploymentConfigCopy;
 import dev.cascade.models.kubernetes.KubernetesModel;
 import dev.cascade.models.kubernetes.NodeConfig;
 import dev.cascade.models.kubernetes.NodeGroup;
@@ -59,16 +60,15 @@ class ScalingGroupScenarioTest {
             QueueSpec.of(100),
             List.of(Endpoint.cpu("/", DurationDistribution.constant(Duration.ofMillis(1)))));
     DeploymentConfig web =
-        new DeploymentConfig(
-            "web",
-            pods,
-            1,
-            List.of(30080),
-            TrafficPolicy.CLUSTER,
-            server,
-            null,
-            ProbeConfig.of("/"),
-            null);
+        withDefaults(DeploymentConfigCopy.builder())
+            .name("web")
+            .replicas(pods)
+            .cores(1)
+            .nodePorts(List.of(30080))
+            .externalTrafficPolicy(TrafficPolicy.CLUSTER)
+            .server(server)
+            .readiness(ProbeConfig.of("/"))
+            .build();
     List<Entry> entries = new ArrayList<>(List.of(more));
     Collections.addAll(
         entries,
@@ -85,7 +85,7 @@ class ScalingGroupScenarioTest {
             ZONES),
         Entry.of("one", new LoadBalancerModel(), loadBalancer(30080), 1, ZONES),
         Entry.of("two", new LoadBalancerModel(), loadBalancer(30081), 1, ZONES));
-    return TestWorld.start(new EngineSettings(1, 1, network, true), entries.toArray(Entry[]::new));
+    return TestWorld.start(TestWorld.settings(1, 1, network, true), entries.toArray(Entry[]::new));
   }
 
   private static double targets(TestWorld world, String loadBalancer) {

@@ -1,5 +1,6 @@
 package dev.cascade.models.balancer;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.http.Retries;
@@ -21,15 +22,16 @@ import org.junit.jupiter.api.Test;
 /** A proxy's behavior when upstream hosts are unhealthy. */
 class BalancerScenarioTest {
   private static final HealthCheck CHECK =
-      new HealthCheck("/", Duration.ofSeconds(5), Duration.ofSeconds(1), 3, 2);
+      new HealthCheck("/", Duration.ofSeconds(5), Duration.ofSeconds(1), 3, 2, null, null, null);
   private static final OutlierDetection DETECTION =
-      new OutlierDetection(
-          5,
-          Duration.ofSeconds(10),
-          Duration.ofSeconds(30),
-          Duration.ofSeconds(300),
-          new Ratio(0.1),
-          true);
+      withDefaults(OutlierDetectionCopy.builder())
+          .consecutive5xx(5)
+          .interval(Duration.ofSeconds(10))
+          .baseEjectionTime(Duration.ofSeconds(30))
+          .maxEjectionTime(Duration.ofSeconds(300))
+          .maxEjectionPercent(new Ratio(0.1))
+          .successfulActiveHealthCheckUnejectHost(true)
+          .build();
   private static final OutlierDetection ONE = DETECTION.alwaysEjectingOneHost();
   private static final Ratio HALF = new Ratio(0.5);
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Envoy's rules for active checks, with 3 failures and 2 successes, as a table. */
 class CheckedHealthTest {
   private static final HealthCheck THREE_AND_TWO =
-      new HealthCheck("/", Duration.ofSeconds(5), Duration.ofSeconds(1), 3, 2);
+      new HealthCheck("/", Duration.ofSeconds(5), Duration.ofSeconds(1), 3, 2, null, null, null);
 
   /**
    * S is a success, B a bad answer, N no answer; the state after each is H healthy or - unhealthy.

@@ -1,5 +1,6 @@
 package dev.cascade.models.balancer;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.node.Ratio;
@@ -15,13 +16,14 @@ class EjectionTest {
   private static final long SECOND = 1_000_000_000L;
 
   private static OutlierDetection detection(double maxEjectionPercent) {
-    return new OutlierDetection(
-        3,
-        Duration.ofSeconds(10),
-        Duration.ofSeconds(30),
-        Duration.ofSeconds(100),
-        new Ratio(maxEjectionPercent),
-        true);
+    return withDefaults(OutlierDetectionCopy.builder())
+        .consecutive5xx(3)
+        .interval(Duration.ofSeconds(10))
+        .baseEjectionTime(Duration.ofSeconds(30))
+        .maxEjectionTime(Duration.ofSeconds(100))
+        .maxEjectionPercent(new Ratio(maxEjectionPercent))
+        .successfulActiveHealthCheckUnejectHost(true)
+        .build();
   }
 
   /** f is a failure, s a success; three failures in a row eject the host. */

@@ -2,7 +2,6 @@ package dev.cascade.models.balancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.engine.EngineSettings;
 import dev.cascade.engine.Entry;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.call.ConnectionPool;
@@ -56,7 +55,7 @@ class KeepAliveScenarioTest {
 
   private static TestWorld world(long seed, @Nullable Duration serverTimeout, Entry proxy) {
     return TestWorld.start(
-        new EngineSettings(seed, 1, NETWORK, true),
+        TestWorld.settings(seed, 1, NETWORK, true),
         TestWorld.entry(
             "shop",
             new ServiceModel(),

@@ -66,9 +66,11 @@ class RouteTest {
     List<String> patterns = new ArrayList<>(paths(List.of("a", "ab", "*", "{id}"), 2));
     Stream.of("", "/a", "/ab", "/*").forEach(start -> patterns.add(start + "/**"));
     List<Route> routes = new ArrayList<>(List.of(Route.toAll("any")));
-    patterns.forEach(path -> routes.add(new Route(path, null, null, "any", null)));
+    patterns.forEach(
+        path -> routes.add(new Route(path, null, null, "any", null, RouteExtras.NONE)));
     paths(List.of("a", "ab", ""), 2)
-        .forEach(prefix -> routes.add(new Route(null, prefix, null, "any", null)));
+        .forEach(
+            prefix -> routes.add(new Route(null, prefix, null, "any", null, RouteExtras.NONE)));
     for (Route route : routes) {
       for (String pattern : patterns) {
         List<String> matched =

@@ -1,5 +1,6 @@
 package dev.cascade.models.balancer;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -16,13 +17,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Envoy's outliers by success rate. */
 class SuccessRatesTest {
   private static final OutlierDetection DEFAULTS =
-      new OutlierDetection(
-          5,
-          Duration.ofSeconds(10),
-          Duration.ofSeconds(30),
-          Duration.ofSeconds(300),
-          new Ratio(0.1),
-          true);
+      withDefaults(OutlierDetectionCopy.builder())
+          .consecutive5xx(5)
+          .interval(Duration.ofSeconds(10))
+          .baseEjectionTime(Duration.ofSeconds(30))
+          .maxEjectionTime(Duration.ofSeconds(300))
+          .maxEjectionPercent(new Ratio(0.1))
+          .successfulActiveHealthCheckUnejectHost(true)
+          .build();
 
   /** Hosts of which the first fails some of its requests, and the others none. */
   private static List<UpstreamHost> hosts(int count, int requests, int failures) {

@@ -3,7 +3,6 @@ package dev.cascade.models.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.cascade.engine.EngineSettings;
 import dev.cascade.models.http.Backoff;
 import dev.cascade.models.http.Retries;
 import dev.cascade.models.keys.KeyDistribution;
@@ -123,7 +122,7 @@ class ReplicationScenarioTest {
     BrokerConfig brokers = BrokerConfig.of(Topic.of("orders", 1).replicas(3, acks, 1));
     try (TestWorld world =
         TestWorld.start(
-            new EngineSettings(1, 1, network, false),
+            TestWorld.settings(1, 1, network, false),
             TestWorld.entry("broker", new BrokerModel(), brokers, 3),
             TestWorld.entry("shop", new LoadModel(), producers(500), 1))) {
       world.runFor(time);

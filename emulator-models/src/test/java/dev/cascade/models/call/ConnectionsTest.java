@@ -1,5 +1,6 @@
 package dev.cascade.models.call;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.call.Connections.Grant;
@@ -7,7 +8,12 @@ import org.junit.jupiter.api.Test;
 
 /** Which calls get a connection, wait for one, or are rejected. */
 class ConnectionsTest {
-  private final Connections<String> connections = new Connections<>(new ConnectionPool(1, 2, null));
+  private final Connections<String> connections =
+      new Connections<>(
+          withDefaults(ConnectionPoolCopy.builder())
+              .maxConnections(1)
+              .maxPendingRequests(2)
+              .build());
 
   @Test
   void oneUsesAConnectionTwoWaitAndTheRestHaveNone() {

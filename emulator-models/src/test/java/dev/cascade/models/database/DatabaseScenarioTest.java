@@ -1,5 +1,6 @@
 package dev.cascade.models.database;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -33,12 +34,25 @@ class DatabaseScenarioTest {
   }
 
   private static Query query(DurationDistribution hold, @Nullable RowLock lock, boolean write) {
-    return new Query("main", "/", NOTHING, hold, lock, write);
+    return withDefaults(QueryCopy.builder())
+        .name("main")
+        .path("/")
+        .cpu(NOTHING)
+        .hold(hold)
+        .lock(lock)
+        .write(write)
+        .build();
   }
 
   private static DatabaseConfig config(int connections, Query query, DurationDistribution apply) {
-    return new DatabaseConfig(
-        connections, NONE_WAITS, List.of(query), 4, CpuDiscipline.PROCESSOR_SHARING, apply);
+    return withDefaults(DatabaseConfigCopy.builder())
+        .givenMaxConnections(connections)
+        .queue(NONE_WAITS)
+        .queries(List.of(query))
+        .cores(4)
+        .cpuDiscipline(CpuDiscipline.PROCESSOR_SHARING)
+        .apply(apply)
+        .build();
   }
 
   private static TestWorld world(

@@ -1,9 +1,10 @@
 package dev.cascade.models.database;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.cascade.engine.EngineSettings;
 import dev.cascade.models.database.SynchronousConfig.WaitFor;
 import dev.cascade.models.keys.KeyDistribution;
 import dev.cascade.models.load.LoadConfig;
@@ -37,9 +38,23 @@ class FailoverScenarioTest {
   private static final Duration PROMOTION = Duration.ofSeconds(5);
 
   private static final Query WRITE =
-      new Query("write", "/write", NOTHING, NOTHING, null, true).table("rows", false);
+      withDefaults(QueryCopy.builder())
+          .name("write")
+          .path("/write")
+          .cpu(NOTHING)
+          .hold(NOTHING)
+          .write(true)
+          .build()
+          .table("rows", false);
   private static final Query READ =
-      new Query("read", "/read", NOTHING, NOTHING, null, false).table("rows", false);
+      withDefaults(QueryCopy.builder())
+          .name("read")
+          .path("/read")
+          .cpu(NOTHING)
+          .hold(NOTHING)
+          .write(false)
+          .build()
+          .table("rows", false);
 
   private static FailoverConfig failover(boolean fencing, boolean rejoin) {
     return new FailoverConfig(
@@ -48,19 +63,33 @@ class FailoverScenarioTest {
         DurationDistribution.constant(PROMOTION),
         Duration.ZERO,
         fencing,
-        rejoin);
+        rejoin,
+        null,
+        null,
+        defaultOf(FailoverConfig.class, "maxLag"),
+        defaultOf(FailoverConfig.class, "recovery"),
+        defaultOf(FailoverConfig.class, "startTimeout"),
+        defaultOf(FailoverConfig.class, "failsafe"),
+        defaultOf(FailoverConfig.class, "rewind"),
+        new FailoverExtras(null, null));
   }
 
   private static DatabaseConfig config(
       @Nullable SynchronousConfig synchronous, @Nullable FailoverConfig failover, Duration apply) {
-    return new DatabaseConfig(
-        100,
-        QueueSpec.of(0).overflow(WhenFull.REFUSE),
-        List.of(WRITE, READ),
-        4,
-        CpuDiscipline.PROCESSOR_SHARING,
-        DurationDistribution.constant(apply),
-        new ReplicationConfig(synchronous, failover));
+    return withDefaults(DatabaseConfigCopy.builder())
+        .givenMaxConnections(100)
+        .queue(QueueSpec.of(0).overflow(WhenFull.REFUSE))
+        .queries(List.of(WRITE, READ))
+        .cores(4)
+        .cpuDiscipline(CpuDiscipline.PROCESSOR_SHARING)
+        .apply(DurationDistribution.constant(apply))
+        .replication(
+            new ReplicationConfig(
+                synchronous,
+                failover,
+                defaultOf(ReplicationConfig.class, "changeSize"),
+                new ReplicationExtras(null)))
+        .build();
   }
 
   private static LoadConfig load(String target, String path, double perSecond, Arrivals arrivals) {
@@ -83,7 +112,7 @@ class FailoverScenarioTest {
             List.of(),
             NetworkPlan.INTERFACE_BUFFER_BYTES);
     return TestWorld.start(
-        new EngineSettings(1, 1, network, true),
+        TestWorld.settings(1, 1, network, true),
         TestWorld.entry("shop", new DatabaseModel(), config, hosts),
         TestWorld.entry("users", new LoadModel(), writers, 1));
   }
@@ -151,7 +180,13 @@ class FailoverScenarioTest {
 
   @Test
   void synchronousReplicationLosesNothingAndWaitsForAReplica() {
-    SynchronousConfig one = new SynchronousConfig(1, WaitFor.RECEIVED, null);
+    SynchronousConfig one =
+        new SynchronousConfig(
+            1,
+            WaitFor.RECEIVED,
+            null,
+            defaultOf(SynchronousConfig.class, "strict"),
+            defaultOf(SynchronousConfig.class, "quorum"));
     try (TestWorld world =
         world(config(one, failover(true, true), Duration.ZERO), 3, Duration.ofMillis(50))) {
       world.runFor(Duration.ofSeconds(25));
@@ -171,7 +206,13 @@ class FailoverScenarioTest {
   @Test
   void aDeadReplicaStopsSynchronousWrites() {
     for (Duration timeout : new Duration[] {null, Duration.ofSeconds(10)}) {
-      SynchronousConfig one = new SynchronousConfig(1, WaitFor.RECEIVED, timeout);
+      SynchronousConfig one =
+          new SynchronousConfig(
+              1,
+              WaitFor.RECEIVED,
+              timeout,
+              defaultOf(SynchronousConfig.class, "strict"),
+              defaultOf(SynchronousConfig.class, "quorum"));
       try (TestWorld world = world(config(one, null, Duration.ZERO), 2, Duration.ofMillis(1))) {
         world.runFor(Duration.ofSeconds(20));
         world.engine().crashHost("shop-2");
@@ -289,7 +330,7 @@ class FailoverScenarioTest {
     NetworkPlan near = TestWorld.WITHOUT_RETRANSMITS;
     try (TestWorld world =
         TestWorld.start(
-            new EngineSettings(1, 1, near, true),
+            TestWorld.settings(1, 1, near, true),
             TestWorld.entry("shop", new DatabaseModel(), config, 2),
             TestWorld.entry(
                 "writers",

@@ -1,5 +1,6 @@
 package dev.cascade.models.database;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -45,15 +46,28 @@ class QueryLoadTest {
 
   private static Map<String, Double> needed(int hosts, Demand... asked) {
     DatabaseConfig config =
-        new DatabaseConfig(
-            50, QueueSpec.of(1), List.of(READ, WRITE), 2, CpuDiscipline.PROCESSOR_SHARING, ms(3));
+        withDefaults(DatabaseConfigCopy.builder())
+            .givenMaxConnections(50)
+            .queue(QueueSpec.of(1))
+            .queries(List.of(READ, WRITE))
+            .cores(2)
+            .cpuDiscipline(CpuDiscipline.PROCESSOR_SHARING)
+            .apply(ms(3))
+            .build();
     return new QueryLoad(config, List.of(asked), hosts, hosts, config.cores())
         .utilization().stream()
             .collect(Collectors.toMap(Utilization::resource, Utilization::share));
   }
 
   private static Query query(String path, int cpu, int hold, RowLock lock, boolean write) {
-    return new Query(path, path, ms(cpu), ms(hold), lock, write);
+    return withDefaults(QueryCopy.builder())
+        .name(path)
+        .path(path)
+        .cpu(ms(cpu))
+        .hold(ms(hold))
+        .lock(lock)
+        .write(write)
+        .build();
   }
 
   private static DurationDistribution ms(int millis) {

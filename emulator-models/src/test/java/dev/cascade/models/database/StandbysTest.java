@@ -1,5 +1,6 @@
 package dev.cascade.models.database;
 
+import static dev.cascade.scenario.Settings.defaultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.database.SynchronousConfig.WaitFor;
@@ -13,7 +14,15 @@ class StandbysTest {
 
   private final Acknowledgements<String> acknowledged = new Acknowledgements<>(1);
   private final Standbys standbys =
-      new Standbys(new SynchronousConfig(1, WaitFor.RECEIVED, null), acknowledged, B);
+      new Standbys(
+          new SynchronousConfig(
+              1,
+              WaitFor.RECEIVED,
+              null,
+              defaultOf(SynchronousConfig.class, "strict"),
+              defaultOf(SynchronousConfig.class, "quorum")),
+          acknowledged,
+          B);
 
   @Test
   void keepsAConnectedStandbyThoughAnotherIsAhead() {

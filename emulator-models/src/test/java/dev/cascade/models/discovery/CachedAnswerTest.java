@@ -64,9 +64,15 @@ class CachedAnswerTest {
 
   @Test
   void onlyAFixedTimeHasALength() {
-    assertThat(new Dns(Duration.ZERO, ClientCache.FIXED, null).fixedTime())
+    assertThat(new Dns(Duration.ZERO, ClientCache.FIXED, null, new DnsExtras(null)).fixedTime())
         .isEqualTo(Dns.JVM_CACHE_TIME);
-    assertThatThrownBy(() -> new Dns(Duration.ZERO, ClientCache.FOREVER, Duration.ofSeconds(10)))
+    assertThatThrownBy(
+            () ->
+                new Dns(
+                    Duration.ZERO,
+                    ClientCache.FOREVER,
+                    Duration.ofSeconds(10),
+                    new DnsExtras(null)))
         .hasMessageContaining("clientCache: fixed");
     assertThatThrownBy(() -> Dns.respectingTtl(Duration.ofSeconds(-1)))
         .hasMessageContaining("cannot be negative");

@@ -2,7 +2,6 @@ package dev.cascade.models.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.engine.EngineSettings;
 import dev.cascade.models.autoscaler.AutoscalerConfig;
 import dev.cascade.models.autoscaler.AutoscalerModel;
 import dev.cascade.models.autoscaler.ScalingMetric;
@@ -20,6 +19,7 @@ import dev.cascade.models.world.Interval;
 import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.Address;
+import dev.cascade.node.IntOrPercent;
 import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Ratio;
 import dev.cascade.random.DurationDistribution;
@@ -46,7 +46,7 @@ class DnsScenarioTest {
           1,
           1,
           ScalingMetric.CPU,
-          new Ratio(0.5),
+          IntOrPercent.of(new Ratio(0.5)),
           SECOND,
           new Ratio(0.1),
           Duration.ofMinutes(5),
@@ -58,7 +58,7 @@ class DnsScenarioTest {
   /** Clients that each ask once a second, on hosts of their own. */
   private static TestWorld clients(long seed, Dns dns) {
     return TestWorld.start(
-        new EngineSettings(seed, 1, TestWorld.WITHOUT_RETRANSMITS, false),
+        TestWorld.settings(seed, 1, TestWorld.WITHOUT_RETRANSMITS, false),
         TestWorld.entry("shop", new ServiceModel(), SHOP, 1),
         TestWorld.entry("scaler", new AutoscalerModel(), SCALER, 1),
         TestWorld.entry(

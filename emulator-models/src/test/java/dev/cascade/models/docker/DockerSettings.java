@@ -1,5 +1,7 @@
 package dev.cascade.models.docker;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import java.time.Duration;
 
 /** A daemon configuration whose defaults tests can override. */
@@ -50,6 +52,8 @@ final class DockerSettings {
         3,
         5,
         Duration.ofSeconds(5),
-        Duration.ofMinutes(5));
+        Duration.ofMinutes(5),
+        defaultOf(DockerConfig.class, "fatalWrite"),
+        defaultOf(DockerConfig.class, "restart"));
   }
 }

@@ -1,5 +1,7 @@
 package dev.cascade.models.docker;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import dev.cascade.engine.Entry;
 import dev.cascade.models.machine.Program;
 import dev.cascade.models.machine.UnitCall;
@@ -119,7 +121,12 @@ final class DockerWorld implements AutoCloseable {
 
   private static ProcessSpec<WireMessage> systemd(Parts parts, Journal journal) {
     List<UnitFile> files = new ArrayList<>(parts.units);
-    JournaldConfig quiet = new JournaldConfig(Duration.ofNanos(25_000), false, new Ratio(0));
+    JournaldConfig quiet =
+        new JournaldConfig(
+            Duration.ofNanos(25_000),
+            false,
+            new Ratio(0),
+            defaultOf(JournaldConfig.class, "streams"));
     files.add(UnitFile.of(Journald.PROCESS, Journald.program(journal, quiet)));
     files.add(
         UnitFile.of(

@@ -1,5 +1,6 @@
 package dev.cascade.models.etcd;
 
+import static dev.cascade.scenario.Settings.defaultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.world.Asker;
@@ -215,7 +216,9 @@ class EtcdScenarioTest {
             1,
             usual.openCalls(),
             usual.messageCpu(),
-            usual.sync());
+            usual.sync(),
+            defaultOf(EtcdConfig.class, "checkQuorum"),
+            defaultOf(EtcdConfig.class, "catchUpEntries"));
     try (TestWorld world = world(6, small)) {
       for (int i = 0; i < 5; i++) {
         put(world, "/key-" + i, Duration.ZERO);

@@ -79,7 +79,12 @@ class RetryTest {
     RandomStream random = RandomStream.of(1);
     Duration second = Duration.ofSeconds(1);
     Backoff backoff =
-        new Backoff(second.multipliedBy(4), second.multipliedBy(8), Jitter.FULL, second);
+        new Backoff(
+            second.multipliedBy(4),
+            second.multipliedBy(8),
+            Jitter.FULL,
+            second,
+            BackoffExtras.DEFAULTS);
 
     List<Long> waits =
         IntStream.range(0, 1000).mapToObj(i -> backoff.delayNanos(1, random)).toList();

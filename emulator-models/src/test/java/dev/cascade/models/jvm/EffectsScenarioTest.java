@@ -110,7 +110,10 @@ class EffectsScenarioTest {
             }
           });
       new Search(scenario, Schedule.RANDOM, List.of(), null)
-          .run(runner, new Search.Terms(1, runs, 1), tally -> {}).coverage().lines().stream()
+              .run(runner, new Search.Terms(1, runs, 1, () -> false, null), tally -> {})
+              .coverage()
+              .lines()
+              .stream()
               .filter(line -> line.label().equals("crash points"))
               .forEach(line -> summary.add(line.text()));
     }
@@ -176,7 +179,10 @@ class EffectsScenarioTest {
 
     assertThat(
             new Search(scenario, Schedule.RANDOM, List.of(), null)
-                .run(Runner.inCallingThread(), new Search.Terms(1, 2, 1), tally -> {})
+                .run(
+                    Runner.inCallingThread(),
+                    new Search.Terms(1, 2, 1, () -> false, null),
+                    tally -> {})
                 .coverage()
                 .lines())
         .anyMatch(line -> line.text().contains("those of a first start are left out"));

@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.Entry;
@@ -32,16 +33,16 @@ class ClusterScenarioTest {
   private static ClusterConfig cluster(int pods, @Nullable ProbeConfig liveness) {
     return ClusterConfig.of(
         List.of(
-            new DeploymentConfig(
-                "web",
-                pods,
-                1,
-                List.of(30080),
-                TrafficPolicy.CLUSTER,
-                SERVER,
-                null,
-                ProbeConfig.of("/"),
-                liveness)),
+            withDefaults(DeploymentConfigCopy.builder())
+                .name("web")
+                .replicas(pods)
+                .cores(1)
+                .nodePorts(List.of(30080))
+                .externalTrafficPolicy(TrafficPolicy.CLUSTER)
+                .server(SERVER)
+                .readiness(ProbeConfig.of("/"))
+                .liveness(liveness)
+                .build()),
         null);
   }
 

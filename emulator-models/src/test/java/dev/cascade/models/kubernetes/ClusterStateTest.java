@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.kubernetes.ClusterView.Taint;
@@ -24,8 +25,14 @@ class ClusterStateTest {
       new ClusterState(
           ClusterConfig.of(
               List.of(
-                  new DeploymentConfig(
-                      "web", 2, 1, List.of(), TrafficPolicy.CLUSTER, SERVER, null, null, null)),
+                  withDefaults(DeploymentConfigCopy.builder())
+                      .name("web")
+                      .replicas(2)
+                      .cores(1)
+                      .nodePorts(List.of())
+                      .externalTrafficPolicy(TrafficPolicy.CLUSTER)
+                      .server(SERVER)
+                      .build()),
               null),
           () -> 0);
 

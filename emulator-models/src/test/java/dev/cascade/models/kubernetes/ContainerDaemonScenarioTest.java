@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.RecordedEvent;
@@ -45,33 +46,28 @@ class ContainerDaemonScenarioTest {
   /** Two pods for each node of two cores, of which there is room for four. */
   private static TestWorld world(int nodes, @Nullable StartupConfig startup) {
     DeploymentConfig web =
-        new DeploymentConfig(
-            "web",
-            2 * nodes,
-            0.5,
-            List.of(),
-            TrafficPolicy.CLUSTER,
-            SERVER,
-            null,
-            startup == null ? null : LISTENS,
-            null,
-            Sigterm.EXIT,
-            Duration.ZERO,
-            List.of(),
-            startup,
-            null,
-            null,
-            null,
-            RollingUpdate.DEFAULT,
-            null);
+        withDefaults(DeploymentConfigCopy.builder())
+            .name("web")
+            .replicas(2 * nodes)
+            .cores(0.5)
+            .nodePorts(List.of())
+            .externalTrafficPolicy(TrafficPolicy.CLUSTER)
+            .server(SERVER)
+            .readiness(startup == null ? null : LISTENS)
+            .onSigterm(Sigterm.EXIT)
+            .preStop(Duration.ZERO)
+            .sidecars(List.of())
+            .startup(startup)
+            .rollingUpdate(RollingUpdate.DEFAULT)
+            .build();
     ClusterConfig plain = ClusterConfig.of(List.of(web), null);
     ClusterConfig config =
-        new ClusterConfig(
-            plain.deployments(),
-            plain.control(),
-            plain.scoring(),
-            null,
-            NodeConfig.of(2, 2).with(RUNTIME));
+        withDefaults(ClusterConfigCopy.builder())
+            .deployments(plain.deployments())
+            .control(plain.control())
+            .scoring(plain.scoring())
+            .node(NodeConfig.of(2, 2).with(RUNTIME))
+            .build();
     return TestWorld.start(1, TestWorld.entry("cluster", new KubernetesModel(), config, nodes));
   }
 

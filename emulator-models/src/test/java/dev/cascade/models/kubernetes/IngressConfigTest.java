@@ -30,7 +30,7 @@ class IngressConfigTest {
       routes.put(prefix, prefix);
     }
     var ingress =
-        new IngressConfig("/health", routes, DurationDistribution.constant(Duration.ZERO));
+        new IngressConfig("/health", routes, DurationDistribution.constant(Duration.ZERO), null);
 
     assertThat(ingress.serviceFor(path)).isEqualTo(expected);
   }
@@ -45,7 +45,8 @@ class IngressConfigTest {
         new IngressConfig(
             "/health",
             Map.of("/foo", "short", "/foo/", "long"),
-            DurationDistribution.constant(Duration.ZERO));
+            DurationDistribution.constant(Duration.ZERO),
+            null);
 
     assertThat(ingress.serviceFor(path)).isEqualTo(expected);
   }

@@ -1,5 +1,7 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import dev.cascade.models.kubernetes.ClusterView.Machine;
 import dev.cascade.models.kubernetes.ClusterView.Node;
 import dev.cascade.models.service.Endpoint;
@@ -32,8 +34,14 @@ final class LifecycleBench {
       new ClusterState(
           ClusterConfig.of(
               List.of(
-                  new DeploymentConfig(
-                      "web", 0, 1, List.of(), TrafficPolicy.CLUSTER, SERVER, null, null, null)),
+                  withDefaults(DeploymentConfigCopy.builder())
+                      .name("web")
+                      .replicas(0)
+                      .cores(1)
+                      .nodePorts(List.of())
+                      .externalTrafficPolicy(TrafficPolicy.CLUSTER)
+                      .server(SERVER)
+                      .build()),
               null),
           () -> 0);
   private final TreeSet<String> silent = new TreeSet<>();
@@ -64,7 +72,8 @@ final class LifecycleBench {
                 new Rate(0.1),
                 eviction.secondaryRate(),
                 eviction.unhealthyZoneThreshold(),
-                eviction.largeClusterSizeThreshold()));
+                eviction.largeClusterSizeThreshold()),
+            null);
     lifecycle = new NodeLifecycle(config);
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.RecordedEvent;
@@ -33,16 +34,15 @@ class NodeLossScenarioTest {
   /** As many pods as nodes, of which each has room for two. */
   private static TestWorld world(int nodes) {
     DeploymentConfig web =
-        new DeploymentConfig(
-            "web",
-            nodes,
-            1,
-            List.of(30080),
-            TrafficPolicy.CLUSTER,
-            SERVER,
-            null,
-            ProbeConfig.of("/"),
-            null);
+        withDefaults(DeploymentConfigCopy.builder())
+            .name("web")
+            .replicas(nodes)
+            .cores(1)
+            .nodePorts(List.of(30080))
+            .externalTrafficPolicy(TrafficPolicy.CLUSTER)
+            .server(SERVER)
+            .readiness(ProbeConfig.of("/"))
+            .build();
     ClusterConfig config = ClusterConfig.of(List.of(web), null);
     return TestWorld.start(1, TestWorld.entry("cluster", new KubernetesModel(), config, nodes));
   }

@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.Entry;
@@ -32,8 +33,15 @@ class NodePortScenarioTest {
             5,
             QueueSpec.of(CONNECTIONS),
             List.of(Endpoint.cpu("/", DurationDistribution.constant(Duration.ofNanos(1_000)))));
-    return new DeploymentConfig(
-        "web", pods, 1.5, List.of(30080), policy, server, null, ProbeConfig.of("/"), null);
+    return withDefaults(DeploymentConfigCopy.builder())
+        .name("web")
+        .replicas(pods)
+        .cores(1.5)
+        .nodePorts(List.of(30080))
+        .externalTrafficPolicy(policy)
+        .server(server)
+        .readiness(ProbeConfig.of("/"))
+        .build();
   }
 
   /** Asks a node's port many times, 30 s after the start. */

@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.RecordedEvent;
@@ -36,25 +37,20 @@ class PodEndScenarioTest {
       Sigterm onSigterm,
       Duration preStop) {
     DeploymentConfig web =
-        new DeploymentConfig(
-            "web",
-            1,
-            1,
-            List.of(30080),
-            TrafficPolicy.CLUSTER,
-            SERVER,
-            null,
-            readiness,
-            liveness,
-            onSigterm,
-            preStop,
-            List.of(),
-            null,
-            null,
-            null,
-            null,
-            RollingUpdate.DEFAULT,
-            null);
+        withDefaults(DeploymentConfigCopy.builder())
+            .name("web")
+            .replicas(1)
+            .cores(1)
+            .nodePorts(List.of(30080))
+            .externalTrafficPolicy(TrafficPolicy.CLUSTER)
+            .server(SERVER)
+            .readiness(readiness)
+            .liveness(liveness)
+            .onSigterm(onSigterm)
+            .preStop(preStop)
+            .sidecars(List.of())
+            .rollingUpdate(RollingUpdate.DEFAULT)
+            .build();
     ClusterConfig config = ClusterConfig.of(List.of(web), null);
     TestWorld world =
         TestWorld.start(1, TestWorld.entry("cluster", new KubernetesModel(), config, 1));
@@ -134,7 +130,14 @@ class PodEndScenarioTest {
   @Test
   void aProbeMayTakeLongerThanItsPeriod() {
     ProbeConfig slow =
-        new ProbeConfig("/", Duration.ZERO, Duration.ofSeconds(1), Duration.ofSeconds(4), 1, 100);
+        withDefaults(ProbeConfigCopy.builder())
+            .path("/")
+            .initialDelay(Duration.ZERO)
+            .period(Duration.ofSeconds(1))
+            .timeout(Duration.ofSeconds(4))
+            .successThreshold(1)
+            .failureThreshold(100)
+            .build();
     try (TestWorld world = world(slow, Sigterm.EXIT, Duration.ZERO)) {
       world.engine().pauseProcess(POD, true);
       world.runFor(Duration.ofSeconds(41));

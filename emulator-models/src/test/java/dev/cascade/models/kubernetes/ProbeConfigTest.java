@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -12,13 +13,14 @@ class ProbeConfigTest {
   @CsvSource({"0, 0", "5, 10", "20, 20", "21, 30"})
   void probesKeepTheirPeriodFromTheStart(int initialDelay, int next) {
     ProbeConfig probe =
-        new ProbeConfig(
-            "/",
-            Duration.ofSeconds(initialDelay),
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(1),
-            1,
-            3);
+        withDefaults(ProbeConfigCopy.builder())
+            .path("/")
+            .initialDelay(Duration.ofSeconds(initialDelay))
+            .period(Duration.ofSeconds(10))
+            .timeout(Duration.ofSeconds(1))
+            .successThreshold(1)
+            .failureThreshold(3)
+            .build();
 
     assertThat(probe.untilFirst(probe.initialDelay())).hasSeconds(next);
   }

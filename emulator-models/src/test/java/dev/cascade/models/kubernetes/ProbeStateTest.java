@@ -1,5 +1,6 @@
 package dev.cascade.models.kubernetes;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -35,7 +36,14 @@ class ProbeStateTest {
   @Test
   void successesInARowAreCountedToo() {
     ProbeConfig config =
-        new ProbeConfig("/", Duration.ZERO, Duration.ofSeconds(10), Duration.ofSeconds(1), 2, 1);
+        withDefaults(ProbeConfigCopy.builder())
+            .path("/")
+            .initialDelay(Duration.ZERO)
+            .period(Duration.ofSeconds(10))
+            .timeout(Duration.ofSeconds(1))
+            .successThreshold(2)
+            .failureThreshold(1)
+            .build();
     ProbeState state = new ProbeState(config, false);
 
     assertThat(state.probed(true)).isFalse();

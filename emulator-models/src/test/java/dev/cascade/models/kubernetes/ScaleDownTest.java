@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class ScaleDownTest {
   private static final long MINUTE = Duration.ofMinutes(1).toNanos();
   private static final NodeGroup.Description GROUP =
-      new NodeGroup.Description(3, 1, 10, 2, List.of());
+      new NodeGroup.Description(3, 1, 10, 2, Requests.UNLIMITED, Slots.UNLIMITED, List.of());
 
   private final ScaleDown scaleDown = new ScaleDown(AutoscalerConfig.of("workers"));
 
@@ -71,7 +71,8 @@ class ScaleDownTest {
 
   @Test
   void theGroupKeepsItsMinimum() {
-    NodeGroup.Description least = new NodeGroup.Description(1, 1, 10, 2, List.of());
+    NodeGroup.Description least =
+        new NodeGroup.Description(1, 1, 10, 2, Requests.UNLIMITED, Slots.UNLIMITED, List.of());
     ClusterView view = ClusterViews.of().node("a").view();
 
     assertThat(scaleDown.candidate(view, "workers", least, 20 * MINUTE)).isEmpty();

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 /** How many machines the autoscaler asks for. */
 class ScaleUpTest {
   private static NodeGroup.Description group(int desired, int max) {
-    return new NodeGroup.Description(desired, 0, max, 2, List.of());
+    return new NodeGroup.Description(
+        desired, 0, max, 2, Requests.UNLIMITED, Slots.UNLIMITED, List.of());
   }
 
   private static AutoscalerConfig config(int nodesMin, int nodesMax) {

@@ -439,7 +439,7 @@ class LinuxCallsScenarioTest {
     try (Runner runner = Runner.inCallingThread()) {
       var effects =
           new Search(scenario, Schedule.RANDOM, List.of(), null)
-              .run(runner, new Search.Terms(1, 2, 1), tally -> {})
+              .run(runner, new Search.Terms(1, 2, 1, () -> false, null), tally -> {})
               .coverage()
               .effects();
 

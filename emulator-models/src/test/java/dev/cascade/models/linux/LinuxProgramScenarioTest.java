@@ -271,7 +271,7 @@ class LinuxProgramScenarioTest {
     try (Runner runner = Runner.inCallingThread()) {
       assertThat(
               new Search(scenario, Schedule.RANDOM, List.of(), null)
-                  .run(runner, new Search.Terms(1, 10, 1), tally -> {})
+                  .run(runner, new Search.Terms(1, 10, 1, () -> false, null), tally -> {})
                   .coverage()
                   .lines())
           .filteredOn(line -> line.label().equals("crash points"))

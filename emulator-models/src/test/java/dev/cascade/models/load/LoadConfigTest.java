@@ -1,5 +1,6 @@
 package dev.cascade.models.load;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -22,21 +23,20 @@ class LoadConfigTest {
       @Nullable Rate rate,
       List<Stage> stages,
       @Nullable Integer vus) {
-    return new LoadConfig(
-        executor,
-        "server",
-        path,
-        paths,
-        rate,
-        null,
-        stages,
-        Arrivals.POISSON,
-        vus,
-        DurationDistribution.constant(Duration.ZERO),
-        LoadConfig.DEFAULT_MAX_VUS,
-        Duration.ofSeconds(1),
-        null,
-        Pick.RANDOM);
+    return withDefaults(LoadConfigCopy.builder())
+        .executor(executor)
+        .target("server")
+        .path(path)
+        .paths(paths)
+        .rate(rate)
+        .stages(stages)
+        .arrivals(Arrivals.POISSON)
+        .vus(vus)
+        .thinkTime(DurationDistribution.constant(Duration.ZERO))
+        .maxVus(LoadConfig.DEFAULT_MAX_VUS)
+        .timeout(Duration.ofSeconds(1))
+        .pick(Pick.RANDOM)
+        .build();
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.cascade.models.load;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
@@ -323,21 +324,19 @@ class LoadScenarioTest {
   void aHostHasABoundOfOpenRequests() {
     LoadConfig load = LoadConfig.atRate("server", "/slow", 10);
     LoadConfig bounded =
-        new LoadConfig(
-            load.executor(),
-            load.target(),
-            load.path(),
-            load.paths(),
-            load.rate(),
-            null,
-            List.of(),
-            load.arrivals(),
-            null,
-            load.thinkTime(),
-            5,
-            load.timeout(),
-            null,
-            load.pick());
+        withDefaults(LoadConfigCopy.builder())
+            .executor(load.executor())
+            .target(load.target())
+            .path(load.path())
+            .paths(load.paths())
+            .rate(load.rate())
+            .stages(List.of())
+            .arrivals(load.arrivals())
+            .thinkTime(load.thinkTime())
+            .maxVus(5)
+            .timeout(load.timeout())
+            .pick(load.pick())
+            .build();
     try (TestWorld world = world(bounded)) {
       world.runFor(SECOND.multipliedBy(100));
 
@@ -365,7 +364,7 @@ class LoadScenarioTest {
     String[] hashes = new String[2];
     for (int i = 0; i < 2; i++) {
       EngineSettings settings =
-          new EngineSettings(3, 1 + 2 * i, TestWorld.WITHOUT_RETRANSMITS, true);
+          TestWorld.settings(3, 1 + 2 * i, TestWorld.WITHOUT_RETRANSMITS, true);
       try (TestWorld world =
           TestWorld.start(
               settings,

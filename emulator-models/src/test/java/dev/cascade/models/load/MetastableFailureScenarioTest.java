@@ -2,7 +2,6 @@ package dev.cascade.models.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.engine.EngineSettings;
 import dev.cascade.models.http.Retries;
 import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
@@ -67,7 +66,7 @@ class MetastableFailureScenarioTest {
                     new Stage(new Rate(140), Duration.ZERO)))
             .patience(Duration.ofSeconds(1), Retries.atOnce(1));
     return TestWorld.start(
-        new EngineSettings(seed, 1, TestWorld.WITHOUT_RETRANSMITS, false),
+        TestWorld.settings(seed, 1, TestWorld.WITHOUT_RETRANSMITS, false),
         TestWorld.entry(
             "database",
             new ServiceModel(),

@@ -1,6 +1,5 @@
 package dev.cascade.models.load;
 
-import dev.cascade.engine.EngineSettings;
 import dev.cascade.models.http.Retries;
 import dev.cascade.models.service.Endpoint;
 import dev.cascade.models.service.ServiceConfig;
@@ -44,7 +43,7 @@ final class RetryStorm implements AutoCloseable {
     LoadConfig load = LoadConfig.atRate("server", "/", perSecond).patience(TIMEOUT, retries);
     return new RetryStorm(
         TestWorld.start(
-            new EngineSettings(seed, 1, network, false),
+            TestWorld.settings(seed, 1, network, false),
             TestWorld.entry("server", new ServiceModel(), service, 1),
             TestWorld.entry("users", new LoadModel(), load, 1)));
   }

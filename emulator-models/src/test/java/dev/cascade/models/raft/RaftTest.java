@@ -25,7 +25,10 @@ class RaftTest {
           Duration.ofMillis(500),
           Duration.ofMillis(50),
           64,
-          1000);
+          1000,
+          true,
+          true,
+          0);
 
   private final List<String> applied = new ArrayList<>();
   private final List<RaftMessage> sent = new ArrayList<>();

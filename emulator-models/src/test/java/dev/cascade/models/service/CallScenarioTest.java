@@ -1,12 +1,15 @@
 package dev.cascade.models.service;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.engine.Entry;
 import dev.cascade.models.call.Call;
+import dev.cascade.models.call.CallCopy;
 import dev.cascade.models.call.CircuitBreaker;
 import dev.cascade.models.call.ConnectionPool;
+import dev.cascade.models.call.ConnectionPoolCopy;
 import dev.cascade.models.call.Hedging;
 import dev.cascade.models.call.SharedPool;
 import dev.cascade.models.http.Backoff;
@@ -161,7 +164,7 @@ class CallScenarioTest {
   }
 
   private static Call named(String name) {
-    return new Call(name, "back", "/", new Ratio(1), false, MINUTE, null, null, null, null, false);
+    return CallCopy.of(Call.of("back", "/", MINUTE)).name(name).build();
   }
 
   @Test
@@ -188,8 +191,7 @@ class CallScenarioTest {
   @Test
   void onlyAShareOfRequestsMakesACall() {
     Call some =
-        new Call(
-            "some", "back", "/", new Ratio(0.25), false, MINUTE, null, null, null, null, false);
+        CallCopy.of(Call.of("back", "/", MINUTE)).name("some").share(new Ratio(0.25)).build();
     try (TestWorld world = run(front(10, some), BACK, 1000, Duration.ofMillis(100))) {
       // 1000 of probability 1/4: 250, with a deviation of 13.7; four of them are 55.
       assertThat(world.count("http_client_calls_total")).isBetween(195L, 305L);
@@ -198,7 +200,8 @@ class CallScenarioTest {
 
   @Test
   void withoutAFreeConnectionACallWaitsOrOverflows() {
-    ConnectionPool pool = new ConnectionPool(1, 1, null);
+    ConnectionPool pool =
+        withDefaults(ConnectionPoolCopy.builder()).maxConnections(1).maxPendingRequests(1).build();
 
     assertThat(ask(3, front(10, CALL.connectionPool(pool))))
         .containsExactly("503 0", "200 1", "200 2");
@@ -206,7 +209,12 @@ class CallScenarioTest {
 
   @Test
   void whoWaitsTooLongForAConnectionOverflows() {
-    ConnectionPool pool = new ConnectionPool(1, 10, Duration.ofMillis(1500));
+    ConnectionPool pool =
+        withDefaults(ConnectionPoolCopy.builder())
+            .maxConnections(1)
+            .maxPendingRequests(10)
+            .pendingTimeout(Duration.ofMillis(1500))
+            .build();
 
     assertThat(ask(4, front(10, CALL.connectionPool(pool))))
         .containsExactly("200 1", "503 1", "503 1", "200 2");
@@ -216,7 +224,11 @@ class CallScenarioTest {
   void theTimeoutCountsTheWaitForAConnection() {
     Call call =
         Call.of("back", "/", Duration.ofMillis(1500))
-            .connectionPool(new ConnectionPool(1, 10, null));
+            .connectionPool(
+                withDefaults(ConnectionPoolCopy.builder())
+                    .maxConnections(1)
+                    .maxPendingRequests(10)
+                    .build());
 
     assertThat(ask(2, front(10, call))).containsExactly("200 1", "504 1");
   }
@@ -341,7 +353,11 @@ class CallScenarioTest {
   @Test
   void aHedgeWaitsForAConnectionAndLeavesWithItsCall() {
     Call call =
-        CALL.connectionPool(new ConnectionPool(1, 10, null))
+        CALL.connectionPool(
+                withDefaults(ConnectionPoolCopy.builder())
+                    .maxConnections(1)
+                    .maxPendingRequests(10)
+                    .build())
             .hedging(new Hedging(2, Duration.ofMillis(300)));
     try (TestWorld world = run(front(10, call), BACK, 1, Duration.ZERO)) {
       assertThat(outcomes).containsExactly("200 1");

@@ -1,5 +1,6 @@
 package dev.cascade.models.service;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.world.TestWorld;
@@ -22,13 +23,14 @@ class JobScenarioTest {
   }
 
   private static Job job(Duration cpu, int maxConcurrency, boolean inStep) {
-    return new Job(
-        "report",
-        Duration.ofSeconds(10),
-        DurationDistribution.constant(cpu),
-        DurationDistribution.constant(Duration.ZERO),
-        maxConcurrency,
-        inStep);
+    return withDefaults(JobCopy.builder())
+        .name("report")
+        .every(Duration.ofSeconds(10))
+        .cpu(DurationDistribution.constant(cpu))
+        .hold(DurationDistribution.constant(Duration.ZERO))
+        .maxConcurrency(maxConcurrency)
+        .inStep(inStep)
+        .build();
   }
 
   private static long started(TestWorld world) {

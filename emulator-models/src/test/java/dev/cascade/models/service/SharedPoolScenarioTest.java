@@ -1,11 +1,14 @@
 package dev.cascade.models.service;
 
+import static dev.cascade.scenario.Settings.withDefaults;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.engine.Entry;
 import dev.cascade.models.call.Call;
+import dev.cascade.models.call.CallCopy;
 import dev.cascade.models.call.ConnectionPool;
+import dev.cascade.models.call.ConnectionPoolCopy;
 import dev.cascade.models.call.Hedging;
 import dev.cascade.models.call.SharedPool;
 import dev.cascade.models.http.Retries;
@@ -16,7 +19,6 @@ import dev.cascade.models.world.Slow;
 import dev.cascade.models.world.TestWorld;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.QueueSpec;
-import dev.cascade.node.Ratio;
 import dev.cascade.random.DurationDistribution;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +39,7 @@ class SharedPoolScenarioTest {
   }
 
   private static Call call(String name, String target) {
-    return new Call(name, target, "/", new Ratio(1), false, MINUTE, null, null, null, null, false);
+    return CallCopy.of(Call.of(target, "/", MINUTE)).name(name).build();
   }
 
   private static ServiceConfig target(Duration mean) {
@@ -125,7 +127,12 @@ class SharedPoolScenarioTest {
   @Slow
   @Test
   void waitingTransactionsAndCallsGetConnectionsInTurn() {
-    ConnectionPool pool = new ConnectionPool(CONNECTIONS, 1000, null).named("db");
+    ConnectionPool pool =
+        withDefaults(ConnectionPoolCopy.builder())
+            .maxConnections(CONNECTIONS)
+            .maxPendingRequests(1000)
+            .build()
+            .named("db");
     try (TestWorld world =
         world(
             1,
@@ -148,7 +155,13 @@ class SharedPoolScenarioTest {
 
   @Test
   void everyConnectionComesBack() {
-    ConnectionPool pool = new ConnectionPool(CONNECTIONS, 2, Duration.ofMillis(20)).named("db");
+    ConnectionPool pool =
+        withDefaults(ConnectionPoolCopy.builder())
+            .maxConnections(CONNECTIONS)
+            .maxPendingRequests(2)
+            .pendingTimeout(Duration.ofMillis(20))
+            .build()
+            .named("db");
     try (TestWorld world =
         world(
             1,

@@ -3,7 +3,6 @@ package dev.cascade.models.spartan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.cascade.engine.EngineSettings;
 import dev.cascade.engine.Entry;
 import dev.cascade.models.sparta.CommitPolicy;
 import dev.cascade.models.sparta.SpartaConfig;
@@ -46,7 +45,7 @@ class RollbackRateScenarioTest {
               2));
     }
     return TestWorld.start(
-        new EngineSettings(seed, 1, TestWorld.WITHOUT_RETRANSMITS, false),
+        TestWorld.settings(seed, 1, TestWorld.WITHOUT_RETRANSMITS, false),
         entries.toArray(Entry[]::new));
   }
 

@@ -1,5 +1,7 @@
 package dev.cascade.models.systemd;
 
+import static dev.cascade.scenario.Settings.defaultOf;
+
 import dev.cascade.engine.Entry;
 import dev.cascade.models.machine.Exec;
 import dev.cascade.models.machine.Program;
@@ -177,7 +179,11 @@ final class InitModel implements Model<InitModel.Nothing> {
                       Journald.PROCESS,
                       Journald.program(
                           journal,
-                          new JournaldConfig(Duration.ofNanos(25_000), false, new Ratio(0.8))))
+                          new JournaldConfig(
+                              Duration.ofNanos(25_000),
+                              false,
+                              new Ratio(0.8),
+                              defaultOf(JournaldConfig.class, "streams"))))
                   .restart(Restart.ALWAYS, UnitFile.RESTART_SEC, StartLimit.DEFAULT));
           boot.start(UnitCall.PROCESS, Systemd.spec(journal, files, enabled));
           boot.start("console", ProcessSpec.of(InitModel::console));

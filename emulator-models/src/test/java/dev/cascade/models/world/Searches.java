@@ -40,7 +40,7 @@ public final class Searches {
   public static FaultKind[] allKinds(String... entries) {
     return Stream.of(FaultKind.Type.values())
         .filter(type -> !type.isAction() && !type.isOfPrograms())
-        .map(type -> new FaultKind(type, List.of(entries), null, null, 0))
+        .map(type -> new FaultKind(type, List.of(entries), null, null, 0, false))
         .toArray(FaultKind[]::new);
   }
 

@@ -4,6 +4,8 @@ import dev.cascade.engine.Engine;
 import dev.cascade.engine.EngineSettings;
 import dev.cascade.engine.Entry;
 import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.census.CensusPlan;
+import dev.cascade.engine.check.Scrutiny;
 import dev.cascade.network.LinkProfile;
 import dev.cascade.network.NetworkPlan;
 import dev.cascade.node.Model;
@@ -44,7 +46,7 @@ public final class TestWorld implements AutoCloseable {
 
   /** One shard, messages in check mode, no SYN sent again. */
   public static TestWorld start(long seed, Entry... entries) {
-    return start(new EngineSettings(seed, 1, WITHOUT_RETRANSMITS, true), entries);
+    return start(settings(seed, 1, WITHOUT_RETRANSMITS, true), entries);
   }
 
   /** An entry of a model in no zone. */
@@ -134,5 +136,19 @@ public final class TestWorld implements AutoCloseable {
   @Override
   public void close() {
     engine.close();
+  }
+
+  /** Returns the settings of an engine in virtual time, without a schedule. */
+  public static EngineSettings settings(
+      long seed, int shards, NetworkPlan network, boolean checked) {
+    return new EngineSettings(
+        seed,
+        shards,
+        network,
+        checked,
+        EngineSettings.Clock.VIRTUAL,
+        null,
+        Scrutiny.NONE,
+        CensusPlan.BARE);
   }
 }

@@ -26,104 +26,24 @@ import dev.cascade.scenario.guide.FieldGuide;
 import dev.cascade.scenario.guide.ModelDefaults;
 import dev.cascade.scenario.guide.ScenarioSchema;
 import java.io.IOException;
-import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Settings grow by groups, not by public constructors: "Adding a setting" in CONTRIBUTING.md. */
-class SettingsGrowthTest {
+/** The keys of a group, a component with {@code @JsonUnwrapped}, are like those of its owner. */
+class SettingsGroupTest {
   private static final ShopModel MODEL = new ShopModel();
   private static final ModelCatalog CATALOG = ModelCatalog.of(List.of(MODEL));
-  private static final List<String> ONE_INT = List.of("new(int)");
-
-  // ---- the rule
+  private static final Extras DEFAULTS = new Extras(Duration.ofSeconds(3), null);
 
   @Test
-  void noSettingsRecordGainsAConstructorButForItsGroup() throws Exception {
-    SortedMap<String, SortedSet<String>> released =
-        ApiListing.of(ApiListing.RELEASES.get(ApiListing.RELEASES.size() - 1));
-    List<Class<?>> records = ApiListing.settings().stream().filter(Class::isRecord).toList();
-
-    assertThat(records).hasSizeGreaterThan(100).contains(CacheConfig.class);
-    assertThat(records)
-        .as("See \"Adding a setting\" in CONTRIBUTING.md")
-        .flatMap(
-            type ->
-                forbidden(
-                    type, List.copyOf(released.getOrDefault(type.getName(), new TreeSet<>()))))
-        .isEmpty();
-  }
-
-  @Test
-  void aRecordMayGainOneGroupThatIsNotPublic() {
-    assertThat(forbidden(Shop.class, ONE_INT)).isEmpty();
-  }
-
-  @Test
-  void otherWaysToGrowAreFound() {
-    assertThat(
-            List.of(WithComponent.class, WithOverload.class, WithPublicGroup.class, Nested.class))
-        .allSatisfy(type -> assertThat(forbidden(type, ONE_INT)).hasSize(1));
-  }
-
-  @Test
-  void aSecondGroupIsFoundAfterTheFirstIsReleased() {
-    assertThat(forbidden(WithTwoGroups.class, List.copyOf(ApiListing.signatures(Shop.class))))
-        .hasSize(1);
-  }
-
-  @Test
-  void aNewRecordHasOnePublicConstructor() {
-    assertThat(forbidden(Login.class, List.of())).isEmpty();
-    assertThat(forbidden(WithOverload.class, List.of())).hasSize(1);
-  }
-
-  /**
-   * Returns the public constructors that a record must not have.
-   *
-   * @param released its signatures in the last release; none if it is new
-   */
-  private static List<String> forbidden(Class<?> type, List<String> released) {
-    List<RecordComponent> all = List.of(type.getRecordComponents());
-    List<RecordComponent> groups = all.stream().filter(SettingsGrowthTest::isGroup).toList();
-    boolean hasGainedItsGroup =
-        groups.size() == 1
-            && isGroup(all.get(all.size() - 1))
-            && released.contains(constructor(all.subList(0, all.size() - 1)));
-    boolean isCanonicalAllowed = released.isEmpty() || hasGainedItsGroup;
-    return ApiListing.signatures(type).stream()
-        .filter(line -> line.startsWith("new(") && !released.contains(line))
-        .filter(line -> !(isCanonicalAllowed && line.equals(constructor(all))))
-        .map(line -> "%s has gained the public constructor %s".formatted(type.getName(), line))
-        .toList();
-  }
-
-  private static boolean isGroup(RecordComponent component) {
-    return component.getAccessor().isAnnotationPresent(JsonUnwrapped.class)
-        && !Modifier.isPublic(component.getType().getModifiers());
-  }
-
-  private static String constructor(List<RecordComponent> components) {
-    return ApiListing.constructor(
-        components.stream().map(RecordComponent::getGenericType).toList());
-  }
-
-  // ---- a group's keys are like all others
-
-  @Test
-  void theReleasedConstructorGivesTheGroupItsDefaults() {
-    assertThat(new Shop(2)).isEqualTo(Settings.of(Shop.class, "{threads: 2}"));
-    assertThat(new Shop(2).startTime()).isEqualTo(Duration.ofSeconds(3));
-    assertThat(Settings.<Extras>defaultOf(Shop.class, "extras")).isEqualTo(new Shop(2).extras());
+  void itsKeysHaveTheirDefaults() {
+    assertThat(Settings.of(Shop.class, "{threads: 2}")).isEqualTo(new Shop(2, DEFAULTS));
+    assertThat(Settings.<Extras>defaultOf(Shop.class, "extras")).isEqualTo(DEFAULTS);
   }
 
   @Test
@@ -142,7 +62,7 @@ class SettingsGrowthTest {
 
   @Test
   void itsBuilderGetsTheDefaults() {
-    assertThat(Settings.withDefaults(new ExtrasBuilder()).build()).isEqualTo(new Shop(1).extras());
+    assertThat(Settings.withDefaults(new ExtrasBuilder()).build()).isEqualTo(DEFAULTS);
   }
 
   @Test
@@ -205,16 +125,7 @@ class SettingsGrowthTest {
         .scenario();
   }
 
-  /** Was released with its threads alone. */
-  public record Shop(int threads, @JsonUnwrapped Extras extras) {
-    public Shop(int threads) {
-      this(threads, Settings.defaults(Extras.class));
-    }
-
-    public Duration startTime() {
-      return extras.startTime();
-    }
-  }
+  public record Shop(int threads, @JsonUnwrapped Extras extras) {}
 
   record Extras(
       @Guess("a small program")
@@ -244,24 +155,7 @@ class SettingsGrowthTest {
 
   public record Login(int tries) {}
 
-  record More(int size) {}
-
   record Start(Shop shop) implements WireMessage {}
-
-  public record WithComponent(int threads, int cores) {}
-
-  public record WithOverload(int threads) {
-    public WithOverload() {
-      this(1);
-    }
-  }
-
-  public record WithPublicGroup(int threads, @JsonUnwrapped Login login) {}
-
-  public record Nested(int threads, Extras extras) {}
-
-  public record WithTwoGroups(
-      int threads, @JsonUnwrapped Extras extras, @JsonUnwrapped More more) {}
 
   private static final class ShopModel implements Model<Shop> {
     @Override
