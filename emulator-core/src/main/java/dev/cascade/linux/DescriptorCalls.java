@@ -31,6 +31,7 @@ final class DescriptorCalls {
   private static final int PIPE_BYTES = 65_536;
 
   // Requests of ioctl(2)
+  private static final int SIOCOUTQ = 0x5411;
   private static final int FIONREAD = 0x541b;
   private static final int FIONBIO = 0x5421;
   private static final int FIONCLEX = 0x5450;
@@ -57,7 +58,13 @@ final class DescriptorCalls {
   }
 
   void register(Calls calls) {
-    calls.onDone(Call.CLOSE, task -> task.process.descriptors.close(task.intArgument(0)));
+    calls.on(
+        Call.CLOSE,
+        task -> {
+          Description closed = first(task);
+          task.process.descriptors.close(task.intArgument(0));
+          return closed.linger(task, 0);
+        });
     calls.onDone(Call.CLOSE_RANGE, DescriptorCalls::closeRange);
     calls.on(Call.DUP, task -> task.process.descriptors.addFrom(0, first(task), false));
     calls.on(Call.DUP2, task -> replace(task, false));
@@ -110,10 +117,11 @@ final class DescriptorCalls {
     Description source = first(task);
     int target = task.intArgument(1);
     EBADF.failIf(target < 0 || target >= task.process.descriptors.limit);
+    Description closed = task.process.descriptors.find(target);
     if (target != task.intArgument(0)) {
       task.process.descriptors.set(target, source, closesOnExec);
     }
-    return target;
+    return closed == null ? target : closed.linger(task, target);
   }
 
   private void openPipe(Task task, int flags) {
@@ -189,6 +197,13 @@ final class DescriptorCalls {
     int group = (request >> Byte.SIZE) & 0xff;
     switch (request) {
       case FIONREAD -> task.memory.putInt(task.argument(2), open.available());
+      case SIOCOUTQ ->
+          task.memory.putInt(
+              task.argument(2),
+              task.process
+                  .descriptors
+                  .get(task.intArgument(0), Socket.class, ENOTTY)
+                  .outputBytes());
       case FIONBIO ->
           open.flags =
               (open.flags & ~Description.NON_BLOCKING)

@@ -19,7 +19,6 @@ final class InternetSocket extends Socket {
   private static final int ADDRESS_BYTES = 16;
 
   final IpSocket socket;
-  private IpPort lastSource = IpPort.UNBOUND;
 
   /** The destination address of the datagram that was read last. */
   IpPort lastTarget = IpPort.UNBOUND;
@@ -93,10 +92,8 @@ final class InternetSocket extends Socket {
   @Override
   long connect(Task task, byte[] address) {
     if (address.length > 0 && address[0] == 0) {
-      if (!(socket instanceof UdpSocket udp)) {
-        throw new UnsupportedCall("AF_UNSPEC to end a connection");
-      }
-      udp.disconnect();
+      isConnecting = false;
+      socket.disconnect();
       return 0;
     }
     Errno ifPending = isConnecting ? Errno.EALREADY : Errno.EINPROGRESS;
@@ -118,14 +115,17 @@ final class InternetSocket extends Socket {
       return Wait.GOES_ON;
     }
     isConnecting = false;
-    return tcp().isConnected()
-        ? 0
-        : -Objects.requireNonNullElse(socket.takeError(), Errno.ECONNABORTED).number;
+    if (tcp().isConnected()) {
+      return 0;
+    }
+    Errno error = Objects.requireNonNullElse(socket.takeError(), Errno.ECONNABORTED);
+    socket.disconnect();
+    return -error.number;
   }
 
   @Override
   int events(Task task) {
-    return socket.events();
+    return socket.events() | shutEvents();
   }
 
   @Override
@@ -140,7 +140,7 @@ final class InternetSocket extends Socket {
       return null;
     }
     machine.receivedBytes += peeks ? 0 : next.bytes().length;
-    lastSource = next.source();
+    lastSender = bytesOf(next.source());
     lastTarget = next.target();
     return cut(next.bytes(), length);
   }
@@ -149,8 +149,7 @@ final class InternetSocket extends Socket {
   int write(Task task, byte[] bytes) {
     if (socket instanceof UdpSocket udp) {
       Errno.EDESTADDRREQ.failIf(udp.remote().equals(IpPort.UNBOUND));
-      udp.send(outgoingIp, udp.remote(), bytes);
-      return sent(bytes.length);
+      return sendDatagram(udp.remote(), bytes);
     }
     return sent(tcp().write(bytes));
   }
@@ -165,14 +164,37 @@ final class InternetSocket extends Socket {
     UnsupportedCall.refuseIf(
         ownOptions.getOrDefault(SocketOption.RECEIVE_ERRORS, 0) != 0 && socket.remote().port() == 0,
         "IP_RECVERR without a connect");
-    ((UdpSocket) socket).send(outgoingIp, parse(address), bytes);
+    return sendDatagram(parse(address), bytes);
+  }
+
+  private int sendDatagram(IpPort target, byte[] bytes) {
+    Errno.EPIPE.failIf(isOutputShut);
+    ((UdpSocket) socket).send(outgoingIp, target, bytes);
     return sent(bytes.length);
   }
 
   @Override
   void shutdown(boolean input, boolean output) {
-    UnsupportedCall.refuseIf(type == DATAGRAM, "the shutdown of a UDP socket");
-    ENOTCONN.failIf(!tcp().shutdown(input, output));
+    if (socket instanceof TcpSocket stream) {
+      isConnecting &= !stream.isConnecting() && !stream.isConnected();
+      ENOTCONN.failIf(!stream.shutdown(input, output));
+    } else { // the shutdown has its effect in spite of the error
+      super.shutdown(input, output);
+      ENOTCONN.failIf(socket.remote().port() == 0);
+    }
+  }
+
+  @Override
+  int lowWaterBytes() {
+    return socket instanceof TcpSocket stream ? stream.lowWaterBytes() : 1;
+  }
+
+  @Override
+  int outputBytes() {
+    EINVAL.failIf(isListening());
+    return socket instanceof TcpSocket stream
+        ? stream.findConnection().map(one -> (int) one.unconfirmedBytes()).orElse(0)
+        : 0;
   }
 
   @Override
@@ -197,11 +219,6 @@ final class InternetSocket extends Socket {
   }
 
   @Override
-  byte[] lastSource() {
-    return type == DATAGRAM ? bytesOf(lastSource) : super.lastSource();
-  }
-
-  @Override
   @Nullable Errno takeError() {
     return socket.takeError();
   }
@@ -211,5 +228,20 @@ final class InternetSocket extends Socket {
     if (!machine.isEnding) {
       socket.close();
     }
+  }
+
+  /** Linux lingers also for a socket that does not block, and reports no timeout or signal. */
+  @Override
+  long linger(Task task, long result) {
+    if (references > 0 || !(socket instanceof TcpSocket stream) || stream.lingerNanos() == 0) {
+      return result;
+    }
+    return machine.await(
+        task,
+        new Wait(
+            () -> stream.isLingering() ? Wait.GOES_ON : result,
+            machine.clocks.after(stream.lingerNanos()),
+            () -> result,
+            () -> result));
   }
 }

@@ -149,6 +149,11 @@ final class RouteSocket extends Socket {
   }
 
   @Override
+  void shutdown(boolean input, boolean output) {
+    throw Errno.EOPNOTSUPP.failure();
+  }
+
+  @Override
   int events(Task task) {
     return IpSocket.OUT | (unread.isEmpty() ? 0 : IpSocket.IN);
   }

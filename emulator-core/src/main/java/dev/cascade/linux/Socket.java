@@ -2,6 +2,7 @@ package dev.cascade.linux;
 
 import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Inode;
+import dev.cascade.os.net.IpSocket;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -24,8 +25,16 @@ abstract class Socket extends Description {
   /** The whole length of the datagram that was read last. */
   int lastLength;
 
+  /** Its sender; empty if that has no name. */
+  byte[] lastSender = {};
+
   /** The values of those options that the network stack knows nothing of. */
   final Map<SocketOption.Key, Integer> ownOptions = new LinkedHashMap<>();
+
+  /** The directions that shutdown(2) has ended. A TCP socket leaves these to its connection. */
+  boolean isInputShut;
+
+  boolean isOutputShut;
 
   Socket(Machine machine, int family, int type) {
     super(machine, READ_WRITE);
@@ -63,7 +72,33 @@ abstract class Socket extends Description {
   }
 
   void shutdown(boolean input, boolean output) {
-    throw new UnsupportedCall("the shutdown of a socket for datagrams");
+    isInputShut |= input;
+    isOutputShut |= output;
+    changed();
+  }
+
+  /** The events that follow from a shutdown. */
+  final int shutEvents() {
+    return (isInputShut ? IpSocket.IN | IpSocket.READ_HANG_UP : 0)
+        | (isInputShut && isOutputShut ? IpSocket.HANG_UP : 0);
+  }
+
+  /**
+   * Whether a call that has found nothing to receive ends, in place of a wait. One that would not
+   * wait still fails with EAGAIN.
+   */
+  final boolean endsWait(long deadlineNanos) {
+    return isInputShut && deadlineNanos != 0;
+  }
+
+  /** The bytes for which a read waits (SO_RCVLOWAT). */
+  int lowWaterBytes() {
+    return isStream() ? ownOptions.getOrDefault(SocketOption.SO_RCVLOWAT, 1) : 1;
+  }
+
+  /** The answer to SIOCOUTQ. */
+  int outputBytes() {
+    return 0;
   }
 
   abstract byte[] localAddress();
@@ -78,7 +113,13 @@ abstract class Socket extends Description {
 
   /** The sender of the bytes that were read last; empty if it has no name, and for TCP. */
   byte[] lastSource() {
-    return new byte[0];
+    return lastSender;
+  }
+
+  /** Returns the empty datagram without a sender that ends a wait after a shutdown. */
+  final byte[] readEnd() {
+    lastSender = new byte[0];
+    return cut(new byte[0], 0);
   }
 
   /** Returns the pending error and clears it; null if there is none. */

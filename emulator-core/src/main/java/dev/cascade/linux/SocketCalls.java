@@ -25,7 +25,7 @@ final class SocketCalls {
   private static final int UDP = 17;
 
   /** Linux's somaxconn, and the size of a sockaddr_storage. */
-  private static final int BACKLOG_MAX = 4096;
+  static final int BACKLOG_MAX = 4096;
 
   private static final int ADDRESS_BYTES_MAX = 128;
 
@@ -178,22 +178,19 @@ final class SocketCalls {
   private long accept(Task task, int flags) {
     EINVAL.failIf((flags & ~Description.NEW_FLAGS) != 0);
     Socket listener = socketOf(task);
+    long deadline = machine.transfers.deadlineOf(listener, 0, listener.readTimeoutNanos);
     LongSupplier attempt =
         () -> {
           task.process.descriptors.requireRoom(1);
           Socket accepted = listener.accept();
           if (accepted == null) {
-            return Wait.GOES_ON;
+            return listener.endsWait(deadline) ? -EINVAL.number : Wait.GOES_ON;
           }
           int number = task.process.descriptors.add(accepted, flags);
           putSized(task, task.argument(1), task.argument(2), accepted.clientAddress());
           return number;
         };
-    return machine.transfers.await(
-        task,
-        attempt,
-        machine.transfers.deadlineOf(listener, 0, listener.readTimeoutNanos),
-        () -> 0);
+    return machine.transfers.await(task, attempt, deadline, () -> 0);
   }
 
   private long send(Task task, Buffers buffers, byte[] address, int flags) {
@@ -256,9 +253,6 @@ final class SocketCalls {
       Task task, Buffers buffers, int flags, LongUnaryOperator result, Runnable report) {
     Socket socket = socketOf(task);
     UnsupportedCall.requireFlags(flags, RECEIVE_FLAGS | (socket.isStream() ? 0 : CUT));
-    UnsupportedCall.refuseIf(
-        (flags & Transfers.PEEK) != 0 && (flags & Transfers.WAIT_ALL) != 0,
-        "MSG_PEEK with MSG_WAITALL");
     if (socket.isStream()) {
       return machine.transfers.read(
           task,
@@ -274,10 +268,13 @@ final class SocketCalls {
             report.run();
           });
     }
+    long deadline = machine.transfers.deadlineOf(socket, flags, socket.readTimeoutNanos);
     LongSupplier attempt =
         () -> {
           byte[] bytes = socket.read(task, buffers.size(), (flags & Transfers.PEEK) != 0);
-          if (bytes == null) {
+          if (bytes == null && socket.endsWait(deadline)) {
+            bytes = socket.readEnd();
+          } else if (bytes == null) {
             return Wait.GOES_ON;
           }
           buffers.fill(bytes);
@@ -285,11 +282,7 @@ final class SocketCalls {
           socket.afterRead();
           return result.applyAsLong((flags & CUT) == 0 ? bytes.length : socket.lastLength);
         };
-    return machine.transfers.await(
-        task,
-        attempt,
-        machine.transfers.deadlineOf(socket, flags, socket.readTimeoutNanos),
-        () -> 0);
+    return machine.transfers.await(task, attempt, deadline, () -> 0);
   }
 
   /** It takes one datagram at a time, which a caller that does not wait for all must expect. */

@@ -33,14 +33,15 @@ final class SocketOption {
   private static final Key ERROR = new Key(SOCKET, 4);
   private static final Key SEND_BUFFER = new Key(SOCKET, 7);
   private static final Key RECEIVE_BUFFER = new Key(SOCKET, 8);
-  private static final Key LINGER = new Key(SOCKET, 13);
+  private static final Key SO_LINGER = new Key(SOCKET, 13);
   private static final Key PEER = new Key(SOCKET, 17);
   private static final Key READ_TIMEOUT = new Key(SOCKET, 20);
   private static final Key WRITE_TIMEOUT = new Key(SOCKET, 21);
   private static final Key LISTENS = new Key(SOCKET, 30);
   private static final Key PROTOCOL = new Key(SOCKET, 38);
   private static final Key DOMAIN = new Key(SOCKET, 39);
-  private static final Key INFO = new Key(TCP, 11);
+  static final Key SO_RCVLOWAT = new Key(SOCKET, 18);
+  private static final Key TCP_INFO = new Key(TCP, 11);
   private static final Key SERVICE = new Key(IP, 1);
   static final Key PACKET_INFO = new Key(IP, 8);
 
@@ -59,8 +60,8 @@ final class SocketOption {
   /** IP_RECVTTL and IP_RECVTOS, which can only be off. Erlang copies them at each accept. */
   private static final List<Key> REPORTS = List.of(new Key(IP, 12), new Key(IP, 13));
 
-  /** The size of a struct tcp_info in Linux 4.4. */
-  private static final int INFO_BYTES = 144;
+  /** It has no effect, as Linux's default of net.ipv4.tcp_fastopen turns it off for servers. */
+  private static final Key TCP_FASTOPEN = new Key(TCP, 23);
 
   /** The highest one that needs no privilege, and the ones that IP_TOS sets (ip_tos2prio). */
   private static final int PRIORITY_MAX = 6;
@@ -82,11 +83,11 @@ final class SocketOption {
   /** IP_PMTUDISC_DONT, WANT (the default) and OMIT. */
   private static final List<Integer> FRAGMENTING_MODES = List.of(0, 1, 5);
 
-  /** TCP_MAXSEG is harmless, as no program sees the segments. */
-  private static final Key SEGMENT = new Key(TCP, 2);
+  /** A lower value is harmless, as no program sees the segments. */
+  private static final Key TCP_MAXSEG = new Key(TCP, 2);
 
-  /** TCP_MIN_MSS. */
-  private static final int SEGMENT_BYTES_MIN = 88;
+  private static final int TCP_MIN_MSS = 88;
+  private static final int TCP_MSS_DEFAULT = 536;
 
   /**
    * Those whose effect a program may count on, and which are not emulated. Any other unknown option
@@ -97,11 +98,9 @@ final class SocketOption {
   static {
     REFUSED.put(new Key(SOCKET, 5), "SO_DONTROUTE");
     REFUSED.put(new Key(SOCKET, 16), "SO_PASSCRED");
-    REFUSED.put(new Key(SOCKET, 18), "SO_RCVLOWAT");
     REFUSED.put(new Key(SOCKET, 25), "SO_BINDTODEVICE");
     REFUSED.put(new Key(SOCKET, 26), "SO_ATTACH_FILTER");
     REFUSED.put(new Key(SOCKET, 42), "SO_PEEK_OFF");
-    REFUSED.put(new Key(TCP, 7), "TCP_SYNCNT");
     REFUSED.put(new Key(TCP, 8), "TCP_LINGER2");
     REFUSED.put(new Key(UDP, 1), "UDP_CORK");
     REFUSED.put(new Key(NETLINK, 1), "NETLINK_ADD_MEMBERSHIP");
@@ -119,24 +118,30 @@ final class SocketOption {
           Option.SO_BROADCAST,
           Option.SO_KEEPALIVE,
           Option.SO_REUSEPORT,
+          Option.IP_BIND_ADDRESS_NO_PORT,
           Option.TCP_NODELAY);
 
   private static final Map<Key, Option> NUMBERS = new LinkedHashMap<>();
 
   static {
     NUMBERS.put(SERVICE, Option.IP_TOS);
+    NUMBERS.put(new Key(IP, 24), Option.IP_BIND_ADDRESS_NO_PORT);
     NUMBERS.put(new Key(SOCKET, 2), Option.SO_REUSEADDR);
     NUMBERS.put(new Key(SOCKET, 6), Option.SO_BROADCAST);
     NUMBERS.put(SEND_BUFFER, Option.SO_SNDBUF);
     NUMBERS.put(RECEIVE_BUFFER, Option.SO_RCVBUF);
     NUMBERS.put(new Key(SOCKET, 9), Option.SO_KEEPALIVE);
     NUMBERS.put(new Key(SOCKET, 15), Option.SO_REUSEPORT);
+    NUMBERS.put(SO_RCVLOWAT, Option.SO_RCVLOWAT);
     NUMBERS.put(new Key(TCP, 1), Option.TCP_NODELAY);
     NUMBERS.put(new Key(TCP, 4), Option.TCP_KEEPIDLE);
     NUMBERS.put(new Key(TCP, 5), Option.TCP_KEEPINTERVAL);
     NUMBERS.put(new Key(TCP, 6), Option.TCP_KEEPCOUNT);
+    NUMBERS.put(new Key(TCP, 7), Option.TCP_SYNCNT);
+    NUMBERS.put(new Key(TCP, 9), Option.TCP_DEFER_ACCEPT);
     NUMBERS.put(new Key(TCP, 12), Option.TCP_QUICKACK);
     NUMBERS.put(new Key(TCP, 18), Option.TCP_USER_TIMEOUT);
+    NUMBERS.put(new Key(TCP, 25), Option.TCP_NOTSENT_LOWAT);
   }
 
   private final Task task;
@@ -177,8 +182,9 @@ final class SocketOption {
       socket.readTimeoutNanos = Clocks.nanosAt(task, at, Clocks.MICROS);
     } else if (key.equals(WRITE_TIMEOUT)) {
       socket.writeTimeoutNanos = Clocks.nanosAt(task, at, Clocks.MICROS);
-    } else if (key.equals(LINGER)) {
-      setLinger(value == 0 ? -1 : task.memory.getInt(at + Integer.BYTES), value != 0);
+    } else if (key.equals(SO_LINGER)) {
+      EINVAL.failIf(task.intArgument(4) < 2 * Integer.BYTES);
+      setLinger(value != 0, task.memory.getInt(at + Integer.BYTES));
     } else if (isOwnSwitch()) {
       socket.ownOptions.put(key, value == 0 ? 0 : 1);
     } else if (key.equals(PRIORITY)) {
@@ -192,8 +198,14 @@ final class SocketOption {
           !FRAGMENTING_MODES.contains(value) && protocol() == UDP,
           "IP_MTU_DISCOVER that forbids fragments");
       socket.ownOptions.put(key, value);
-    } else if (key.equals(SEGMENT)) {
-      EINVAL.failIf(value < SEGMENT_BYTES_MIN || value > Short.MAX_VALUE);
+    } else if (key.equals(TCP_MAXSEG)) {
+      EINVAL.failIf(value != 0 && (value < TCP_MIN_MSS || value > Short.MAX_VALUE));
+      socket.ownOptions.put(key, value);
+    } else if (key.equals(TCP_FASTOPEN)) {
+      EINVAL.failIf(value < 0 || tcp().isConnecting() || tcp().isConnected());
+      socket.ownOptions.put(key, Math.min(value, SocketCalls.BACKLOG_MAX));
+    } else if (isOwnLowWater()) {
+      socket.ownOptions.put(key, option().admitted(value));
     } else if (REPORTS.contains(key)) {
       UnsupportedCall.refuseIf(value != 0, "reports on the headers of packets");
     } else if (isOwnBuffer()) {
@@ -201,11 +213,11 @@ final class SocketOption {
       socket.changed(key.equals(SEND_BUFFER) ? IpSocket.OUT : 0);
     } else {
       UnsupportedCall.refuseIf(
-          option() == Option.TCP_USER_TIMEOUT
+          (option() == Option.TCP_USER_TIMEOUT || option() == Option.TCP_SYNCNT)
               && internet() instanceof TcpSocket tcp
               && tcp.isConnecting()
               && value != tcp.get(option()),
-          "a new user timeout during a connect");
+          "a new timeout during a connect");
       if (key.equals(SERVICE) && value != internet().get(Option.IP_TOS)) {
         socket.ownOptions.put(PRIORITY, PRIORITIES.get((value >> 3) & 3));
       }
@@ -213,16 +225,19 @@ final class SocketOption {
     }
   }
 
+  private boolean isOwnLowWater() {
+    return socket.family != Socket.INTERNET && key.equals(SO_RCVLOWAT);
+  }
+
   private boolean isOwnBuffer() {
     return socket.family != Socket.INTERNET
         && (key.equals(SEND_BUFFER) || key.equals(RECEIVE_BUFFER));
   }
 
-  /** Only the close of a TCP socket can linger. */
-  private void setLinger(int seconds, boolean isOn) {
-    UnsupportedCall.refuseIf(
-        isOn && (seconds < 0 || (seconds > 0 && protocol() == TCP)), "a close that lingers");
-    socket.ownOptions.put(LINGER, seconds);
+  /** Only the close of a TCP socket can linger. Linux reads the time as unsigned. */
+  private void setLinger(boolean isOn, int given) {
+    int seconds = isOn ? (given < 0 ? Integer.MAX_VALUE : given) : -1;
+    socket.ownOptions.put(SO_LINGER, seconds);
     if (protocol() == TCP) {
       internet().set(Option.SO_LINGER, seconds);
     }
@@ -249,18 +264,15 @@ final class SocketOption {
       return Clocks.bytesOf(
           key.equals(READ_TIMEOUT) ? socket.readTimeoutNanos : socket.writeTimeoutNanos,
           Clocks.MICROS);
-    } else if (key.equals(LINGER)) {
+    } else if (key.equals(SO_LINGER)) {
       int seconds = socket.ownOptions.getOrDefault(key, -1);
       return bytesOf(seconds < 0 ? 0 : 1, Math.max(0, seconds));
     } else if (key.equals(PEER)) {
       int id = socket instanceof UnixSocket unix ? unix.peerId : 0;
       return id == 0 ? bytesOf(0, -1, -1) : bytesOf(id, Machine.USER, Machine.USER);
-    } else if (key.equals(INFO) && internet() instanceof TcpSocket tcp && tcp.isListening()) {
-      // A struct tcp_info with the state TCP_LISTEN.
-      return Arrays.copyOf(
-          bytesOf(10, 0, 0, 0, 0, 0, tcp.waitingConnections(), tcp.backlogLength()), INFO_BYTES);
+    } else if (key.equals(TCP_INFO)) {
+      return TcpInfoStruct.of(tcp(), segmentBytes());
     }
-    ENOPROTOOPT.failIf(key.equals(INFO)); // a connection's figures are not kept
     return bytesOf(number());
   }
 
@@ -282,8 +294,12 @@ final class SocketOption {
       return protocol();
     } else if (key.equals(LISTENS)) {
       return socket.isListening() ? 1 : 0;
-    } else if (isOwnSwitch() || key.equals(PRIORITY)) {
+    } else if (isOwnSwitch() || key.equals(PRIORITY) || key.equals(TCP_FASTOPEN)) {
       return socket.ownOptions.getOrDefault(key, 0);
+    } else if (key.equals(TCP_MAXSEG)) {
+      return segmentBytes();
+    } else if (isOwnLowWater()) {
+      return socket.ownOptions.getOrDefault(key, 1);
     } else if (key.equals(HOPS)) {
       return socket.ownOptions.getOrDefault(key, DEFAULT_HOPS);
     } else if (key.equals(DISCOVERY)) {
@@ -296,6 +312,18 @@ final class SocketOption {
     Option option = option();
     return internet().get(option)
         * (option == Option.SO_SNDBUF || option == Option.SO_RCVBUF ? 2 : 1);
+  }
+
+  private int segmentBytes() {
+    int wanted = socket.ownOptions.getOrDefault(TCP_MAXSEG, 0);
+    return tcp()
+        .findConnection()
+        .map(one -> wanted == 0 ? one.mssBytes() : Math.min(wanted, one.mssBytes()))
+        .orElse(wanted == 0 ? TCP_MSS_DEFAULT : wanted);
+  }
+
+  private TcpSocket tcp() {
+    return (TcpSocket) internet();
   }
 
   private Option option() {

@@ -50,6 +50,11 @@ final class Transfers {
       return file.readAt(OpenFile.HERE, buffers);
     }
     int wanted = buffers.size();
+    int lowWater = source instanceof Socket socket ? socket.lowWaterBytes() : 1;
+    int least = (flags & WAIT_ALL) == 0 ? Math.min(wanted, lowWater) : wanted;
+    long deadline = deadlineOf(source, flags, source.readTimeoutNanos);
+    UnsupportedCall.refuseIf(
+        (flags & PEEK) != 0 && least > 1 && deadline != 0, "MSG_PEEK that waits for several bytes");
     LongSupplier done = () -> wanted - buffers.size();
     LongSupplier attempt =
         () -> {
@@ -59,7 +64,7 @@ final class Transfers {
           boolean peeks = (flags & PEEK) != 0;
           byte[] bytes = source.read(task, buffers.size(), peeks || source.isStream());
           if (bytes == null) {
-            return Wait.GOES_ON;
+            return source instanceof Socket socket && socket.endsWait(deadline) ? 0 : Wait.GOES_ON;
           }
           buffers.fill(bytes);
           if (!peeks && source.isStream() && (bytes.length > 0 || source instanceof UnixStream)) {
@@ -67,10 +72,10 @@ final class Transfers {
           }
           afterPart.run();
           source.afterRead();
-          boolean wantsMore = (flags & (WAIT_ALL | PEEK)) == WAIT_ALL && buffers.size() > 0;
+          boolean wantsMore = !peeks && done.getAsLong() < least;
           return wantsMore && bytes.length > 0 ? Wait.GOES_ON : done.getAsLong();
         };
-    return await(task, attempt, deadlineOf(source, flags, source.readTimeoutNanos), done);
+    return await(task, attempt, deadline, done);
   }
 
   /** A call that has moved some bytes leaves the error of a socket for the next call. */
@@ -113,7 +118,7 @@ final class Transfers {
           left.hasRemaining() && target.has(Description.ASYNCHRONOUS), "O_ASYNC on a full socket");
       return left.hasRemaining() ? Wait.GOES_ON : left.position();
     } catch (Errno.Failure failure) {
-      signalIfBroken(task, failure, flags);
+      signalIfBroken(task, failure, target.isStream() ? flags : NO_SIGNAL);
       return left.position() > 0 ? left.position() : -failure.errno.number;
     }
   }

@@ -4,6 +4,7 @@ import static dev.cascade.os.Errno.ECONNREFUSED;
 import static dev.cascade.os.Errno.EMSGSIZE;
 import static dev.cascade.os.Errno.ENOTCONN;
 import static dev.cascade.os.Errno.EPERM;
+import static dev.cascade.os.Errno.EPIPE;
 
 import dev.cascade.os.net.IpSocket;
 import java.util.ArrayDeque;
@@ -22,7 +23,6 @@ final class UnixDatagrams extends UnixSocket {
   private record Datagram(UnixDatagrams sender, byte[] bytes, Rights rights) {}
 
   private final Deque<Datagram> unread = new ArrayDeque<>();
-  private byte[] lastSource = {};
   private @Nullable UnixDatagrams peer;
 
   /** The sockets that have connected to it, and may wait for room in its queue. */
@@ -76,7 +76,7 @@ final class UnixDatagrams extends UnixSocket {
   int events(Task task) {
     boolean isWritable =
         4 * sentBytes <= capacityBytes() && (peer == null || !peer.isFullFor(this));
-    return (unread.isEmpty() ? 0 : IpSocket.IN) | (isWritable ? IpSocket.OUT : 0);
+    return shutEvents() | (unread.isEmpty() ? 0 : IpSocket.IN) | (isWritable ? IpSocket.OUT : 0);
   }
 
   @Override
@@ -87,7 +87,7 @@ final class UnixDatagrams extends UnixSocket {
     } else if (!peeks) {
       arrived = takeFirst();
     }
-    lastSource = next.sender.isBound() ? next.sender.address : new byte[0];
+    lastSender = next.sender.isBound() ? next.sender.address : new byte[0];
     return cut(next.bytes, length);
   }
 
@@ -123,6 +123,7 @@ final class UnixDatagrams extends UnixSocket {
   }
 
   private boolean offer(UnixDatagrams receiver, byte[] bytes) {
+    EPIPE.failIf(isOutputShut || receiver.isInputShut);
     if (sentBytes >= capacityBytes() || receiver.isFullFor(this)) {
       return false;
     }
@@ -145,13 +146,13 @@ final class UnixDatagrams extends UnixSocket {
   }
 
   @Override
-  byte[] remoteAddress() {
-    return peer().address;
+  int outputBytes() {
+    return sentBytes;
   }
 
   @Override
-  byte[] lastSource() {
-    return lastSource;
+  byte[] remoteAddress() {
+    return peer().address;
   }
 
   private void dropAll() {

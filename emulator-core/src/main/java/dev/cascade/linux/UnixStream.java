@@ -30,8 +30,6 @@ final class UnixStream extends UnixSocket {
   private @Nullable Deque<UnixStream> backlog;
   private int backlogLength;
   private @Nullable UnixStream peer;
-  private boolean isInputShut;
-  private boolean isOutputShut;
   private boolean isReset;
 
   UnixStream(Machine machine, int type, Map<Object, UnixSocket> names) {
@@ -88,7 +86,7 @@ final class UnixStream extends UnixSocket {
   }
 
   private long join(Task task, UnixStream listener) {
-    if (listener.backlog == null) {
+    if (listener.backlog == null || listener.isInputShut) {
       throw ECONNREFUSED.failure();
     } else if (listener.backlog.size() > listener.backlogLength) {
       return Wait.GOES_ON;
@@ -112,14 +110,13 @@ final class UnixStream extends UnixSocket {
   @Override
   int events(Task task) {
     if (backlog != null) {
-      return backlog.isEmpty() ? 0 : IpSocket.IN;
+      return shutEvents() | (backlog.isEmpty() ? 0 : IpSocket.IN);
     } else if (peer == null) {
       return IpSocket.OUT | IpSocket.HANG_UP;
     }
     return (unread.size() > 0 ? IpSocket.IN : 0)
-        | (isInputShut ? IpSocket.IN | IpSocket.READ_HANG_UP : 0)
+        | shutEvents()
         | (isOutputShut || isWritable() ? IpSocket.OUT : 0)
-        | (isInputShut && isOutputShut ? IpSocket.HANG_UP : 0)
         | (isReset ? IpSocket.ERROR : 0);
   }
 
@@ -195,9 +192,7 @@ final class UnixStream extends UnixSocket {
 
   @Override
   void shutdown(boolean input, boolean output) {
-    isInputShut |= input;
-    isOutputShut |= output;
-    changed();
+    super.shutdown(input, output);
     if (peer != null) {
       peer.isInputShut |= output;
       peer.isOutputShut |= input;
@@ -208,6 +203,11 @@ final class UnixStream extends UnixSocket {
   @Override
   int available() {
     return unread.size();
+  }
+
+  @Override
+  int outputBytes() {
+    return peer == null ? 0 : peer.unread.size() + peer.unread.additions() * OVERHEAD_BYTES;
   }
 
   @Override
@@ -234,6 +234,7 @@ final class UnixStream extends UnixSocket {
         waiting.close();
       }
     }
+    var unused = unread.take(unread.size());
     while (!parts.isEmpty()) {
       parts.remove().rights.release();
     }

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,15 +57,21 @@ final class Backlog {
     Socket socket = network.tcp.accept(syn);
     Connection connection = new Connection(socket, syn.from(), syn.to());
     listener.sizeBuffers(socket);
-    if (listener.namespace.isOwn(
-        syn.from().ip())) { // it is complete when its client's connect returns
+    establish(connection, listener.namespace.isOwn(syn.from().ip()));
+  }
+
+  /** The handshake of a client on the same host is complete when its connect returns. */
+  private void establish(Connection connection, boolean hasShakenHands) {
+    long deferNanos = TimeUnit.SECONDS.toNanos(listener.get(Option.TCP_DEFER_ACCEPT));
+    if (hasShakenHands && deferNanos == 0) {
       complete(connection);
       return;
     }
+    Socket socket = connection.socket();
     halfOpen.add(connection);
     Timers.Timer expiry =
-        network.tcp.afterJiffies(
-            HALF_OPEN_NANOS,
+        listener.network.tcp.afterJiffies(
+            Math.max(HALF_OPEN_NANOS, 2 * deferNanos),
             () -> {
               halfOpen.remove(connection);
               socket.fail(Socket.Failure.TIMED_OUT);
@@ -78,20 +85,21 @@ final class Backlog {
           halfOpen.remove(connection);
           complete(connection);
           return true;
-        });
+        },
+        deferNanos);
   }
 
   /**
    * Completes a modelled client's connection, and returns that client's end; null if it is full.
    */
   @Nullable Socket admit(Address client, IpPort from, IpPort to) {
-    if (ready.size() > length) {
+    if (ready.size() > length || halfOpen.size() == LENGTH_MAX) {
       return null;
     }
     Kernel.Pair pair = listener.network.tcp.pair(client, false);
     listener.sizeBuffers(pair.server());
     pair.server().write(Packet.Part.ACCEPT, "", Label.NONE);
-    complete(new Connection(pair.server(), from, to));
+    establish(new Connection(pair.server(), from, to), true);
     return pair.client();
   }
 

@@ -33,6 +33,9 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
   IpPort local = IpPort.UNBOUND;
   IpPort remote = IpPort.UNBOUND;
 
+  /** The address that the program has chosen, to which a disconnect returns. */
+  int boundIp = IpPort.ANY;
+
   private IntConsumer onChange = events -> {};
   private String lastThread = "";
   private String threadKind = "";
@@ -47,13 +50,21 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
   public final void bind(IpPort wanted) {
     Errno.EADDRNOTAVAIL.failIf(!namespace.isOwn(wanted.ip()) && !Ipv4.isGroup(wanted.ip()));
     Errno.EINVAL.failIf(local.port() != 0);
-    takePort(wanted);
+    if (wanted.port() == 0 && isOn(Option.IP_BIND_ADDRESS_NO_PORT)) {
+      local = wanted;
+    } else {
+      takePort(wanted);
+    }
+    boundIp = wanted.ip();
   }
 
   abstract void takePort(IpPort wanted);
 
   /** Returns false if the connection is under way (EINPROGRESS), which {@link #OUT} ends. */
   public abstract boolean connect(IpPort target);
+
+  /** Ends its connection or its connect, and lets it connect anew (AF_UNSPEC). */
+  public abstract void disconnect();
 
   /** Returns the pending events. */
   public abstract int events();

@@ -27,8 +27,19 @@ public enum Option {
   TCP_KEEPINTERVAL(Keepalive.DEFAULTS.intervalSeconds()),
   TCP_NODELAY(0),
   TCP_QUICKACK(1),
-  /** In milliseconds. The JDK lacks it. */
+
+  // The JDK lacks the rest.
+  IP_BIND_ADDRESS_NO_PORT(0),
+  SO_RCVLOWAT(1),
+  /** In seconds. */
+  TCP_DEFER_ACCEPT(0),
+  TCP_NOTSENT_LOWAT(0),
+  TCP_SYNCNT(6),
+  /** In milliseconds. */
   TCP_USER_TIMEOUT(0);
+
+  /** Linux's TCP_RTO_MAX. */
+  private static final int RTO_MAX_SECONDS = 120;
 
   /** Half of SOCK_MIN_RCVBUF; the least send buffer is twice as large. */
   private static final int BUFFER_BYTES_MIN = 1152;
@@ -47,11 +58,23 @@ public enum Option {
       case SO_LINGER -> Math.max(-1, Math.min(value, 0xffff));
       case IP_TOS -> value & 0xff;
       case IP_MULTICAST_TTL -> value == -1 ? initial : within(value, 0, 0xff);
-      case TCP_KEEPCOUNT -> within(value, 1, Byte.MAX_VALUE);
+      case SO_RCVLOWAT -> value < 0 ? Integer.MAX_VALUE : Math.max(1, value);
+      case TCP_DEFER_ACCEPT -> nextRetransmission(value);
+      case TCP_KEEPCOUNT, TCP_SYNCNT -> within(value, 1, Byte.MAX_VALUE);
       case TCP_KEEPIDLE, TCP_KEEPINTERVAL -> within(value, 1, Short.MAX_VALUE);
       case TCP_USER_TIMEOUT -> within(value, 0, Integer.MAX_VALUE);
       default -> value;
     };
+  }
+
+  /** Rounds seconds up to a time at which a server repeats its SYN-ACK (secs_to_retrans). */
+  private static int nextRetransmission(int seconds) {
+    int sum = 0;
+    for (int count = 0, wait = 1; sum < seconds && count < 0xff; count++) {
+      sum += wait;
+      wait = Math.min(2 * wait, RTO_MAX_SECONDS);
+    }
+    return sum;
   }
 
   /** Linux reads the size as unsigned. */

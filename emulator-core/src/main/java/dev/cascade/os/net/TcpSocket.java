@@ -16,6 +16,7 @@ import dev.cascade.os.tcp.Packet;
 import dev.cascade.os.tcp.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,10 @@ public final class TcpSocket extends IpSocket {
   /** Linux's TCP_TIMEOUT_INIT. No user timeout ends a connect before that. */
   private static final long FIRST_SYN_NANOS = 1_000_000_000;
 
-  private final Conversation conversation;
+  /** The seconds after which Linux 6.12 gives up a connect, for a TCP_SYNCNT of 1 to 5. */
+  private static final List<Integer> CONNECT_SECONDS = List.of(3, 7, 19, 35, 67);
+
+  private Conversation conversation;
   private @Nullable Socket connection;
   private @Nullable Backlog backlog;
 
@@ -40,8 +44,10 @@ public final class TcpSocket extends IpSocket {
   private long lastUserId;
   private boolean isServer;
   private boolean isConnecting;
-  private boolean isInputShut;
   private boolean isErrorReported;
+
+  /** Whether a disconnect has ended a connection, and no call has reported that. */
+  private boolean isAborted;
 
   /** Of a client's HTTP requests: those that it has not ended, plus those without a status. */
   private int httpDebts;
@@ -114,7 +120,9 @@ public final class TcpSocket extends IpSocket {
 
   @Override
   public boolean connect(IpPort wanted) {
-    requireUnconnected();
+    Errno.EISCONN.failIf(backlog != null || (connection != null && connection.isConnected()));
+    Errno.EALREADY.failIf(connection != null);
+    long connectNanos = connectNanos();
     IpPort target = resolved(wanted);
     ModelBridge.Route route = network.routeTo(target);
     if (route == null) {
@@ -124,13 +132,40 @@ public final class TcpSocket extends IpSocket {
     remote = target;
     local = sourceFor(target);
     isConnecting = true;
+    isAborted = false;
     noteMiss(target, "no answer");
     Socket socket = network.connect(route, local, remote);
     attach(socket);
     cancelTimer =
-        network.tcp.afterJiffies(connectNanos(), () -> socket.fail(Socket.Failure.TIMED_OUT))
-            ::cancel;
+        network.tcp.afterJiffies(connectNanos, () -> socket.fail(Socket.Failure.TIMED_OUT))::cancel;
     return false;
+  }
+
+  /** It keeps its port, where Linux would choose a new one unless the program has bound it. */
+  @Override
+  public void disconnect() {
+    cancelTimer.run();
+    if (backlog != null) {
+      backlog.close();
+    } else if (connection != null) {
+      isAborted = !connection.isOver();
+      if (isConnected()) {
+        connection.abort();
+      } else if (isAborted) {
+        connection.close();
+      }
+      conversation = new Conversation(process.decoders);
+    }
+    backlog = null;
+    connection = null;
+    isServer = false;
+    isConnecting = false;
+    isErrorReported = false;
+    httpDebts = 0;
+    hasReadPart = false;
+    local = new IpPort(boundIp, local.port());
+    remote = IpPort.UNBOUND;
+    changed(ANY_EVENT);
   }
 
   private void noteConnect(@Nullable Errno error) {
@@ -160,9 +195,18 @@ public final class TcpSocket extends IpSocket {
   }
 
   private long connectNanos() {
+    int count = get(Option.TCP_SYNCNT);
+    if (count > Option.TCP_SYNCNT.initial) {
+      throw new NotEmulatedException(
+          "The program connects with a TCP_SYNCNT above 6. Maybe use the default?");
+    }
+    long nanos =
+        count > CONNECT_SECONDS.size()
+            ? Socket.CONNECT_NANOS
+            : TimeUnit.SECONDS.toNanos(CONNECT_SECONDS.get(count - 1));
     return userTimeoutNanos() == 0
-        ? Socket.CONNECT_NANOS
-        : Math.min(Socket.CONNECT_NANOS, Math.max(FIRST_SYN_NANOS, userTimeoutNanos()));
+        ? nanos
+        : Math.min(nanos, Math.max(FIRST_SYN_NANOS, userTimeoutNanos()));
   }
 
   private long userTimeoutNanos() {
@@ -172,16 +216,6 @@ public final class TcpSocket extends IpSocket {
   /** Whether its connect is under way. */
   public boolean isConnecting() {
     return isConnecting;
-  }
-
-  private void requireUnconnected() {
-    Errno.EISCONN.failIf(backlog != null || (connection != null && connection.isConnected()));
-    if (connection != null) {
-      Errno.EALREADY.failIf(connection.error() == null);
-      throwPendingError();
-      throw new NotEmulatedException(
-          "The program connects a socket again after its connect has failed. Maybe open a new one?");
-    }
   }
 
   private void attach(Socket socket) {
@@ -260,9 +294,14 @@ public final class TcpSocket extends IpSocket {
     return socket.isConnected();
   }
 
-  /** Whether it has a connection that has not broken. */
+  /** Whether it has a connection that has neither broken nor ended in both directions. */
   public boolean isConnected() {
-    return connection != null && connection.isConnected() && connection.error() == null;
+    return connection != null && connection.isConnected() && !connection.isOver();
+  }
+
+  /** Returns its connection, also while that begins and after its end, to read figures from. */
+  public Optional<Socket> findConnection() {
+    return Optional.ofNullable(connection);
   }
 
   void probe() {
@@ -284,6 +323,10 @@ public final class TcpSocket extends IpSocket {
     if (socket != null) {
       sizeBuffers(socket);
       socket.setUserTimeout(userTimeoutNanos());
+      socket.limitUnsent(
+          isOn(Option.TCP_NOTSENT_LOWAT)
+              ? Integer.toUnsignedLong(get(Option.TCP_NOTSENT_LOWAT))
+              : Long.MAX_VALUE);
       if (!isConnecting) {
         keepAlive(socket);
       }
@@ -318,15 +361,20 @@ public final class TcpSocket extends IpSocket {
     if (backlog != null) {
       return backlog.isEmpty() ? 0 : IN;
     } else if (connection == null) {
-      return OUT | HANG_UP;
+      return OUT | HANG_UP | (isAborted ? ERROR : 0);
     } else if (connection.error() != null) {
       return IN | OUT | HANG_UP | READ_HANG_UP | (isErrorReported ? 0 : ERROR);
     }
-    boolean isAtEnd = isInputShut || connection.hasGotFin();
+    boolean isAtEnd = connection.isInputShut() || connection.hasGotFin();
     return (isAtEnd ? IN | READ_HANG_UP : 0)
-        | (connection.unreadBytes() > 0 ? IN : 0)
+        | (connection.unreadBytes() >= lowWaterBytes() ? IN : 0)
         | (connection.isConnected() && (connection.hasSentFin() || !connection.isFull()) ? OUT : 0)
         | (isAtEnd && connection.hasSentFin() ? HANG_UP : 0);
+  }
+
+  /** The bytes that make it readable: SO_RCVLOWAT, but at most half of its buffer. */
+  public int lowWaterBytes() {
+    return Math.min(get(Option.SO_RCVLOWAT), bufferBytes(Option.SO_RCVBUF) / 2);
   }
 
   @Override
@@ -336,6 +384,10 @@ public final class TcpSocket extends IpSocket {
 
   @Override
   public @Nullable Errno takeError() {
+    if (isAborted) {
+      isAborted = false;
+      return Errno.ECONNRESET;
+    }
     Errno error = connection == null || isErrorReported ? null : errorOf(connection);
     isErrorReported |= error != null;
     return error;
@@ -355,18 +407,17 @@ public final class TcpSocket extends IpSocket {
         if (!socket.isConnected()) {
           yield Errno.ECONNREFUSED;
         }
-        yield socket.hasGotFin() ? Errno.EPIPE : Errno.ECONNRESET;
+        yield socket.hasGotFin() && !socket.hasSentFin() ? Errno.EPIPE : Errno.ECONNRESET;
       }
     };
   }
 
   /** Takes at most this many bytes: none at the stream's end, and null if it must wait (EAGAIN). */
   public byte @Nullable [] read(int length) {
-    Socket socket = connection();
-    if (socket.unreadBytes() == 0) {
-      return readNothing(socket);
+    if (available() == 0) {
+      return readNothing();
     }
-    byte[] bytes = socket.read(length);
+    byte[] bytes = connection().read(length);
     noteUse(Phase.RECEIVED);
     Passage passage = conversation.next(bytes, isServer);
     Label name = passage.name();
@@ -380,16 +431,15 @@ public final class TcpSocket extends IpSocket {
 
   /** Does the same as {@link #read}, but leaves the bytes unread. */
   public byte @Nullable [] peek(int length) {
-    Socket socket = connection();
-    return socket.unreadBytes() == 0 ? readNothing(socket) : socket.peek(length);
+    return available() == 0 ? readNothing() : connection().peek(length);
   }
 
-  private byte @Nullable [] readNothing(Socket socket) {
-    if (isInputShut || socket.hasGotFin()) {
+  private byte @Nullable [] readNothing() {
+    if (connection != null && connection.hasGotFin()) {
       return END;
     }
     throwPendingError();
-    return socket.error() == null ? null : END;
+    return connection().isOver() || connection().isInputShut() ? END : null;
   }
 
   /** The most that a write takes now, so that its caller need not copy more. */
@@ -399,6 +449,7 @@ public final class TcpSocket extends IpSocket {
 
   /** Sends the bytes for which there is room, and returns their number; 0 if it must wait. */
   public int write(byte[] bytes) {
+    findConnection().ifPresent(Socket::meetLocalReset);
     throwPendingError();
     Errno.EPIPE.failIf(connection == null || connection.error() != null || connection.hasSentFin());
     int count = Math.min(bytes.length, roomBytes());
@@ -469,23 +520,22 @@ public final class TcpSocket extends IpSocket {
   }
 
   /**
-   * Ends one or both directions. Returns false, and does nothing, before it has connected. A
-   * listener whose input ends stops listening.
+   * Ends one or both directions, or a connect. Returns false (ENOTCONN) without a connection, and
+   * after its end. A listener whose input ends stops listening.
    */
   public boolean shutdown(boolean input, boolean output) {
-    if (backlog != null && input) {
-      backlog.close();
-      backlog = null;
-      changed(ANY_EVENT);
+    findConnection().ifPresent(Socket::meetLocalReset);
+    if (isConnecting || (backlog != null && input)) {
+      disconnect();
       return true;
-    } else if (backlog != null) {
-      return true;
-    } else if (connection == null || !connection.isConnected()) {
-      return false;
+    } else if (!isConnected()) {
+      return backlog != null;
     }
-    isInputShut |= input;
+    if (input) {
+      connection().shutdownInput();
+    }
     if (output) {
-      connection.shutdownOutput();
+      connection().shutdownOutput();
     }
     changed(ANY_EVENT);
     return true;

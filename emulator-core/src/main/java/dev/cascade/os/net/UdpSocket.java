@@ -30,7 +30,6 @@ public final class UdpSocket extends IpSocket {
 
   private final List<Membership> groups = new ArrayList<>();
   private final Deque<Packet.Datagram> unread = new ArrayDeque<>();
-  private IpPort bound = IpPort.UNBOUND;
   private int multicastInterface = IpPort.ANY;
   private int usedBytes;
   private boolean isRefused;
@@ -45,7 +44,6 @@ public final class UdpSocket extends IpSocket {
   @Override
   void takePort(IpPort wanted) {
     namespace.udpPorts.bind(this, wanted);
-    bound = local;
   }
 
   @Override
@@ -65,8 +63,9 @@ public final class UdpSocket extends IpSocket {
     skipsLoopback = true;
   }
 
+  @Override
   public void disconnect() {
-    local = bound;
+    local = new IpPort(boundIp, local.port());
     remote = IpPort.UNBOUND;
     isRefused = false;
   }

@@ -29,7 +29,7 @@ public final class Keepalive {
   }
 
   private void check(int unanswered) {
-    if (socket.error() != null) {
+    if (socket.isOver()) {
       return;
     }
     long idle = TimeUnit.SECONDS.toNanos(times.idleSeconds());

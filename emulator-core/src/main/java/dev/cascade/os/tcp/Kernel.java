@@ -115,6 +115,7 @@ public final class Kernel {
   /** Answers a SYN. */
   public Socket accept(Syn syn) {
     Socket socket = open(new End(syn.replyTo(), true), syn.replyTo().client());
+    find(new End(syn.replyTo(), false)).ifPresent(socket::shareHostWith);
     socket.write(Part.ACCEPT, "", Label.NONE);
     return socket;
   }

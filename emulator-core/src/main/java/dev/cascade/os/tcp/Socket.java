@@ -16,6 +16,7 @@ import dev.cascade.random.RandomStream;
 import java.net.ConnectException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -34,6 +35,9 @@ public final class Socket {
 
   /** The payload of an Ethernet frame with TCP's time stamps. */
   public static final int MSS_BYTES = 1448;
+
+  /** The same on loopback, where Linux begins with half of the peer's first window. */
+  private static final int LOOPBACK_MSS_BYTES = 32_768;
 
   /** The bytes that leave before the first acknowledgement (RFC 6928). */
   private static final int FIRST_WINDOW_BYTES = 10 * MSS_BYTES;
@@ -114,6 +118,10 @@ public final class Socket {
   private final Kernel kernel;
   private final End end;
   private Address peer;
+
+  /** The other end, if that belongs to the same kernel. */
+  private @Nullable Socket localPeer;
+
   private final Deque<Segment> unsent = new ArrayDeque<>();
   private final Deque<Segment> inFlight = new ArrayDeque<>();
   private final Map<Long, Segment> early = new TreeMap<>();
@@ -122,23 +130,29 @@ public final class Socket {
   private Timers.@Nullable Timer nextPiece;
   private Timers.@Nullable Timer finWait;
   private @Nullable BooleanSupplier admission;
+  private long deferredUntilNanos;
   private @Nullable Runnable onPortFree;
   private @Nullable Runnable onProbe;
   private final ByteQueue unread = new ByteQueue();
   private int sendBufferBytes = BUFFER_BYTES;
   private int receiveBufferBytes = BUFFER_BYTES;
+  private long unsentBytesMax = Long.MAX_VALUE;
   private Supplier<Label> finLabel = () -> Label.NONE;
   private boolean hasWindow;
   private long peerLimit = Long.MAX_VALUE;
+  private long writtenBytes;
   private long sentBytes;
   private long readBytes;
   private long heardNanos;
+  private long dataSentNanos;
+  private long dataReceivedNanos;
   private long resetAt = Long.MAX_VALUE;
   private long doneNanos = -1;
   private long written;
   private long expected;
   private long unconfirmedBytes;
   private long armedNanos;
+  private long handshakeNanos;
   private long roundTripNanos;
   private long userTimeoutNanos;
 
@@ -149,9 +163,12 @@ public final class Socket {
   private int delays;
 
   private int resent;
+  private int totalResent;
   private boolean isConnected;
   private boolean hasSentFin;
   private boolean hasGotFin;
+  private boolean hasSentReset;
+  private boolean isInputShut;
   private boolean hasClosedFirst;
   private boolean isClosed;
   private boolean isPeerFull;
@@ -174,6 +191,13 @@ public final class Socket {
     this.peer = peer;
     this.isConnected = end.isServer();
     this.heardNanos = kernel.nowNanos();
+    this.dataSentNanos = heardNanos;
+    this.dataReceivedNanos = heardNanos;
+  }
+
+  void shareHostWith(Socket other) {
+    localPeer = other;
+    other.localPeer = this;
   }
 
   /** Sets what to call, outside the JVM's turns, when the application has something to learn. */
@@ -186,9 +210,23 @@ public final class Socket {
     onChange = listener;
   }
 
-  /** Lets a server drop its client's packets, the handshake's last one too, until it has room. */
-  public void establishIf(BooleanSupplier admits) {
+  /**
+   * Lets a server drop its client's packets, the handshake's last one too, until it has room.
+   *
+   * @param deferNanos the time in which only data or a FIN establishes it (TCP_DEFER_ACCEPT)
+   */
+  public void establishIf(BooleanSupplier admits, long deferNanos) {
     admission = admits;
+    if (deferNanos > 0) {
+      deferredUntilNanos = kernel.nowNanos() + deferNanos;
+      kernel.afterJiffies(
+          deferNanos,
+          () -> {
+            if (admission != null && error == null) {
+              probe();
+            }
+          });
+    }
   }
 
   /** Leaves keepalive probes to a listener, which may {@link #acknowledge} them, until its FIN. */
@@ -207,6 +245,11 @@ public final class Socket {
     hasWindow = true;
     sendBufferBytes = sendBytes;
     receiveBufferBytes = receiveBytes;
+  }
+
+  /** Counts it as full while this many bytes have yet to leave (TCP_NOTSENT_LOWAT). */
+  public void limitUnsent(long bytes) {
+    unsentBytesMax = bytes;
   }
 
   /** Replaces the limits on retransmissions and probes by a time (TCP_USER_TIMEOUT); 0 for none. */
@@ -228,7 +271,32 @@ public final class Socket {
 
   /** Sends an application's write, which the seed may cut, or join to the one before. */
   public void send(String all, RandomStream random, Labels labels) {
-    String bytes = passFaults(all, labels);
+    sendInPieces(passFaults(all, labels), random, labels);
+    if (localPeer != null && localPeer.refusesData() && reachesAtOnce(localPeer)) {
+      takeSegments(localPeer.inFlight);
+      takeSegments(localPeer.unsent);
+      localPeer.refuseData();
+      fail(Failure.RESET);
+    }
+  }
+
+  /** On a real loopback, the reset of a peer arrives within the call that causes it. */
+  public void meetLocalReset() {
+    if (localPeer != null && localPeer.hasSentReset && reachesAtOnce(localPeer)) {
+      takeSegments(localPeer.inFlight);
+      fail(Failure.RESET);
+    }
+  }
+
+  private boolean reachesAtOnce(Socket other) {
+    return isConnected && !isOver() && delays + other.delays == 0 && !kernel.isDropped(end);
+  }
+
+  private void takeSegments(Deque<Segment> ofPeer) {
+    List.copyOf(ofPeer).stream().filter(one -> one.number() >= expected).forEach(this::arrived);
+  }
+
+  private void sendInPieces(String bytes, RandomStream random, Labels labels) {
     int length = bytes.length();
     if (append(bytes, labels.of(length, true))) {
       return;
@@ -329,7 +397,7 @@ public final class Socket {
     if (now < delay.endNanos()) {
       kernel.after(Math.min(DELAY_POLL_NANOS, delay.endNanos() - now), () -> awaitEndOf(delay));
     } else if (--delays == 0 && error == null) {
-      transmit();
+      resume();
     }
   }
 
@@ -386,6 +454,7 @@ public final class Socket {
       return false;
     }
     unconfirmedBytes += bytes.length();
+    writtenBytes += bytes.length();
     unsent.removeLast();
     unsent.add(
         new Segment(
@@ -410,6 +479,7 @@ public final class Socket {
       hidesPaths |=
           (written == 0 && bytes.startsWith(TLS_HELLO)) || bytes.startsWith(HTTP2_PREFACE);
       unconfirmedBytes += bytes.length();
+      writtenBytes += bytes.length();
       unsent.add(segment(part, bytes, label));
       written++;
       transmit();
@@ -425,7 +495,7 @@ public final class Socket {
                 PIECE_NANOS,
                 () -> {
                   nextPiece = null;
-                  transmit();
+                  resume();
                 });
       }
     }
@@ -433,6 +503,15 @@ public final class Socket {
       armedNanos = kernel.nowNanos();
       long wait = TcpTimers.dataWaitNanos(Math.min(resent, TcpTimers.RESENDS), roundTripNanos);
       retransmission = kernel.afterJiffies(Math.min(wait, userTimeLeftNanos()), this::retransmit);
+    }
+  }
+
+  /** Transmits after a wait, which may make room. */
+  private void resume() {
+    boolean wasFull = isFull();
+    transmit();
+    if (wasFull && !isFull()) {
+      onChange.accept(Change.ROOM);
     }
   }
 
@@ -449,6 +528,7 @@ public final class Socket {
     Segment next = unsent.remove();
     inFlight.add(next);
     sentBytes += next.bytes().length();
+    dataSentNanos = next.bytes().isEmpty() ? dataSentNanos : kernel.nowNanos();
     kernel.send(peer, next);
     return next;
   }
@@ -456,6 +536,7 @@ public final class Socket {
   private void retransmit() {
     retransmission = null;
     resent++;
+    totalResent += isPeerFull ? 0 : 1;
     if (stalledNanos < 0 && (resent > 1 || isPeerFull)) { // the tail loss probe does not count
       stalledNanos = kernel.nowNanos();
     }
@@ -477,7 +558,9 @@ public final class Socket {
   }
 
   private boolean hears(Packet packet) {
-    if (admission != null && !admission.getAsBoolean()) {
+    if (packet instanceof Ack && admission != null && kernel.nowNanos() < deferredUntilNanos) {
+      return true;
+    } else if (admission != null && !admission.getAsBoolean()) {
       kernel.dropped(packet, "backlog-full");
       return false;
     }
@@ -529,11 +612,14 @@ public final class Socket {
     if (!hears(segment)) {
       return;
     }
+    if (!isConnected) {
+      handshakeNanos = kernel.nowNanos() - dataSentNanos;
+    }
     if (!isConnected && !end.isPaired()) {
       peer = segment.from(); // a service has passed the SYN on to one of its pods
     }
-    if (isClosed && segment.part() != Part.FIN && segment.number() >= expected) {
-      abort();
+    if (refusesData() && segment.part() != Part.FIN && segment.number() >= expected) {
+      refuseData();
       return;
     }
     if (segment.part() == Part.PROBE && onProbe != null && !hasSentFin) {
@@ -552,6 +638,7 @@ public final class Socket {
       hasGotFin = next.part() == Part.FIN;
       hasWrittenLast &= next.bytes().isEmpty();
       unread.add(next.bytes());
+      dataReceivedNanos = next.bytes().isEmpty() ? dataReceivedNanos : kernel.nowNanos();
       pieceBytes = next.part() == Part.PIECE ? next.bytes().length() : 0;
     }
     acknowledge();
@@ -562,6 +649,18 @@ public final class Socket {
       onChange.accept(Change.STATE);
     } else if (unreadBytes() > readable) {
       onChange.accept(Change.DATA);
+    }
+  }
+
+  /** Linux answers new data with a reset once both directions are shut down. */
+  private boolean refusesData() {
+    return isClosed || (isInputShut && hasSentFin);
+  }
+
+  private void refuseData() {
+    if (error == null) {
+      sendReset();
+      fail(isClosed ? Failure.CLOSED : Failure.RESET);
     }
   }
 
@@ -606,6 +705,11 @@ public final class Socket {
   public void probe() {
     kernel.send(
         peer, new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, hidesPaths));
+  }
+
+  /** Lets reads end in place of a wait. Its peer does not learn of that. */
+  public void shutdownInput() {
+    isInputShut = true;
   }
 
   public void shutdownOutput() {
@@ -685,11 +789,16 @@ public final class Socket {
 
   public void abort() {
     onChange = _ -> {};
+    sendReset();
+    fail(Failure.CLOSED);
+  }
+
+  private void sendReset() {
+    hasSentReset = true;
     while (nextPiece != null && maySend()) {
       sendNext();
     }
     kernel.send(peer, new Rst(end.other(), hasWindow ? written - unsent.size() : 0));
-    fail(Failure.CLOSED);
   }
 
   public void fail(Failure reason) {
@@ -732,7 +841,57 @@ public final class Socket {
 
   /** The free part of the send buffer. */
   public int roomBytes() {
-    return (int) Math.max(0, sendBufferBytes - unconfirmedBytes);
+    return unsentBytes() >= unsentBytesMax
+        ? 0
+        : (int) Math.max(0, sendBufferBytes - unconfirmedBytes);
+  }
+
+  public long unsentBytes() {
+    return writtenBytes - sentBytes;
+  }
+
+  /** Those that are under way, and the unsent ones. */
+  public long unconfirmedBytes() {
+    return unconfirmedBytes;
+  }
+
+  /** The largest payload of a packet. */
+  public int mssBytes() {
+    return isLocal() ? LOOPBACK_MSS_BYTES : MSS_BYTES;
+  }
+
+  /** Whether it has failed, or both FINs have arrived: Linux's state CLOSE. */
+  public boolean isOver() {
+    return error != null || doneNanos >= 0;
+  }
+
+  public TcpInfo info() {
+    long now = kernel.nowNanos();
+    return new TcpInfo(
+        state(),
+        isPeerFull ? 0 : resent,
+        totalResent,
+        TcpTimers.dataWaitNanos(Math.min(resent, TcpTimers.RESENDS), roundTripNanos),
+        roundTripNanos == 0 ? handshakeNanos : roundTripNanos,
+        inFlight.size(),
+        now - dataSentNanos,
+        now - dataReceivedNanos,
+        idleNanos(),
+        writtenBytes - unconfirmedBytes,
+        readBytes + unread.size());
+  }
+
+  private TcpInfo.State state() {
+    if (isOver()) {
+      return TcpInfo.State.CLOSE;
+    } else if (!isConnected) {
+      return TcpInfo.State.SYN_SENT;
+    } else if (!hasSentFin) {
+      return hasGotFin ? TcpInfo.State.CLOSE_WAIT : TcpInfo.State.ESTABLISHED;
+    } else if (hasGotFin) {
+      return hasClosedFirst ? TcpInfo.State.CLOSING : TcpInfo.State.LAST_ACK;
+    }
+    return isFlushed() ? TcpInfo.State.FIN_WAIT2 : TcpInfo.State.FIN_WAIT1;
   }
 
   public boolean isFull() {
@@ -764,6 +923,10 @@ public final class Socket {
   /** Lets its reader see a piece of a write only with the rest, unless it fills a packet. */
   public void joinPieces() {
     joinsPieces = true;
+  }
+
+  public boolean isInputShut() {
+    return isInputShut;
   }
 
   public boolean hasGotFin() {

@@ -106,6 +106,22 @@ final class SocketProbes {
     }
   }
 
+  public static Object secondWriteToAClosedPeerFails() throws Exception {
+    try (Pair pair = Pair.of(new Socket())) {
+      pair.server.close();
+      Call write = () -> pair.client.getOutputStream().write(1);
+      return List.of(failure(write), failure(write), pair.read());
+    }
+  }
+
+  public static Object dataAfterAWholeShutdownResets() throws Exception {
+    try (Pair pair = Pair.of(new Socket())) {
+      pair.server.shutdownInput();
+      pair.server.shutdownOutput();
+      return List.of(pair.read(), failure(pair::writeForever));
+    }
+  }
+
   public static Object http2PrefaceComesInOneRead() throws Exception {
     byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     int least = preface.length;

@@ -153,7 +153,7 @@ class LinuxCallsScenarioTest {
           mknod        | call(133, 'a', S_IFSOCK + 0600, 0)
           fcntl        | fcntl(file('a'), 1024, F_WRLCK)
           setrlimit    | call(160, 1, pack('q2', 10, 10))
-          setsockopt   | setsockopt(tcp(), 1, 18, 500)
+          setsockopt   | setsockopt(tcp(), 1, 42, 500)
           socket       | socket(my $s, AF_INET, SOCK_RAW, 1)
           sendmsg      | my @s = pair(); call(46, fileno $s[0], pack('x32 p q x8', my $c = pack('q i2', 16, 1, 2), 16), 0)
           recvfrom     | my @s = pair(); syswrite $s[1], 'a'; recv($s[0], my $b, 2, MSG_PEEK + MSG_WAITALL)
@@ -586,7 +586,7 @@ class LinuxCallsScenarioTest {
     String script =
         """
         my ($s, $r, $w) = (tcp(), channel());
-        print "$_\\n" for ok(setsockopt $s, 6, 9, 1), ok(getsockopt $s, 6, 23), ok(socket my $n, 16, SOCK_RAW, 9),
+        print "$_\\n" for ok(setsockopt $s, 1, 29, 1), ok(getsockopt $s, 6, 30), ok(socket my $n, 16, SOCK_RAW, 9),
           call(275, fileno $s, 0, fileno $w, 0, 1, 0), call(72, fileno $w, 1031, 1 << 20);
         """;
 

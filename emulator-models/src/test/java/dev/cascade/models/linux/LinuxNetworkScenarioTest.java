@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +38,7 @@ class LinuxNetworkScenarioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"epoll"})
+  @ValueSource(strings = {"epoll", "tcp"})
   void probesPrintTheSameAsOnTheRealLinux(String group, @TempDir Path folder)
       throws IOException, InterruptedException {
     String script = LinuxCallsScenarioTest.resource(group + ".pl");
@@ -47,5 +48,18 @@ class LinuxNetworkScenarioTest {
         .hasSize((int) script.lines().filter(line -> line.startsWith("probe ")).count())
         .noneMatch(line -> line.contains("BROKEN"));
     assertThat(linesOf(script, 1)).containsExactlyElementsOf(real);
+  }
+
+  /** The lines are those of Linux 7.3 on an idle machine. */
+  @Test
+  void timersEndWhenThoseOfLinuxDo() {
+    assertThat(linesOf(LinuxCallsScenarioTest.resource("tcp-timers.pl"), 1))
+        .containsExactly(
+            "keepalive_ends_with_the_connection: no error",
+            "fewer_syns_end_a_connect_sooner: 0x0 | 0x1c | ETIMEDOUT",
+            "deferred_accept_waits_for_data_or_its_time: 0x0 | 1 | a | ok | end | 0x0 | 1 | b",
+            "close_lingers_until_all_is_confirmed: ok | 0.2 s | exit 0",
+            "last_close_lingers_for_its_time_at_most: ok | 0.0 s | ok | 1.0 s | x",
+            "reset_or_signal_ends_a_lingering: ok | 0.2 s | ok | 0.2 s");
   }
 }
