@@ -187,7 +187,9 @@ class GateVerdictsScenarioTest {
         new Inputs(COMPOSE.formatted("cpus: @"), "services: {web: {rate: 2/s, hold: 10ms}}")
             .gives("less-cpu/web", "2", "0.5"),
         threadsAt("15/s").gives("fewer-slots/web", "24", "20"),
-        threadsAt("2/s").gives("its stated load", "48", "24"));
+        threadsAt("2/s").gives("its stated load", "48", "24"),
+        call("timeout: 1s, retries: @", "").gives("more-retries/web/bank", "0", "10"),
+        call("timeout: 1s, retries: @", "").gives(TOLD, "3", "5"));
   }
 
   static Stream<Change> changesOnNodes() {
@@ -228,6 +230,11 @@ class GateVerdictsScenarioTest {
     judges(
         pod("@}\n        - {name: envoy, readinessProbe: {tcpSocket: {port: 9901}, initialDelaySeconds: 20}")
             .gives("early-traffic/web", "readinessProbe: {tcpSocket: {port: 8080}}", ""));
+  }
+
+  @Test
+  void objectsToALargeRiseOfRetriesOnOneHop() throws IOException {
+    judges(call("timeout: 1s, retries: @", "").gives("more-retries/web/bank", "1", "4"));
   }
 
   @ParameterizedTest

@@ -21,6 +21,9 @@ public record RetryChallenges(ChangedPart part, Difference change, CallPair pair
   private static final int THREADS = 10;
   private static final double FILLED = 0.85;
 
+  /** The retries of a usual first policy: three attempts, as in Resilience4j and the AWS SDKs. */
+  private static final int USUAL_RETRIES = 2;
+
   private static final double QUICK_SECONDS = 0.01;
   private static final double RATE = 40;
 
@@ -86,6 +89,13 @@ public record RetryChallenges(ChangedPart part, Difference change, CallPair pair
         .orElse(null);
   }
 
+  /** Whether it adds more than the usual retries, and deeply cuts the calls that the callee bears. */
+  private boolean isLargeRise() {
+    int old = pair.old().retries();
+    int now = pair.now().retries();
+    return now - old > USUAL_RETRIES && ChangedPart.isDeepCut(1 + now, 1 + old);
+  }
+
   /** The users ask the callee for something else; the failing load stands for the other layer. */
   private void addLoad(String verb, double seconds) {
     CallSite other = otherLayer();
@@ -102,7 +112,7 @@ public record RetryChallenges(ChangedPart part, Difference change, CallPair pair
             change.callee(),
             List.of(change),
             "Retries of %s multiply the load on %s".formatted(part.label(), pair.callee()))
-        .objectingIf(other != null)
+        .objectingIf(other != null || isLargeRise())
         .add(
             "calls that need %s %% of the capacity of %s %s%s"
                 .formatted(
