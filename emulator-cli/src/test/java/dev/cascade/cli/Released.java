@@ -19,7 +19,8 @@ final class Released {
   static final String FOURTH = "ff933897";
   static final String FIFTH = "5932608a";
   static final String SIXTH = "b29b13b37";
-  static final List<String> ALL = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH);
+  static final String SEVENTH = "e24e2a405";
+  static final List<String> ALL = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, SEVENTH);
 
   private Released() {}
 

@@ -56,7 +56,7 @@ class ReleasedFilesTest {
       }
     }
 
-    assertThat(counts).containsExactly(15, 37, 44, 45, 46, 46);
+    assertThat(counts).containsExactly(15, 37, 44, 45, 46, 46, 46);
     assertThat(byText.values()).allSatisfy(file -> call("validate", file.toString()));
   }
 
@@ -92,7 +92,8 @@ class ReleasedFilesTest {
     "24de5bf0, It did not recover in the 5s after",
     "ff933897, It did not recover in the 5s after",
     "5932608a, It did not recover in the 5s after",
-    "b29b13b37, no recovery in the 5s after"
+    "b29b13b37, no recovery in the 5s after",
+    "e24e2a405, no recovery in the 5s after"
   })
   void reportShowsTheSavedAnswer(String release, String sentence) {
     Path run = Released.unpack(release, "crash", folder);
@@ -110,7 +111,8 @@ class ReleasedFilesTest {
     "24de5bf0, d9ccd95aa8372e01",
     "ff933897, d9ccd95aa8372e01",
     "5932608a, d9ccd95aa8372e01",
-    "b29b13b37, d9ccd95aa8372e01"
+    "b29b13b37, d9ccd95aa8372e01",
+    "e24e2a405, d9ccd95aa8372e01"
   })
   void runIsReplayed(String release, String trace) {
     assertThat(call("replay", Released.unpack(release, "crash", folder).toString(), "-q"))
