@@ -64,6 +64,10 @@ import org.apache.pekko.actor.typed.javadsl.Routers;
 
 /** The rules that hold Cascade's packages apart and its runs repeatable. */
 final class Rules {
+  /** A model parses YAML through the core, since the test kit relocates the library. */
+  private static final String YAML_PARSER =
+      "dev.cascade.scenario.(ScenarioSource|config.(YamlParser|Problems|Tree.*))";
+
   private static final String CLI = "dev.cascade.cli..";
   private static final String IMPORTER = "dev.cascade.importer..";
   private static final String MODELS = "dev.cascade.models..";
@@ -377,6 +381,7 @@ final class Rules {
                         used.getBaseComponentType().isPrimitive()
                             || FUTURES.test(used.getBaseComponentType())
                             || used.isEquivalentTo(Settings.class) // docs/adr/0013
+                            || used.getName().matches(YAML_PARSER)
                             || (PACKAGES_FOR_MODELS.test(used.getBaseComponentType())
                                 && !NOT_FOR_MODELS.test(used.getBaseComponentType()))))
             .because(

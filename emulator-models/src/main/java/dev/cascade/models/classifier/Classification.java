@@ -1,10 +1,13 @@
 package dev.cascade.models.classifier;
 
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.YamlParser;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,46 +61,45 @@ public record Classification(
 
   /** Parses a file; empty if it is invalid YAML, not a mapping, or empty. */
   public static Optional<Classification> parse(String text) {
-    Map<String, @Nullable Object> root =
-        BlockYaml.read(text).map(document -> mapping(document.root())).orElse(Map.of());
-    if (root.isEmpty()) {
+    Problems problems = new Problems();
+    Tree root = YamlParser.parse(new ScenarioSource("classifier", text), problems);
+    if (!(root instanceof Tree.Mapping) || !problems.errors().isEmpty()) {
       return Optional.empty();
     }
     Map<String, NodeEntry> nodes = new TreeMap<>();
-    mapping(root.get("nodes")).forEach((name, node) -> nodes.put(name, node(mapping(node))));
+    entries(at(root, "nodes")).forEach((name, node) -> nodes.put(name, node(node.value())));
     Map<String, String> services = new TreeMap<>();
-    mapping(root.get("services"))
-        .forEach((name, service) -> services.put(name, word(mapping(service).get("profile"))));
-    String revision = word(root.get("revision"));
+    entries(at(root, "services"))
+        .forEach((name, service) -> services.put(name, word(at(service.value(), "profile"))));
+    String revision = word(at(root, "revision"));
     return Optional.of(
         new Classification(
             revision.matches("[0-9]{1,18}") ? Long.parseLong(revision) : -1,
-            word(mapping(root.get("defaults")).get("profile")),
+            word(at(at(root, "defaults"), "profile")),
             nodes,
             services));
   }
 
-  private static NodeEntry node(Map<String, @Nullable Object> node) {
-    List<String> classes = new ArrayList<>();
-    if (node.get("classes") instanceof List<?> listed) {
-      for (Object each : listed) {
-        classes.add(word(each));
-      }
-    }
+  private static NodeEntry node(Tree node) {
     return new NodeEntry(
-        classes, word(node.get("profile")), word(node.get("state")), word(node.get("release")));
+        at(node, "classes") instanceof Tree.Sequence listed
+            ? listed.items().stream().map(Classification::word).toList()
+            : List.of(),
+        word(at(node, "profile")),
+        word(at(node, "state")),
+        word(at(node, "release")));
   }
 
-  private static Map<String, @Nullable Object> mapping(@Nullable Object node) {
-    Map<String, @Nullable Object> mapping = new LinkedHashMap<>();
-    if (node instanceof Map<?, ?> map) {
-      map.forEach((key, value) -> mapping.put(String.valueOf(key), value));
-    }
-    return mapping;
+  private static Map<String, Tree.Mapping.Entry> entries(@Nullable Tree node) {
+    return node instanceof Tree.Mapping mapping ? mapping.entries() : Map.of();
   }
 
-  private static String word(@Nullable Object node) {
-    return node instanceof String word ? word : "";
+  private static @Nullable Tree at(@Nullable Tree node, String key) {
+    return node instanceof Tree.Mapping mapping ? mapping.get(key) : null;
+  }
+
+  private static String word(@Nullable Tree node) {
+    return node instanceof Tree.Scalar scalar ? scalar.text() : "";
   }
 
   // ---- queries

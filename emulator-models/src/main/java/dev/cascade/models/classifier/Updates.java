@@ -10,6 +10,7 @@ import dev.cascade.node.Metrics;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -50,7 +51,7 @@ public final class Updates {
   private final Metrics.Counter done;
   private final Metrics.Counter failed;
   private final Metrics.Gauge lost;
-  private final ArrayDeque<String> texts = new ArrayDeque<>();
+  private final ArrayDeque<Map.Entry<String, Classification>> texts = new ArrayDeque<>();
   private long count;
   private long base = NOT_READ; // the revision before the counted updates
 
@@ -61,7 +62,7 @@ public final class Updates {
    */
   public Updates(ClassifierConfig config, Env<?> env, String installed) {
     this.config = config;
-    texts.add(installed);
+    texts.add(Map.entry(installed, Classification.parse(installed).orElseThrow()));
     String classifier = env.host().entry();
     Metrics metrics = env.metrics();
     done = metrics.counter("classifier_updates_total", "classifier", classifier, "result", "done");
@@ -95,7 +96,7 @@ public final class Updates {
   }
 
   private Optional<String> changed(Env<?> env, RandomStream random, String old) {
-    Optional<Classification> read = Classification.parse(old);
+    Optional<Classification> read = read(old);
     if (read.isEmpty()) {
       env.event("classifier-unreadable", "bytes", Integer.toString(old.length()));
       return Optional.empty();
@@ -109,8 +110,9 @@ public final class Updates {
       return Optional.empty();
     }
     String release = Integer.toString(1000 + random.nextInt(9000));
-    String text = before.changed(random.pick(names), release).text();
-    texts.addLast(text);
+    Classification after = before.changed(random.pick(names), release);
+    String text = after.text();
+    texts.addLast(Map.entry(text, after));
     if (texts.size() > REMEMBERED) {
       texts.removeFirst();
     }
@@ -119,13 +121,25 @@ public final class Updates {
 
   /** Whether the text is a complete file that a job wrote recently or is about to write. */
   boolean wrote(String text) {
-    return texts.contains(text);
+    return known(text).isPresent();
+  }
+
+  private Optional<Classification> known(String text) {
+    return texts.stream()
+        .filter(one -> one.getKey().equals(text))
+        .findFirst()
+        .map(Map.Entry::getValue);
+  }
+
+  /** Parsing is slow, and most readings are of a text that a job has just written. */
+  private Optional<Classification> read(String text) {
+    return known(text).or(() -> Classification.parse(text));
   }
 
   private void written(String text) {
     done.increment();
     count++;
-    Classification.parse(text).ifPresent(now -> lost.set((double) lost(now.revision())));
+    read(text).ifPresent(now -> lost.set((double) lost(now.revision())));
   }
 
   /**
