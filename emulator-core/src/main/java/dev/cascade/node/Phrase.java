@@ -1,9 +1,9 @@
 package dev.cascade.node;
 
+import dev.cascade.text.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ public record Phrase(String name, List<Condition> conditions, String words, bool
             String path = folder + "/" + FILE;
             try (InputStream in = type.getResourceAsStream(path)) {
               if (in != null) {
-                return parse(path, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+                return parse(path, FileText.of(in.readAllBytes()));
               }
             } catch (IOException failed) {
               throw new UncheckedIOException("The resource (" + path + ") cannot be read.", failed);
@@ -82,7 +82,7 @@ public record Phrase(String name, List<Condition> conditions, String words, bool
 
   static List<Phrase> parse(String file, String text) {
     List<Phrase> phrases = new ArrayList<>();
-    List<String> lines = text.replace("\uFEFF", "").lines().map(String::strip).toList();
+    List<String> lines = text.lines().map(String::strip).toList();
     for (int line = 0; line < lines.size(); line++) {
       String row = lines.get(line);
       if (!row.isEmpty() && !row.startsWith("#")) {

@@ -1,7 +1,7 @@
 package dev.cascade.scenario;
 
 import dev.cascade.node.Suggestion;
-import dev.cascade.scenario.config.FileText;
+import dev.cascade.text.FileText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -58,7 +58,7 @@ public record ScenarioSource(String name, String text, @Nullable Path directory)
       return new ScenarioSource(
           path.toString(), withPlainSpaces(FileText.of(bytes)), path.toAbsolutePath().getParent());
     } catch (CharacterCodingException notText) {
-      throw problem(path, "The file is not Unicode text. Maybe save it as UTF-8?");
+      throw problem(path, FileText.REFUSAL);
     } catch (IOException unreadable) {
       throw problem(path, "The file cannot be read (" + unreadable.getMessage() + ").");
     }

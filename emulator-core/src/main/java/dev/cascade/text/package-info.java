@@ -1,4 +1,4 @@
-/** Wraps lines and escapes markup, for the command line and the test kit. Not API. */
+/** Decodes files, wraps lines and escapes markup. Not API. */
 @NullMarked
 package dev.cascade.text;
 

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The table of words, as people write it. */
 class PhraseTest {
   @Test
-  void readsRowsWithByteOrderMarkCommentsAndWindowsLineEnds() {
+  void readsRowsWithCommentsAndWindowsLineEnds() {
     Phrase phrase =
-        Phrase.parse("t", "\uFEFF# words\r\n\r\nlost | why=a,b  unit!=x | it is {why}\r\n").get(0);
+        Phrase.parse("t", "# words\r\n\r\nlost | why=a,b  unit!=x | it is {why}\r\n").get(0);
 
     assertThat(phrase.matches(Map.of("why", "b"))).isTrue();
     assertThat(phrase.matches(Map.of("why", "c"))).isFalse();

@@ -134,18 +134,16 @@ class HostileScenarioTest {
     Files.write(file, new byte[] {(byte) 0xC3, (byte) 0x28});
 
     assertThatThrownBy(() -> ScenarioSource.file(file))
-        .hasMessageContaining("not Unicode text. Maybe save it as UTF-8?");
+        .hasMessageContaining("not text in UTF-8. Maybe save it as UTF-8?");
   }
 
   /** As Windows' editors and PowerShell's {@code >} write it. */
   @ParameterizedTest
   @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-  void unicodeIsReadWithAndWithoutItsMark(String charset, @TempDir Path folder) throws IOException {
+  void unicodeIsReadByItsMark(String charset, @TempDir Path folder) throws IOException {
     String text = "name: Müller\n";
-    Path plain = Files.write(folder.resolve("plain.yaml"), text.getBytes(charset));
     Path marked = Files.write(folder.resolve("marked.yaml"), ("\uFEFF" + text).getBytes(charset));
 
-    assertThat(ScenarioSource.file(plain).text()).isEqualTo(text);
     assertThat(ScenarioSource.file(marked).text()).isEqualTo(text);
   }
 

@@ -7,7 +7,7 @@ import dev.cascade.importer.metrics.Prometheus;
 import dev.cascade.importer.metrics.RecordingFile;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.IoReason;
-import dev.cascade.scenario.config.FileText;
+import dev.cascade.text.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

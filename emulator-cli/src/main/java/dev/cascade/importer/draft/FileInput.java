@@ -1,6 +1,6 @@
 package dev.cascade.importer.draft;
 
-import dev.cascade.scenario.config.FileText;
+import dev.cascade.text.FileText;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -7,9 +7,9 @@ import dev.cascade.models.manifest.ForeignText;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.ScenarioProblem;
 import dev.cascade.scenario.ScenarioSource;
-import dev.cascade.scenario.config.FileText;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.Tree;
+import dev.cascade.text.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
@@ -32,23 +32,12 @@ public final class Documents {
             input.name(),
             "The file has more than 16 MiB. Maybe write one file for each namespace?");
       }
-      return decoded(bytes);
+      return FileText.ofForeign(bytes);
     } catch (CharacterCodingException notText) {
-      throw new ImportException(
-          input.name(), "The file is not Unicode text, or is cut off. Maybe save it as UTF-8?");
+      throw new ImportException(input.name(), FileText.REFUSAL);
     } catch (IOException unreadable) {
       throw new ImportException(input.name(), "The file cannot be read to its end.");
     }
-  }
-
-  /** Programs such as nginx read bytes, so a letter of Latin-1 must not cost the whole file. */
-  private static String decoded(byte[] bytes) throws CharacterCodingException {
-    for (byte one : bytes) {
-      if (one == 0) {
-        return FileText.of(bytes); // UTF-16, or no text
-      }
-    }
-    return FileText.ofStart(bytes);
   }
 
   /** The documents that are not empty. */

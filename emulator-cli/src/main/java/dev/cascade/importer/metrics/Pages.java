@@ -4,11 +4,12 @@ import dev.cascade.importer.draft.ImportException;
 import dev.cascade.importer.draft.Input;
 import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.metrics.Recording.Period;
-import dev.cascade.scenario.config.FileText;
 import dev.cascade.scenario.config.Metric;
 import dev.cascade.scenario.config.Metric.Meaning;
+import dev.cascade.text.FileText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -255,7 +256,9 @@ public final class Pages {
         throw new ImportException(
             input.name(), "A page of metrics may have 64 MB. Maybe use --prometheus?");
       }
-      return FileText.ofStart(bytes);
+      return FileText.ofForeign(bytes);
+    } catch (CharacterCodingException notText) {
+      throw new ImportException(input.name(), FileText.REFUSAL);
     } catch (IOException failed) {
       throw new ImportException(
           input.name(), "It cannot be read (%s). Maybe copy it again?", Shown.reason(failed));

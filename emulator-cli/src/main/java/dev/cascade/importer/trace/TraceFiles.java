@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class TraceFiles {
   static final String FORMATS = "Expected Jaeger JSON, OTLP JSON or Zipkin v2.";
 
-  private static final Pattern JSON = Pattern.compile("[\\s\uFEFF]*+[\\[{]");
+  private static final Pattern JSON = Pattern.compile("\\s*+[\\[{]");
 
   /** A collector may write logs and metrics into the same file, before the first span. */
   private static final Pattern WRAPPER =

@@ -212,7 +212,7 @@ public class ClusterTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE"})
+  @ValueSource(strings = {"UTF-8", "UTF-16", "x-UTF-16LE-BOM"})
   void readsAListOfKubectlWithTwoNamespaces(String charset) {
     String items =
         """

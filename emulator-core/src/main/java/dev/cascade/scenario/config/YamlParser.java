@@ -101,7 +101,7 @@ public final class YamlParser {
   }
 
   private List<Tree> parse() {
-    String text = source.text().startsWith("\uFEFF") ? source.text().substring(1) : source.text();
+    String text = source.text();
     if (!isPrintable(text)) {
       return List.of();
     }

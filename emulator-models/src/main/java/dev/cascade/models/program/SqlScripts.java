@@ -1,9 +1,9 @@
 package dev.cascade.models.program;
 
+import dev.cascade.text.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -48,24 +48,18 @@ public final class SqlScripts {
     }
   }
 
-  private static String decode(String script, byte[] bytes) {
+  private static String decode(String script, byte[] bytes) throws IOException {
     if (new String(bytes, 0, Math.min(bytes.length, ARCHIVE.length()), StandardCharsets.ISO_8859_1)
         .equals(ARCHIVE)) {
       throw new IllegalArgumentException(
           "The schema (%s) is an archive of pg_dump. Maybe dump with --format=plain?"
               .formatted(script));
     }
-    boolean hasUtf16Mark = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xFE;
     try {
-      return (hasUtf16Mark ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
-          .newDecoder()
-          .decode(ByteBuffer.wrap(bytes))
-          .toString()
-          .replaceFirst("^\uFEFF", "");
+      return FileText.of(bytes);
     } catch (CharacterCodingException wrong) {
       throw new IllegalArgumentException(
-          "The schema (%s) has an unknown encoding. Maybe save it as UTF-8?".formatted(script),
-          wrong);
+          "The schema (%s) cannot be read. %s".formatted(script, FileText.REFUSAL), wrong);
     }
   }
 }

@@ -89,7 +89,9 @@ public record RetryChallenges(ChangedPart part, Difference change, CallPair pair
         .orElse(null);
   }
 
-  /** Whether it adds more than the usual retries, and deeply cuts the calls that the callee bears. */
+  /**
+   * Whether it adds more than the usual retries, and deeply cuts the calls that the callee bears.
+   */
   private boolean isLargeRise() {
     int old = pair.old().retries();
     int now = pair.now().retries();
