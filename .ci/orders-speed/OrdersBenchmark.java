@@ -6,13 +6,13 @@ import static java.time.Duration.ofSeconds;
 import dev.cascade.models.jvm.JvmConfig;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.jvm.Kafka;
-import dev.cascade.models.jvm.SqlServer;
+import dev.cascade.models.postgres.Postgres;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Prints the CPU seconds of a search or of a warm run, as its last line. It compiles against 0.6. */
+/** Prints the CPU seconds of a search or of a warm run, as its last line. It compiles against 0.7. */
 final class OrdersBenchmark {
   private static final int WARM_UPS = 3;
   private static final int WARM_RUNS = 5;
@@ -55,14 +55,14 @@ final class OrdersBenchmark {
 
   private static Emulation orders() {
     var kafka = Kafka.cluster(1);
-    var db = SqlServer.named("db");
+    var db = Postgres.named("db");
     var orders = JvmProgram.of("orders", 2).main(OrdersApplication.class)
         .property("spring.kafka.bootstrap-servers", kafka.address())
         .property("spring.datasource.url", db.postgresUrl())
         .waitingForLine("partitions assigned");
     var customer = JvmProgram.of("customer", 1).main(Customer.class);
-    var scenario = Scenario.named("orders").duration(ofSeconds(75));
-    for (JvmProgram program : List.of(kafka.program(), db.program(), orders, customer)) {
+    var scenario = Scenario.named("orders").duration(ofSeconds(75)).entry(db.entry());
+    for (JvmProgram program : List.of(kafka.program(), orders, customer)) {
       scenario = scenario.entry(program.classes(JvmConfig.Classes.SHARED).entry());
     }
     return Emulation.of(scenario);

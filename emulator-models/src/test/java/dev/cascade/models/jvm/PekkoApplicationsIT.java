@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.models.pekko.ClusterCheck;
 import dev.cascade.models.pekko.PekkoNodes;
 import dev.cascade.models.pekko.store.PekkoStore;
+import dev.cascade.models.postgres.Postgres;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.DrawnSteps;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Isolated Pekko nodes with their own Pekko, Scala and clients, through crashes (issue 85). */
 @OnLinux
@@ -65,9 +67,10 @@ class PekkoApplicationsIT {
   }
 
   @Test
+  @EnabledIf("dev.cascade.models.postgres.Postgres#isAvailable")
   void realClientsLoseNoOrder() throws Exception {
     String[] jars = RealSystems.classPath("pekko-clients");
-    SqlServer db = SqlServer.named("db").schema(schemaOfPlugin());
+    Postgres db = Postgres.named("db").role("shop").schema(schemaOfPlugin());
     Kafka kafka = Kafka.cluster(1);
     JvmProgram orders =
         JvmProgram.of("orders", 2)
@@ -77,7 +80,7 @@ class PekkoApplicationsIT {
     RunResult run =
         run(
             Scenario.named("orders")
-                .entry(shared(db.program(), "sql").entry())
+                .entry(db.entry())
                 .entry(shared(kafka.program(), "kafka").entry())
                 .entry(shared(JvmProgram.of("echo", 1).main("Echo"), "grpc").entry())
                 .entry(PekkoNodes.of(orders.classes(JvmConfig.Classes.SHARED)).entry()),

@@ -7,7 +7,7 @@ import static java.time.Duration.ofSeconds;
 
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.jvm.Kafka;
-import dev.cascade.models.jvm.SqlServer;
+import dev.cascade.models.postgres.Postgres;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Scenario;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ class LostOrderSearch {
   @Test
   void eachStoredOrderIsAnnounced() {
     var kafka = Kafka.cluster(1);
-    var db = SqlServer.named("db");
+    var db = Postgres.named("db");
     var orders = JvmProgram.of("orders", 2).main(OrdersApplication.class)
         .property("spring.kafka.bootstrap-servers", kafka.address())
         .property("spring.datasource.url", db.postgresUrl())

@@ -10,7 +10,6 @@ import static java.time.Duration.ofSeconds;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.jvm.Kafka;
-import dev.cascade.models.jvm.SqlServer;
 import dev.cascade.models.postgres.Postgres;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Scenario;
@@ -19,9 +18,6 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class OrdersTest {
-  /** The real PostgreSQL needs Linux on x86-64. Elsewhere, run with -Ddatabase=h2. */
-  private static final boolean IS_H2 = "h2".equals(System.getProperty("database"));
-
   static final JvmProgram CURED = JvmProgram.of("orders", 2)
       .main(OrdersApplication.class, "--orders.outbox=true", "--orders.idempotent=true");
 
@@ -32,16 +28,15 @@ class OrdersTest {
   static FaultSearchAssert search(
       JvmProgram service, UnaryOperator<JvmProgram> broker, FaultKind... kinds) {
     var kafka = Kafka.cluster(3);
-    var db = IS_H2 ? SqlServer.named("db").entry() : Postgres.named("db").entry();
-    var url = IS_H2 ? SqlServer.named("db").postgresUrl() : Postgres.named("db").postgresUrl();
+    var db = Postgres.named("db");
     var orders = service
         .property("spring.kafka.bootstrap-servers", kafka.address())
-        .property("spring.datasource.url", url)
+        .property("spring.datasource.url", db.postgresUrl())
         .waitingForLine("partitions assigned");
     var customer = JvmProgram.of("customer", 1).main(Customer.class);
-    var audit = JvmProgram.of("audit", 1).main(Audit.class, url, kafka.address());
+    var audit = JvmProgram.of("audit", 1).main(Audit.class, db.postgresUrl(), kafka.address());
     var scenario = Scenario.named("orders").duration(ofSeconds(75))
-        .entry(broker.apply(kafka.program()).entry()).entry(db).entry(orders.entry())
+        .entry(broker.apply(kafka.program()).entry()).entry(db.entry()).entry(orders.entry())
         .entry(customer.entry()).entry(audit.asLastCheck().entry());
     return assertThat(Emulation.of(scenario).withSeed(Long.getLong("seed", 1)))
         .under(kinds)

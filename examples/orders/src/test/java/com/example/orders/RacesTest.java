@@ -12,7 +12,7 @@ import com.example.coupons.BargainHunter.Redeemed;
 import com.example.coupons.Coupons;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.jvm.Kafka;
-import dev.cascade.models.jvm.SqlServer;
+import dev.cascade.models.postgres.Postgres;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.testkit.Counterexample;
@@ -27,7 +27,7 @@ class RacesTest {
 
   private static FaultSearchAssert coupons(boolean isAtomic) {
     var kafka = Kafka.cluster(1);
-    var db = SqlServer.named("db");
+    var db = Postgres.named("db");
     var orders = JvmProgram.of("orders", 1).main(Coupons.class, "--coupons.atomic=" + isAtomic)
         .property("spring.kafka.bootstrap-servers", kafka.address())
         .property("spring.datasource.url", db.postgresUrl())
