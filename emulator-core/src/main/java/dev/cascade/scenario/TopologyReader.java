@@ -130,6 +130,15 @@ public final class TopologyReader {
         modelName == null ? Optional.empty() : model(modelName, item.valueLocation("model"));
     Tree config = item.get("config");
     Tree given = config == null ? Tree.emptyMapping(item.location()) : config;
+    if (given instanceof Mapping program
+        && "dev.cascade.models.jvm.SqlProgram".equals(program.text("main"))) {
+      spec.problems()
+          .error(
+              item.location(),
+              "This entry is a SqlServer, which 0.8 has removed. In the test, write Postgres.named(\"%s\") in its place; see docs/upgrading.md."
+                  .formatted(item.text("name")));
+      model = Optional.empty();
+    }
     add(item, form, model, given, List.of());
   }
 
