@@ -2,11 +2,13 @@ package dev.cascade.fault;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The faults that a system should survive. Each run draws some of them from its seed. */
+@RecordBuilder
 public record FaultSpace(
     @JsonPropertyDescription("Kinds of fault. Each run uses some of them.") List<FaultKind> kinds,
     @JsonPropertyDescription(

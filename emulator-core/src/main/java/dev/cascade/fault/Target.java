@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.HostInfo;
 import dev.cascade.random.RandomStream;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Selects hosts or processes: filters them, then draws as many as the mode says. In files a plain
  * name selects all that have it.
  */
+@RecordBuilder
 public record Target(
     @JsonPropertyDescription(
             "Name of a topology entry, a host, a deployment (cluster/web), a process (host/process) or a zone (zone:a). If absent, every host matches.")

@@ -1,5 +1,6 @@
 package dev.cascade.node;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param bandwidthBytesPerSecond outgoing bandwidth of the network interface; infinite if unlimited
  * @param diskSpace the size and initial use of its disk; null if it never fills up
  */
+@RecordBuilder
 public record HostSpec(
     int cores,
     CpuDiscipline discipline,

@@ -1,5 +1,6 @@
 package dev.cascade.node;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param others other names valid in this position, used as suggestions for a typo
  * @param key the setting that restricts the models, for the error; null if they always are
  */
+@RecordBuilder
 public record Reference(
     String entry, List<String> models, List<String> others, @Nullable String key) {
   public Reference {
