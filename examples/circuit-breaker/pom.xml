@@ -21,7 +21,7 @@
     <dependency>
       <groupId>dev.cascade</groupId>
       <artifactId>emulator-core</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.8.0-SNAPSHOT</version>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -21,7 +21,7 @@
     <dependency>
       <groupId>dev.cascade</groupId>
       <artifactId>emulator-models</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.8.0-SNAPSHOT</version>
       <scope>provided</scope> <!-- Cascade has it when it loads the jar -->
     </dependency>
     <dependency>

@@ -5,8 +5,6 @@
 <project name="kit" basedir=".">
   <property name="root" location="../.."/>
   <property name="group" location="${kit.repository}/dev/cascade"/>
-  <!-- The Maven version of all releases up to 0.6. -->
-  <property name="former" value="0.1.0-SNAPSHOT"/>
   <tstamp>
     <format property="timestamp" pattern="yyyyMMdd.HHmmss" timezone="UTC" locale="en"/>
     <format property="updated" pattern="yyyyMMddHHmmss" timezone="UTC" locale="en"/>
@@ -16,17 +14,15 @@
   <macrodef name="write">
     <attribute name="template"/>
     <attribute name="artifact"/>
-    <attribute name="version" default="${kit.version}"/>
-    <attribute name="as" default="@{artifact}-@{version}.pom"/>
+    <attribute name="as" default="@{artifact}-${kit.version}.pom"/>
     <element name="values" optional="true" implicit="true"/>
     <sequential>
       <!-- Maven installs a POM as a hard link, so a write into it would change the project's own file. -->
-      <delete file="${group}/@{artifact}/@{version}/@{as}"/>
-      <copy file="@{template}" tofile="${group}/@{artifact}/@{version}/@{as}" overwrite="true" encoding="UTF-8">
+      <delete file="${group}/@{artifact}/${kit.version}/@{as}"/>
+      <copy file="@{template}" tofile="${group}/@{artifact}/${kit.version}/@{as}" overwrite="true" encoding="UTF-8">
         <filterset>
           <filter token="ARTIFACT" value="@{artifact}"/>
-          <filter token="VERSION" value="@{version}"/>
-          <filter token="CURRENT" value="${kit.version}"/>
+          <filter token="VERSION" value="${kit.version}"/>
           <filter token="UPDATED" value="${updated}"/>
           <values/>
         </filterset>
@@ -39,9 +35,8 @@
   <property name="snapshot" value="&lt;localCopy>true&lt;/localCopy>"/>
   <macrodef name="date">
     <attribute name="artifact"/>
-    <attribute name="version" default="${kit.version}"/>
     <sequential>
-      <write template="metadata.xml" artifact="@{artifact}" version="@{version}" as="${metadata}">
+      <write template="metadata.xml" artifact="@{artifact}" as="${metadata}">
         <filter token="SNAPSHOT" value="${snapshot}"/>
       </write>
     </sequential>
@@ -67,17 +62,6 @@
     <sequential>
       <link from="@{from}" to="@{to}"/>
       <jar destfile="${group}/@{to}/${kit.version}/@{to}-${kit.version}.jar"/>
-    </sequential>
-  </macrodef>
-
-  <!-- Leads the former version to this one, and removes the jars of an earlier release from there. -->
-  <macrodef name="forward">
-    <attribute name="artifact"/>
-    <sequential>
-      <delete dir="${group}/@{artifact}/${former}"/>
-      <write template="former.xml" artifact="@{artifact}" version="${former}"/>
-      <write template="former.json" artifact="@{artifact}" version="${former}" as="@{artifact}-${former}.module"/>
-      <date artifact="@{artifact}" version="${former}"/>
     </sequential>
   </macrodef>
 
@@ -107,18 +91,15 @@
     <space from="kit-spacer-g" to="kit-spacer-h"/>
     <space from="kit-spacer-h" to="kit-spacer-i"/>
     <space from="kit-spacer-i" to="kit-libraries"/>
-    <forward artifact="emulator-core"/>
   </target>
 
   <!-- The models need no library that the core lacks. -->
   <target name="emulator-models">
     <link from="emulator-models" to="emulator-core"/>
-    <forward artifact="emulator-models"/>
   </target>
 
-  <target name="emulator-cli">
-    <forward artifact="emulator-cli"/>
-  </target>
+  <!-- Nobody depends on the command line, so it keeps its own POM. -->
+  <target name="emulator-cli"/>
 
   <target name="zip">
     <delete dir="${group}"/>
