@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import dev.cascade.cli.process.Models;
-import dev.cascade.cli.text.CorrectedDefaults;
 import dev.cascade.property.PropertySpec;
-import dev.cascade.property.Result;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
@@ -26,14 +24,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The scenarios of the releases pass as they did, unchanged. One that a corrected default makes
- * deviate names the corrections. No run is done twice: a file is left out if it means the same as
- * one of an earlier release, or as today's with the seed of its pinned run.
+ * The scenarios of the releases pass as they did, unchanged. No run is done twice: a file is left
+ * out if it means the same as one of an earlier release, or as today's with the seed of its pinned
+ * run.
  */
 class ReleasedVerdictsScenarioTest {
   private static final Path PINNED =
@@ -51,7 +48,7 @@ class ReleasedVerdictsScenarioTest {
           "torn-classifier",
           "version-rollback");
 
-  /** The files of 0.1 that need an upgrade step; each has a test of its own. */
+  /** The files of 0.1 whose verdict a corrected default has changed. */
   private static final List<String> CORRECTED = List.of("blind", "journald-restart");
 
   @TempDir private static Path folder;
@@ -71,46 +68,6 @@ class ReleasedVerdictsScenarioTest {
   @TestFactory
   List<DynamicTest> wholeIncidentsPass() throws IOException {
     return passes(LONG::contains);
-  }
-
-  /**
-   * Whether the logs get 45 minutes old depends on the seed, and did in 0.1: of the seeds 1 to 4,
-   * it passed with 1 and 3. No setting gives a seed its old history, as the log appender has
-   * changed.
-   */
-  @Tag("long")
-  @Test
-  void blindNamesItsCorrectionsAndPassesWithAnotherSeedOfTheRelease() {
-    RunResult deviating = run("blind", "duration=2h", "seed=4");
-
-    assertThat(deviating.verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(settings(deviating)).contains("topology.indexer.library=kcl-1");
-    assertThat(CorrectedDefaults.of(deviating))
-        .anyMatch(one -> one.change().contains("log appender") && one.restoredBy().isEmpty());
-    assertThat(run("blind", settings(deviating, "duration=2h", "seed=3")).verdict())
-        .isEqualTo(Verdict.PASS);
-  }
-
-  /** The daemons die, and users get errors, in the first 27 of 85 minutes. */
-  @Tag("long")
-  @Test
-  void journaldRestartHasItsOutageWithTheSettingsThatItNames() {
-    RunResult deviating = run("journald-restart", "duration=27m");
-    RunResult restored = run("journald-restart", settings(deviating, "duration=27m"));
-
-    for (String property : List.of("names-are-free", "daemons-live", "users-are-served")) {
-      assertThat(deviating.property(property).result().result()).isEqualTo(Result.HOLDS);
-      assertThat(restored.property(property).result().result()).isEqualTo(Result.VIOLATED);
-    }
-  }
-
-  @Tag("long")
-  @Test
-  void journaldRestartPassesWithTheSettingsThatItNames() {
-    RunResult deviating = run("journald-restart");
-
-    assertThat(deviating.verdict()).isEqualTo(Verdict.FAIL);
-    assertThat(run("journald-restart", settings(deviating)).verdict()).isEqualTo(Verdict.PASS);
   }
 
   private static List<DynamicTest> passes(Predicate<String> isMeant) throws IOException {
@@ -161,27 +118,15 @@ class ReleasedVerdictsScenarioTest {
         .isEqualTo(Verdict.PASS);
   }
 
-  private static String[] settings(RunResult deviating, String... more) {
-    return Stream.concat(
-            CorrectedDefaults.of(deviating).stream().flatMap(one -> one.restoredBy().stream()),
-            Stream.of(more))
-        .toArray(String[]::new);
-  }
-
-  private static RunResult run(String ofFirstRelease, String... settings) {
-    return run(
-        read(folder.resolve(Released.FIRST + "/scenarios/" + ofFirstRelease + ".yaml"), settings));
-  }
-
   private static RunResult run(Scenario scenario) {
     try (Emulation emulation = Emulation.of(scenario)) {
       return emulation.run();
     }
   }
 
-  private static Scenario read(Path file, String... settings) {
+  private static Scenario read(Path file) {
     return new ScenarioReader(Models.catalog())
-        .readToRun(ScenarioSource.file(file), Overrides.set(settings))
+        .readToRun(ScenarioSource.file(file), Overrides.NONE)
         .scenario();
   }
 }

@@ -138,7 +138,7 @@ final class SavedBatch {
         Comparison.cost(variant.name(), answer),
         UserImpact.of(result),
         folder,
-        RunJson.line(SavedRun.json(result, answer, folder)));
+        RunJson.line(RunJson.summary(result, answer, folder)));
   }
 
   private RemedyResult keep(Finished<Saved> run) {

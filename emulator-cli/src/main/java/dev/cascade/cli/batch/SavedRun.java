@@ -1,10 +1,8 @@
 package dev.cascade.cli.batch;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.cli.option.PageKind;
 import dev.cascade.cli.report.RunPage;
 import dev.cascade.cli.report.TraceFile;
-import dev.cascade.cli.text.CorrectedDefaults;
 import dev.cascade.cli.text.FolderSize;
 import dev.cascade.cli.text.WhyText;
 import dev.cascade.metrics.SeriesFile;
@@ -24,7 +22,6 @@ import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.run.folder.RunLog;
 import dev.cascade.run.folder.SideBySide;
 import dev.cascade.run.result.Answer;
-import dev.cascade.run.result.RunJson;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,11 +162,6 @@ public record SavedRun(
         begun.discard();
       }
     }
-  }
-
-  /** A run's summary, as {@code -o json} prints it. */
-  public static ObjectNode json(RunResult result, Answer answer, @Nullable String folder) {
-    return CorrectedDefaults.addTo(RunJson.summary(result, answer, folder), result);
   }
 
   /** Prints the last lines: where the run and its page are. On one screen, one path suffices. */

@@ -28,6 +28,7 @@ import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.run.result.Answer;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import java.time.Instant;
@@ -157,7 +158,7 @@ public final class RunCommand implements Callable<Integer> {
       kept = SavedRun.of(begun, result, answer, command, page);
     } finally {
       if (!output.isText()) {
-        output.print(SavedRun.json(result, answer, kept == null ? null : kept.folder()));
+        output.print(RunJson.summary(result, answer, kept == null ? null : kept.folder()));
       }
     }
     if (output.isText()) {

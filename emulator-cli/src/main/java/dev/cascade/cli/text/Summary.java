@@ -24,21 +24,17 @@ import dev.cascade.run.MetricVocabulary;
 import dev.cascade.run.PortReport;
 import dev.cascade.run.PropertyVerdict;
 import dev.cascade.run.RunResult;
-import dev.cascade.run.Shell;
 import dev.cascade.run.ThresholdVerdict;
 import dev.cascade.run.Verdict;
-import dev.cascade.run.Version;
 import dev.cascade.run.diagram.FaultWords;
 import dev.cascade.run.result.Answer;
 import dev.cascade.text.Wrapping;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Prints a run summary in the style of k6. */
@@ -49,7 +45,6 @@ public final class Summary {
   private static final int DROPS_SHOWN = 3;
 
   private final RunResult result;
-  private final List<CorrectedDefaults.Correction> corrections;
   private final Paint paint;
   private final PrintWriter out;
   private final Vocabulary vocabulary;
@@ -57,7 +52,6 @@ public final class Summary {
 
   private Summary(RunResult result, Paint paint, PrintWriter out) {
     this.result = result;
-    this.corrections = CorrectedDefaults.of(result);
     this.paint = paint;
     this.out = out;
     this.units = ScenarioUnits.of(result.scenario());
@@ -88,9 +82,7 @@ public final class Summary {
     summary.measurements();
     summary.totals();
     summary.work();
-    summary.corrections();
     summary.verdict(answer);
-    summary.noteCorrections(isVerbose);
     out.flush();
   }
 
@@ -150,9 +142,7 @@ public final class Summary {
                       : paint.dim("  (" + property.result().reason() + ")")),
           8);
       for (String note : property.result().notes()) {
-        // A corrected default is a likelier cause than the note's guess.
-        String shown = !listsCorrections() ? note : note.replaceFirst(" Maybe a label.*", "");
-        Wrapping.of("        " + shown, 8, TERMINAL_COLUMNS)
+        Wrapping.of("        " + note, 8, TERMINAL_COLUMNS)
             .forEach(line -> out.println(paint.dim(line)));
       }
     }
@@ -336,55 +326,6 @@ public final class Summary {
     heading("WORK BY OUTCOME");
     WorkLines.of(result.recording().work()).forEach(out::println);
     out.println();
-  }
-
-  /** A file without expectations is most likely new, and a violation in it no surprise. */
-  private boolean listsCorrections() {
-    return !corrections.isEmpty() && !result.scenario().expect().isEmpty();
-  }
-
-  private void corrections() {
-    if (!listsCorrections()) {
-      return;
-    }
-    heading("CORRECTED DEFAULTS");
-    out.println("    Ignore these if the file was written for this version. For an older file");
-    out.println("    they may explain the verdict; docs/upgrading.md has the upgrade steps.");
-    String release = "";
-    for (CorrectedDefaults.Correction correction : corrections) {
-      if (!correction.changedAfter().version().equals(release)) {
-        release = correction.changedAfter().version();
-        out.println("    If the file is not newer than release " + release + ":");
-      }
-      boolean isFixed = correction.restoredBy().isEmpty();
-      println("    - " + correction.change() + (isFixed ? " No setting restores it." : ""), 6);
-      correction.restoredBy().forEach(one -> out.println("        --set " + Shell.quoted(one)));
-    }
-    out.println();
-  }
-
-  /** Without a label, nothing says that such a file is old. */
-  private void noteCorrections(boolean isVerbose) {
-    boolean isOfOtherVersion = result.scenario().metadata().labels().containsKey(Version.LABEL);
-    if (!corrections.isEmpty() && !listsCorrections() && (isVerbose || isOfOtherVersion)) {
-      out.println(
-          paint.dim(
-              "  note     if an earlier release passed, -o json lists %s:"
-                  .formatted(Figures.count(corrections.size(), "corrected default"))));
-      List<String> names =
-          corrections.stream()
-              .collect(
-                  Collectors.groupingBy(
-                      CorrectedDefaults.Correction::name,
-                      LinkedHashMap::new,
-                      Collectors.counting()))
-              .entrySet()
-              .stream()
-              .map(one -> one.getKey() + (one.getValue() > 1 ? " (" + one.getValue() + ")" : ""))
-              .toList();
-      Wrapping.of(" ".repeat(11) + String.join(", ", names), 11, TERMINAL_COLUMNS)
-          .forEach(line -> out.println(paint.dim(line)));
-    }
   }
 
   /** Formats the message balance; both sides are equal unless the run failed. */

@@ -10,7 +10,7 @@ kind: Scenario
 metadata:
   name: @NAME@
   title: A slow database makes pages fail
-  labels: {written-by: "@BUILD@"}  # this version gives no hints on earlier releases
+  labels: {written-by: "@BUILD@"}  # the version to upgrade from
 spec:
   seed: 1          # every random draw derives from it: the same seed is the same run
   duration: 6m     # emulated time; it runs as fast as your machine can
