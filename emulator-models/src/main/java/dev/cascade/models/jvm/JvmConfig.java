@@ -7,6 +7,7 @@ import dev.cascade.models.http.ProgramSettings;
 import dev.cascade.models.program.HostFileTexts;
 import dev.cascade.models.program.Lifecycle;
 import dev.cascade.models.program.ProgramConfig;
+import dev.cascade.models.program.ReadyWhen;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -92,26 +93,6 @@ public record JvmConfig(
     SHARED
   }
 
-  /** The sign that a program serves. */
-  public record ReadyWhen(
-      @JsonPropertyDescription("TCP port on which it listens.") @Nullable Integer port,
-      @JsonPropertyDescription("Text within a line that it prints.") @Nullable String line,
-      @JsonPropertyDescription(
-              "Whether it stands for a server that was set up long ago: all other programs wait for it, and its files are synced when it is first ready.")
-          @JsonProperty(defaultValue = "false")
-          boolean infrastructure) {
-    public ReadyWhen {
-      if ((port == null) == (line == null) || (line != null && line.isBlank())) {
-        throw new IllegalArgumentException(
-            "A readyWhen needs either a port or the text of a line.");
-      }
-      if (port != null && (port < 1 || port > 65_535)) {
-        throw new IllegalArgumentException(
-            "The port (%s) must be from 1 to 65535.".formatted(port));
-      }
-    }
-  }
-
   public JvmConfig {
     arguments = List.copyOf(arguments);
     jars = List.copyOf(jars);
@@ -154,11 +135,11 @@ public record JvmConfig(
     return new Lifecycle(sign(), readyAfter, restartAfter, grace, extras.dependsOn(), lastCheck);
   }
 
-  private Lifecycle.@Nullable Sign sign() {
+  private @Nullable ReadyWhen sign() {
     if (readyWhen != null) {
-      return new Lifecycle.Sign(readyWhen.port(), readyWhen.line(), readyWhen.infrastructure());
+      return readyWhen;
     }
-    return httpPort == null || lastCheck ? null : new Lifecycle.Sign(httpPort, null, false);
+    return httpPort == null || lastCheck ? null : new ReadyWhen(httpPort, null, false);
   }
 
   /** Takes a module and a package, with a slash between them. */

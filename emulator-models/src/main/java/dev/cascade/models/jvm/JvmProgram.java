@@ -2,25 +2,20 @@ package dev.cascade.models.jvm;
 
 import dev.cascade.jvm.classes.JarContents;
 import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.models.program.ProgramBuilder;
 import dev.cascade.models.program.RestartAction;
 import dev.cascade.node.Action;
 import dev.cascade.node.Cost;
-import dev.cascade.node.DiskSpace;
 import dev.cascade.node.JoinHost;
 import dev.cascade.node.RollingRestart;
-import dev.cascade.node.Size;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.jar.Attributes;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An unchanged JVM program on emulated hosts {@code <name>-1} and on. Immutable. In arguments,
@@ -31,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Scenario.named("shop").entry(JvmProgram.of("shop", 3).main(Shop.class, "--id={number}").entry())
  * }</pre>
  */
-public final class JvmProgram {
+public final class JvmProgram extends ProgramBuilder<JvmProgram> {
   /** Restarts one host after the other by SIGTERM; see {@link #upgradeTo}. */
   public static final Action<JvmConfig, RollingRestart.Keys> ROLLING_RESTART =
       new RestartAction<>(
@@ -41,28 +36,32 @@ public final class JvmProgram {
   /** Starts the program on one more host. */
   public static final Action<JvmConfig, JoinHost.Keys> JOIN = new JoinHost<>(JvmModel.TEMPLATE);
 
-  private final String name;
-  private final int hosts;
   private final JvmConfig config;
   private final List<Class<?>> mains;
-  private final @Nullable Consumer<String> lines;
 
-  private JvmProgram(
-      String name,
-      int hosts,
-      JvmConfig config,
-      List<Class<?>> mains,
-      @Nullable Consumer<String> lines) {
-    this.name = name;
-    this.hosts = hosts;
-    this.config = config;
+  private JvmProgram(Common common, JvmConfig own, List<Class<?>> mains) {
+    super(common);
     this.mains = mains;
-    this.lines = lines;
+    this.config =
+        JvmConfigCopy.of(own)
+            .environment(common.environment())
+            .files(common.files())
+            .httpPort(common.httpPort())
+            .cores(common.cores())
+            .diskSpace(common.diskSpace())
+            .restartAfter(common.restartAfter())
+            .readyWhen(common.readyWhen())
+            .readyAfter(common.readyAfter())
+            .grace(common.grace())
+            .lastCheck(common.lastCheck())
+            .extras(JvmExtrasCopy.of(own.extras()).dependsOn(common.dependsOn()).build())
+            .build();
   }
 
   /** A program on this many hosts, with the test's class path. */
   public static JvmProgram of(String name, int hosts) {
-    return new JvmProgram(name, hosts, Settings.of(JvmConfig.class, "{main: ''}"), List.of(), null);
+    return new JvmProgram(
+        defaults(name, hosts, JvmConfig.class), Settings.defaults(JvmConfig.class), List.of());
   }
 
   /**
@@ -159,36 +158,14 @@ public final class JvmProgram {
     return with(copy().properties(plus(config.properties(), key, value)));
   }
 
-  /** Adds an environment variable. */
-  public JvmProgram environment(String key, String value) {
-    return with(copy().environment(plus(config.environment(), key, value)));
-  }
-
-  /** Adds a file that each new host has. */
-  public JvmProgram file(String path, String text) {
-    return with(copy().files(plus(config.files(), path, text)));
-  }
-
   /** Opens packages of the JDK, such as {@code java.base/java.nio}, as --add-opens does. */
   public JvmProgram opens(String... packages) {
     return with(copy().opens(plus(config.opens(), List.of(packages))));
   }
 
-  /**
-   * Names the port at which it takes HTTP/1.1, so that loads, balancers and calls can target it.
-   */
-  public JvmProgram httpPort(int port) {
-    return with(copy().httpPort(port));
-  }
-
   /** Adds a decoder that names the messages which this program sends. Give it to its peers too. */
   public JvmProgram decoding(Class<? extends Decoder> decoder) {
     return with(copy().decoders(plus(config.decoders(), List.of(decoder.getName()))));
-  }
-
-  /** Sets the cores of each host, 2 by default. */
-  public JvmProgram cores(int cores) {
-    return with(copy().cores(cores));
   }
 
   /**
@@ -211,79 +188,9 @@ public final class JvmProgram {
     return with(copy().costs(plus(config.costs(), List.of(CostRule.of(null, thread, cost)))));
   }
 
-  /** Limits the disk of each host, so that it can fill up. */
-  public JvmProgram diskSpace(Size size) {
-    return with(copy().diskSpace(new DiskSpace(size, new Size(0))));
-  }
-
-  /**
-   * Sets the time from an exit with an error, or after SIGTERM, to the next start; 5 s by default.
-   */
-  public JvmProgram restartAfter(Duration delay) {
-    return with(copy().restartAfter(delay));
-  }
-
-  /**
-   * Makes it ready when it listens on a port. Drawn faults, and programs without such a sign, wait
-   * for that.
-   */
-  public JvmProgram waitingForPort(int port) {
-    return waitingFor(new JvmConfig.ReadyWhen(port, null, false));
-  }
-
-  /** The same when it prints a line that contains a text. */
-  public JvmProgram waitingForLine(String text) {
-    return waitingFor(new JvmConfig.ReadyWhen(null, text, false));
-  }
-
-  /**
-   * Holds its first start back until all hosts of these programs are ready. Restarts do not wait.
-   */
-  public JvmProgram dependsOn(JvmProgram... programs) {
-    return dependsOn(Stream.of(programs).map(program -> program.name).toArray(String[]::new));
-  }
-
-  /** The same for the names of entries. */
-  public JvmProgram dependsOn(String... entries) {
-    return with(extras().dependsOn(plus(config.extras().dependsOn(), List.of(entries))));
-  }
-
-  JvmProgram waitingFor(JvmConfig.ReadyWhen sign) {
-    return with(copy().readyWhen(sign));
-  }
-
-  /**
-   * Starts it only near the end of the run, when all is quiet. Unless it then exits with status 0,
-   * the run is inconclusive.
-   */
-  public JvmProgram asLastCheck() {
-    return with(copy().lastCheck(true));
-  }
-
-  /**
-   * Sets the time until the host counts as ready: from its sign, or else from a start (5 s by
-   * default).
-   */
-  public JvmProgram readyAfter(Duration delay) {
-    return with(copy().readyAfter(delay));
-  }
-
-  /** Sets the time from SIGTERM to SIGKILL, 30 s by default. */
-  public JvmProgram grace(Duration time) {
-    return with(copy().grace(time));
-  }
-
   /** Fixes how classes are loaded. A search then does not compare the two ways. */
   public JvmProgram classes(JvmConfig.Classes way) {
     return with(copy().classes(way));
-  }
-
-  /**
-   * Gives each printed line to a consumer, after its emulated time and host. Several threads may
-   * call it.
-   */
-  public JvmProgram logging(Consumer<String> consumer) {
-    return new JvmProgram(name, hosts, config, mains, consumer);
   }
 
   /**
@@ -295,13 +202,14 @@ public final class JvmProgram {
   public TopologyEntry<JvmConfig> entry(String... zones) {
     if (config.main().isEmpty()) {
       throw new IllegalStateException(
-          "The program (%s) has no main class. Maybe call main(Server.class)?".formatted(name));
+          "The program (%s) has no main class. Maybe call main(Server.class)?"
+              .formatted(common.name()));
     }
     return new TopologyEntry<>(
-        name,
-        new JvmModel("jvm-" + name, test -> Jars.ofTest(test, mains), lines),
+        common.name(),
+        new JvmModel("jvm-" + common.name(), test -> Jars.ofTest(test, mains), common.lines()),
         config,
-        hosts,
+        common.hosts(),
         List.of(zones),
         new TreeMap<>());
   }
@@ -310,13 +218,13 @@ public final class JvmProgram {
     if (paths.length == 0) {
       throw new IllegalArgumentException(
           "The list of jars for the program (%s) is empty. Maybe build them first?"
-              .formatted(name));
+              .formatted(common.name()));
     }
     return List.of(paths);
   }
 
   private JvmProgram locating(Class<?> type) {
-    return new JvmProgram(name, hosts, config, plus(mains, List.of(type)), lines);
+    return new JvmProgram(common, config, plus(mains, List.of(type)));
   }
 
   private JvmConfigCopy copy() {
@@ -332,16 +240,11 @@ public final class JvmProgram {
   }
 
   private JvmProgram with(JvmConfigCopy changed) {
-    return new JvmProgram(name, hosts, changed.build(), mains, lines);
+    return new JvmProgram(common, changed.build(), mains);
   }
 
-  private static <T> List<T> plus(List<T> old, List<T> added) {
-    return Stream.concat(old.stream(), added.stream()).toList();
-  }
-
-  private static Map<String, String> plus(Map<String, String> old, String key, String value) {
-    Map<String, String> all = new TreeMap<>(old);
-    all.put(key, Objects.requireNonNull(value, key));
-    return all;
+  @Override
+  protected JvmProgram with(Common changed) {
+    return new JvmProgram(changed, config, mains);
   }
 }

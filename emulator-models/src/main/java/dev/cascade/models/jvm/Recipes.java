@@ -1,5 +1,6 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.models.program.ReadyWhen;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -44,7 +45,7 @@ final class Recipes {
   /** A server that starts before the user's programs, and is ready once it listens on a port. */
   static JvmProgram server(String name, int hosts, int port) {
     return JvmProgram.of(name, hosts)
-        .waitingFor(new JvmConfig.ReadyWhen(port, null, true))
+        .waitingFor(new ReadyWhen(port, null, true))
         .file("/etc/logback.xml", LOGBACK)
         .property("logback.configurationFile", "/etc/logback.xml");
   }

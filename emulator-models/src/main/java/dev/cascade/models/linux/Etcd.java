@@ -1,6 +1,6 @@
 package dev.cascade.models.linux;
 
-import dev.cascade.models.jvm.JvmConfig.ReadyWhen;
+import dev.cascade.models.program.ReadyWhen;
 import dev.cascade.scenario.TopologyEntry;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -3,10 +3,10 @@ package dev.cascade.models.linux;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.http.ProgramSettings;
-import dev.cascade.models.jvm.JvmConfig.ReadyWhen;
 import dev.cascade.models.program.HostFileTexts;
 import dev.cascade.models.program.Lifecycle;
 import dev.cascade.models.program.ProgramConfig;
+import dev.cascade.models.program.ReadyWhen;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -169,10 +169,8 @@ public record LinuxConfig(
   /** Returns the settings of its supervisor. No API. */
   @Override
   public Lifecycle lifecycle() {
-    Lifecycle.Sign sign =
-        readyWhen != null
-            ? new Lifecycle.Sign(readyWhen.port(), readyWhen.line(), readyWhen.infrastructure())
-            : httpPort == null ? null : new Lifecycle.Sign(httpPort, null, false);
+    ReadyWhen sign =
+        readyWhen != null || httpPort == null ? readyWhen : new ReadyWhen(httpPort, null, false);
     return new Lifecycle(sign, readyAfter, restartAfter, grace, dependsOn, lastCheck);
   }
 }

@@ -1,20 +1,14 @@
 package dev.cascade.models.linux;
 
 import dev.cascade.linux.LinuxPlatform;
-import dev.cascade.models.jvm.JvmConfig.ReadyWhen;
-import dev.cascade.node.DiskSpace;
-import dev.cascade.node.Size;
+import dev.cascade.models.program.ProgramBuilder;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An unchanged Linux program on emulated hosts {@code <name>-1} and on. It is experimental, and
@@ -25,23 +19,31 @@ import org.jspecify.annotations.Nullable;
  * LinuxProgram.of("shop", 2).app("service").command("python3", "/app/shop.py").waitingForPort(8080)
  * }</pre>
  */
-public final class LinuxProgram {
-  private final String name;
-  private final int hosts;
+public final class LinuxProgram extends ProgramBuilder<LinuxProgram> {
   private final LinuxConfig config;
-  private final @Nullable Consumer<String> lines;
 
-  private LinuxProgram(
-      String name, int hosts, LinuxConfig config, @Nullable Consumer<String> lines) {
-    this.name = name;
-    this.hosts = hosts;
-    this.config = config;
-    this.lines = lines;
+  private LinuxProgram(Common common, LinuxConfig own) {
+    super(common);
+    this.config =
+        LinuxConfigCopy.of(own)
+            .environment(common.environment())
+            .files(common.files())
+            .httpPort(common.httpPort())
+            .cores(common.cores())
+            .diskSpace(common.diskSpace())
+            .restartAfter(common.restartAfter())
+            .readyWhen(common.readyWhen())
+            .readyAfter(common.readyAfter())
+            .grace(common.grace())
+            .lastCheck(common.lastCheck())
+            .dependsOn(common.dependsOn())
+            .build();
   }
 
   /** A program on this many hosts. */
   public static LinuxProgram of(String name, int hosts) {
-    return new LinuxProgram(name, hosts, Settings.defaults(LinuxConfig.class), null);
+    return new LinuxProgram(
+        defaults(name, hosts, LinuxConfig.class), Settings.defaults(LinuxConfig.class));
   }
 
   /**
@@ -54,7 +56,7 @@ public final class LinuxProgram {
 
   /** Sets the program, by its name or its path, and its arguments. */
   public LinuxProgram command(String program, String... arguments) {
-    return with(copy().script(null).command(plus(List.of(program), arguments)));
+    return with(copy().script(null).command(plus(List.of(program), List.of(arguments))));
   }
 
   /** Sets a text for /bin/sh in place of a command. */
@@ -69,83 +71,12 @@ public final class LinuxProgram {
 
   /** Adds installations outside /usr. They keep their paths, and their bin is on the PATH. */
   public LinuxProgram software(String... folders) {
-    return with(copy().software(plus(config.software(), folders)));
+    return with(copy().software(plus(config.software(), List.of(folders))));
   }
 
   /** Sets a text for /bin/sh that prepares a new host, before the run and without a network. */
   public LinuxProgram setUp(String script) {
     return with(copy().setUp(script));
-  }
-
-  /** Adds an environment variable. */
-  public LinuxProgram environment(String key, String value) {
-    return with(copy().environment(plus(config.environment(), key, value)));
-  }
-
-  /** Adds a file that each new host has. A relative path starts at /data. */
-  public LinuxProgram file(String path, String text) {
-    return with(copy().files(plus(config.files(), path, text)));
-  }
-
-  /**
-   * Names the port at which it takes HTTP/1.1, so that loads, balancers and calls can target it.
-   */
-  public LinuxProgram httpPort(int port) {
-    return with(copy().httpPort(port));
-  }
-
-  /** Sets the cores that it is told of, 2 by default. */
-  public LinuxProgram cores(int cores) {
-    return with(copy().cores(cores));
-  }
-
-  /** Limits the space that its files may take beyond those of the first start. */
-  public LinuxProgram diskSpace(Size size) {
-    return with(copy().diskSpace(new DiskSpace(size, new Size(0))));
-  }
-
-  /**
-   * Sets the time from an exit with an error, or after SIGTERM, to the next start; 5 s by default.
-   */
-  public LinuxProgram restartAfter(Duration delay) {
-    return with(copy().restartAfter(delay));
-  }
-
-  /**
-   * Makes it ready when it listens on a port. Drawn faults, and programs without such a sign, wait
-   * for that.
-   */
-  public LinuxProgram waitingForPort(int port) {
-    return waitingFor(new ReadyWhen(port, null, false));
-  }
-
-  /** The same when it prints a line that contains a text. */
-  public LinuxProgram waitingForLine(String text) {
-    return waitingFor(new ReadyWhen(null, text, false));
-  }
-
-  LinuxProgram waitingFor(ReadyWhen sign) {
-    return with(copy().readyWhen(sign));
-  }
-
-  /**
-   * Sets the time until the host counts as ready: from its sign, or else from a start (5 s by
-   * default).
-   */
-  public LinuxProgram readyAfter(Duration delay) {
-    return with(copy().readyAfter(delay));
-  }
-
-  /**
-   * Holds its first start back until all hosts of these entries are ready. Restarts do not wait.
-   */
-  public LinuxProgram dependsOn(String... entries) {
-    return with(copy().dependsOn(plus(config.dependsOn(), entries)));
-  }
-
-  /** Sets the time from SIGTERM to SIGKILL, 30 s by default. */
-  public LinuxProgram grace(Duration time) {
-    return with(copy().grace(time));
   }
 
   /** Sets the signal that asks it to end, such as {@code SIGQUIT}; SIGTERM by default. */
@@ -167,26 +98,17 @@ public final class LinuxProgram {
     return with(copy().client(new LinuxConfig.Client(pause)));
   }
 
-  /** Starts it only near the end of the run, when all is quiet. It fails the run by its status. */
-  public LinuxProgram asLastCheck() {
-    return with(copy().lastCheck(true));
-  }
-
-  /**
-   * Gives each printed line to a consumer, after its emulated time and host. Several threads may
-   * call it.
-   */
-  public LinuxProgram logging(Consumer<String> consumer) {
-    return new LinuxProgram(name, hosts, config, consumer);
-  }
-
   /**
    * Returns an entry for {@code ScenarioBuilder.entry} or {@code Emulation.with}, spread over these
    * zones.
    */
   public TopologyEntry<LinuxConfig> entry(String... zones) {
-    LinuxModel model = lines == null ? new LinuxModel() : new LinuxModel("linux-" + name, lines);
-    return new TopologyEntry<>(name, model, config, hosts, List.of(zones), new TreeMap<>());
+    LinuxModel model =
+        common.lines() == null
+            ? new LinuxModel()
+            : new LinuxModel("linux-" + common.name(), common.lines());
+    return new TopologyEntry<>(
+        common.name(), model, config, common.hosts(), List.of(zones), new TreeMap<>());
   }
 
   private LinuxConfigCopy copy() {
@@ -194,16 +116,11 @@ public final class LinuxProgram {
   }
 
   private LinuxProgram with(LinuxConfigCopy changed) {
-    return new LinuxProgram(name, hosts, changed.build(), lines);
+    return new LinuxProgram(common, changed.build());
   }
 
-  private static List<String> plus(List<String> old, String... added) {
-    return Stream.concat(old.stream(), Stream.of(added)).toList();
-  }
-
-  private static Map<String, String> plus(Map<String, String> old, String key, String value) {
-    Map<String, String> all = new TreeMap<>(old);
-    all.put(key, Objects.requireNonNull(value, key));
-    return all;
+  @Override
+  protected LinuxProgram with(Common changed) {
+    return new LinuxProgram(changed, config);
   }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.program.Lifecycle;
 import dev.cascade.models.program.ProgramConfig;
+import dev.cascade.models.program.ReadyWhen;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -73,7 +74,7 @@ public record PostgresConfig(
 
   @Override
   public Lifecycle lifecycle() {
-    Lifecycle.Sign sign = new Lifecycle.Sign(null, "database system is ready to accept", true);
+    ReadyWhen sign = new ReadyWhen(null, "database system is ready to accept", true);
     return new Lifecycle(sign, null, restartAfter, GRACE, List.of(), false);
   }
 

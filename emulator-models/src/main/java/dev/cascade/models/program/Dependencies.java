@@ -143,7 +143,7 @@ public final class Dependencies {
   }
 
   private static Rank rankBySign(Lifecycle program) {
-    Lifecycle.Sign sign = program.sign();
+    ReadyWhen sign = program.sign();
     return sign == null ? Rank.CLIENT : sign.infrastructure() ? Rank.INFRASTRUCTURE : Rank.SERVER;
   }
 

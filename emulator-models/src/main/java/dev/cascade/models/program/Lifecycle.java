@@ -15,20 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param lastCheck whether it starts only near the end of the run, to examine the system
  */
 public record Lifecycle(
-    @Nullable Sign sign,
+    @Nullable ReadyWhen sign,
     @Nullable Duration readyAfter,
     Duration restartAfter,
     Duration grace,
     List<String> dependsOn,
     boolean lastCheck) {
-  /**
-   * A sign of readiness: either a port on which the program listens, or text within a printed line.
-   *
-   * @param infrastructure whether all other programs wait for it, and its files are synced when it
-   *     is first ready
-   */
-  public record Sign(@Nullable Integer port, @Nullable String line, boolean infrastructure) {}
-
   public Lifecycle {
     dependsOn = List.copyOf(dependsOn);
   }

@@ -244,7 +244,7 @@ public final class Supervisor {
   }
 
   private void awaitSign() {
-    Lifecycle.Sign sign = config.sign();
+    ReadyWhen sign = config.sign();
     if (sign != null) {
       String missing =
           (sign.port() == null
@@ -255,8 +255,8 @@ public final class Supervisor {
     }
   }
 
-  private void signGivenIf(Predicate<Lifecycle.Sign> test) {
-    Lifecycle.Sign sign = config.sign();
+  private void signGivenIf(Predicate<ReadyWhen> test) {
+    ReadyWhen sign = config.sign();
     if (phase == Phase.STARTING && sign != null && test.test(sign)) {
       life.awaitsSign(() -> "Its readyAfter has not passed.");
       catchUp(Duration.ZERO);
@@ -281,7 +281,7 @@ public final class Supervisor {
   }
 
   private void becomeReady() {
-    Lifecycle.Sign sign = config.sign();
+    ReadyWhen sign = config.sign();
     if (sign != null) {
       reports.note("is ready");
       life.problems().end();

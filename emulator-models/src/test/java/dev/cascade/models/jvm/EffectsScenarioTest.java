@@ -7,6 +7,7 @@ import dev.cascade.fault.FaultKind;
 import dev.cascade.fault.FaultSpace;
 import dev.cascade.fault.FaultSpaceCopy;
 import dev.cascade.models.jvm.JvmConfig.Classes;
+import dev.cascade.models.program.ReadyWhen;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.batch.Finished;
@@ -165,7 +166,7 @@ class EffectsScenarioTest {
 
   @Test
   void sparesTheFirstStartOfAReadyMadeServer() {
-    JvmProgram readyMade = CARELESS.waitingFor(new JvmConfig.ReadyWhen(7000, null, true));
+    JvmProgram readyMade = CARELESS.waitingFor(new ReadyWhen(7000, null, true));
 
     starts(readyMade, FaultKind.kills("server").withFirstStart()).holdsIn(10);
   }

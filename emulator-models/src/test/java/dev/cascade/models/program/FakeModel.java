@@ -43,7 +43,7 @@ public final class FakeModel implements ProgramModel<FakeModel.Config> {
     @Override
     public Lifecycle lifecycle() {
       return new Lifecycle(
-          new Lifecycle.Sign(PORT, null, infrastructure),
+          new ReadyWhen(PORT, null, infrastructure),
           null,
           Duration.ofSeconds(1),
           Duration.ofSeconds(3),
