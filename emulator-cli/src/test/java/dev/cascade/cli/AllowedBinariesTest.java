@@ -54,7 +54,7 @@ class AllowedBinariesTest {
     assertThat(said.code()).as(said.out() + said.err()).isEqualTo(2);
     assertThat(said.err())
         .containsIgnoringWhitespaces(
-            "audit starts no PostgreSQL", "--allow-binaries " + installation)
+            "audit starts no Linux program", "--allow-binaries " + installation)
         .doesNotContain(STARTED);
   }
 
@@ -74,7 +74,7 @@ class AllowedBinariesTest {
   void auditRefusesAnInstallationThatItsCallerHasNotNamed() {
     assertRefused(cli.keeping("audit", file));
     assertRefused(cli.keeping("audit", file, "--baseline", file));
-    assertRefused(cli.keeping("audit", file, "--allow-binaries", folder.toString()));
+    assertRefused(cli.keeping("audit", file, "--allow-binaries", installation + "/bin"));
   }
 
   @Test

@@ -164,7 +164,7 @@ class PostgresCommandsIT {
     withNode(List.of(), address -> assertThat(hashAndLog("--cluster", address)).isEqualTo(alone));
     assertThat(latest().about().lostJvms())
         .isNotEmpty()
-        .allMatch(node -> node.reason().contains("node starts no PostgreSQL"));
+        .allMatch(node -> node.reason().contains("node starts no Linux program"));
     withNode(
         List.of("--allow-binaries", installation),
         address -> assertThat(hashAndLog("--cluster", address)).isEqualTo(alone));

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Etcd {
   private static final String SERVER = "etcd";
-  private static final String VARIABLE = "CASCADE_ETCD";
+  private static final ServerFinder FINDER =
+      ServerFinder.of("CASCADE_ETCD", "sudo apt-get install etcd-server", SERVER);
 
   /** Its port opens before the cluster has a leader; this line comes afterwards. */
   private static final String READY = "ready to serve client requests";
@@ -60,7 +61,7 @@ public final class Etcd {
    * @throws IllegalArgumentException if {@code CASCADE_ETCD} names a folder without one
    */
   public static boolean isAvailable() {
-    return Installed.find(VARIABLE, SERVER).isPresent() && LinuxProgram.isAvailable();
+    return FINDER.isAvailable();
   }
 
   /** Sets the name of its entry and hosts. */
@@ -103,7 +104,7 @@ public final class Etcd {
             .map("%1$s=http://%1$s:2380"::formatted)
             .collect(Collectors.joining(",", "--initial-cluster=", ""));
     return LinuxProgram.of(name, hosts)
-        .software(Installed.require(folder, SERVER, VARIABLE, "etcd-server"))
+        .software(FINDER.require(folder).toString())
         .command(
             SERVER,
             Stream.of(FLAGS, List.of(members), settings)

@@ -13,11 +13,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command, files and image of one host of an entry, or of one pod.
+ * The command, files and image of one host of an entry, or of one pod. No API.
  *
  * @param podAddress null on a host of its own
  */
-record HostCommands(
+public record HostCommands(
     LinuxConfig config, Installed installed, String host, @Nullable String podAddress) {
   private static final String SHELL = "/bin/sh";
 
@@ -38,13 +38,30 @@ record HostCommands(
     return commands;
   }
 
+  /**
+   * The same for a ready-made server, which needs no permission for the shell around it.
+   *
+   * @param server its binary
+   */
+  public static HostCommands ofServer(LinuxProgram program, String server, String host) {
+    LinuxConfig config = program.entry().config();
+    Installed installed = Installed.of(config);
+    installed.requireAllowed(installed.locate(server));
+    return new HostCommands(config, installed, host, null);
+  }
+
+  /** The real path of a program on the host's PATH. */
+  public String locate(String program) {
+    return installed.locate(program);
+  }
+
   /** The path of the first process's program, as its host sees it. */
   String program() {
     return config.script() != null ? SHELL : installed.locate(filled(config.command().get(0)));
   }
 
   /** Takes variables beside those of the settings. */
-  Command command(Map<String, String> variables) {
+  public Command command(Map<String, String> variables) {
     if (config.script() != null) {
       return command(List.of(SHELL, "-c", filled(config.script())), variables);
     }
@@ -68,7 +85,7 @@ record HostCommands(
   }
 
   /** A host with a set-up has its own, as that may draw an id. The others share one. */
-  Images.Recipe image() {
+  public Images.Recipe image() {
     String setUp = config.setUp();
     if (setUp != null) {
       return new Images.Recipe(

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param app null if it has none
  */
 record Installed(@Nullable Path app, List<Path> software) {
-  private static final List<String> SYSTEM_PATH =
+  static final List<String> SYSTEM_PATH =
       List.of("/usr/local/bin", "/usr/bin", "/bin", "/usr/sbin", "/sbin");
 
   /** The folders of a host's own files, which an installation must not hide. */
@@ -66,69 +65,7 @@ record Installed(@Nullable Path app, List<Path> software) {
     }
   }
 
-  /**
-   * Returns the installation that has a server, for a ready-made program: the folder in a variable,
-   * or else the one whose bin or sbin is on the PATH.
-   *
-   * @param binaries the names that the server may have, the preferred one first
-   * @throws IllegalArgumentException if the variable's folder lacks it, so that no test is skipped
-   */
-  static Optional<Path> find(String variable, String... binaries) {
-    return find(System.getenv(), variable, List.of(binaries));
-  }
-
-  static Optional<Path> find(
-      Map<String, String> environment, String variable, List<String> binaries) {
-    String named = environment.getOrDefault(variable, "");
-    List<String> folders =
-        named.isBlank()
-            ? Stream.concat(
-                    Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator)),
-                    SYSTEM_PATH.stream())
-                .toList()
-            : List.of(named + "/bin", named + "/sbin");
-    Optional<Path> found =
-        binaries.stream().flatMap(binary -> firstWith(binary, folders).stream()).findFirst();
-    if (found.isEmpty() && !named.isBlank()) {
-      throw new IllegalArgumentException(
-          "The folder in %s (%s) has no %s in its bin or sbin. Maybe name the folder above these, or unset the variable?"
-              .formatted(variable, named, String.join(" or ", binaries)));
-    }
-    return found;
-  }
-
-  private static Optional<Path> firstWith(String binary, List<String> folders) {
-    return folders.stream()
-        .filter(one -> one.matches(".*/s?bin/?") && new File(one, binary).canExecute())
-        .map(one -> realPathOf(Path.of(one)).resolve("..").normalize())
-        .findFirst();
-  }
-
-  /**
-   * Returns the folder that the user has named, or else the one that {@link #find} gives.
-   *
-   * @param debian the package that has the server
-   * @throws IllegalArgumentException if it lacks the server
-   */
-  static String require(@Nullable String folder, String binary, String variable, String debian) {
-    return Optional.ofNullable(folder)
-        .map(Path::of)
-        .or(() -> find(variable, binary))
-        .filter(one -> one.resolve("bin/" + binary).toFile().canExecute())
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "There is no %s in %s. Maybe run: sudo apt-get install %s"
-                        .formatted(
-                            binary,
-                            folder != null
-                                ? "the folder (" + folder + "/bin)"
-                                : "the folder of " + variable + ", or else on the PATH",
-                            debian)))
-        .toString();
-  }
-
-  private static Path realPathOf(Path path) {
+  static Path realPathOf(Path path) {
     try {
       return path.toRealPath();
     } catch (IOException missing) {
@@ -196,9 +133,9 @@ record Installed(@Nullable Path app, List<Path> software) {
    */
   void requireAllowed(String program) {
     Stream.of(
-            realFileOf(program).map(one -> realPathOf(one).resolve("..").normalize()).stream(),
             Stream.ofNullable(app),
-            software.stream())
+            software.stream(),
+            realFileOf(program).map(one -> realPathOf(one).resolve("..").normalize()).stream())
         .flatMap(folders -> folders)
         .filter(folder -> !ProgramModel.isAllowed(folder))
         .findFirst()

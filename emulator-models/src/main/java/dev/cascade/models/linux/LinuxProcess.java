@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a host's Linux program for its supervisor: once, or for a client in rounds. */
-final class LinuxProcess implements Guest, LinuxLaunch.Observer {
+/** Runs a host's Linux program for its supervisor: once, or for a client in rounds. No API. */
+public class LinuxProcess implements Guest, LinuxLaunch.Observer {
   /**
    * The file in which a last check finds what the clients have printed in rounds that succeeded.
    */
@@ -48,7 +48,7 @@ final class LinuxProcess implements Guest, LinuxLaunch.Observer {
     }
   }
 
-  private final Supervisor supervisor;
+  protected final Supervisor supervisor;
   private final Env<Object> env;
   private final LinuxConfig config;
   private final Timers timers;
@@ -59,11 +59,11 @@ final class LinuxProcess implements Guest, LinuxLaunch.Observer {
 
   private int outputLength;
   private @Nullable HostCommands commands;
-  private @Nullable LinuxLaunch running;
+  protected @Nullable LinuxLaunch running;
   private @Nullable Invocation<Object> round;
   private @Nullable String assertion;
 
-  LinuxProcess(Supervisor supervisor, LinuxConfig config) {
+  protected LinuxProcess(Supervisor supervisor, LinuxConfig config) {
     this.supervisor = supervisor;
     this.env = supervisor.env();
     this.config = config;

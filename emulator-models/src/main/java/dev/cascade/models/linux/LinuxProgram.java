@@ -4,7 +4,9 @@ import dev.cascade.linux.LinuxPlatform;
 import dev.cascade.models.program.ProgramBuilder;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -77,6 +79,11 @@ public final class LinuxProgram extends ProgramBuilder<LinuxProgram> {
   /** Sets a text for /bin/sh that prepares a new host, before the run and without a network. */
   public LinuxProgram setUp(String script) {
     return with(copy().setUp(script));
+  }
+
+  /** Adds a file in base64, in which no {@code {host}} of the text is replaced. No API. */
+  public LinuxProgram encodedFile(String path, String text) {
+    return file(path, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Sets the signal that asks it to end, such as {@code SIGQUIT}; SIGTERM by default. */

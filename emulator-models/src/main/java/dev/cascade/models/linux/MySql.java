@@ -3,12 +3,8 @@ package dev.cascade.models.linux;
 import dev.cascade.models.program.ReadyWhen;
 import dev.cascade.models.program.SqlScripts;
 import dev.cascade.scenario.TopologyEntry;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +18,12 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class MySql {
-  private static final String VARIABLE = "CASCADE_MYSQL";
+  private static final ServerFinder FINDER =
+      ServerFinder.of(
+          "CASCADE_MYSQL",
+          "sudo apt-get install mariadb-server\nFor MySQL: micromamba create -p ~/mysql -c conda-forge mysql-server mysql-client; export CASCADE_MYSQL=~/mysql",
+          Product.MYSQL.server,
+          Product.MARIADB.server);
   private static final int PORT = 3306;
   private static final String OPTIONS = "--defaults-file=/etc/my.cnf";
 
@@ -95,13 +96,8 @@ public final class MySql {
     }
 
     /** MariaDB comes first, as it can have a link mysqld. */
-    static Optional<Product> in(Path folder) {
-      return Stream.of(values())
-          .filter(
-              one ->
-                  Stream.of("bin", "sbin")
-                      .anyMatch(bin -> Files.isExecutable(folder.resolve(bin).resolve(one.server))))
-          .findFirst();
+    static Product in(Path folder) {
+      return ServerFinder.has(folder, MARIADB.server) ? MARIADB : MYSQL;
     }
   }
 
@@ -129,11 +125,7 @@ public final class MySql {
    * @throws IllegalArgumentException if {@code CASCADE_MYSQL} names a folder without one
    */
   public static boolean isAvailable() {
-    return find().isPresent() && LinuxProgram.isAvailable();
-  }
-
-  private static Optional<Path> find() {
-    return Installed.find(VARIABLE, Product.MYSQL.server, Product.MARIADB.server);
+    return FINDER.isAvailable();
   }
 
   /**
@@ -173,9 +165,8 @@ public final class MySql {
    * @throws IllegalArgumentException if none is installed, or a script cannot be read
    */
   public LinuxProgram program() {
-    Path installation =
-        Optional.ofNullable(folder).map(Path::of).or(MySql::find).orElseThrow(this::missing);
-    Product product = Product.in(installation).orElseThrow(this::missing);
+    Path installation = FINDER.require(folder);
+    Product product = Product.in(installation);
     LinuxProgram program =
         LinuxProgram.of(name, 1)
             .software(installation.toString())
@@ -195,24 +186,12 @@ public final class MySql {
             .command(product.server, OPTIONS)
             .waitingFor(new ReadyWhen(PORT, null, true));
     for (int i = 0; i < schema.size(); i++) {
-      // In plain text, a {host} or {number} in a script would be replaced.
-      byte[] text = SqlScripts.read(schema.get(i)).getBytes(StandardCharsets.UTF_8);
       program =
           program
-              .file("/tmp/set-up/" + (i + 1), Base64.getEncoder().encodeToString(text))
+              .encodedFile("/tmp/set-up/" + (i + 1), SqlScripts.read(schema.get(i)))
               .file("/tmp/set-up/" + (i + 1) + ".name", "In " + schema.get(i) + ":\n");
     }
     return program;
-  }
-
-  private IllegalArgumentException missing() {
-    return new IllegalArgumentException(
-        "There is no mysqld or mariadbd in %s. Maybe run: sudo apt-get install mariadb-server\nFor MySQL: micromamba create -p ~/mysql -c conda-forge mysql-server mysql-client; export %s=~/mysql"
-            .formatted(
-                folder != null
-                    ? "the folder (" + folder + ")"
-                    : "the folder of " + VARIABLE + ", or else on the PATH",
-                VARIABLE));
   }
 
   /**

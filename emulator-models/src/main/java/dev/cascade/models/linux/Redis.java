@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Redis {
   private static final String SERVER = "redis-server";
-  private static final String VARIABLE = "CASCADE_REDIS";
+  private static final ServerFinder FINDER =
+      ServerFinder.of("CASCADE_REDIS", "sudo apt-get install redis-server", SERVER);
   private static final int PORT = 6379;
   private static final int SENTINEL_PORT = 26_379;
 
@@ -72,7 +73,7 @@ public final class Redis {
    * @throws IllegalArgumentException if {@code CASCADE_REDIS} names a folder without one
    */
   public static boolean isAvailable() {
-    return Installed.find(VARIABLE, SERVER).isPresent() && LinuxProgram.isAvailable();
+    return FINDER.isAvailable();
   }
 
   /** Adds replicas, on the hosts from {@code <name>-2} on. */
@@ -161,7 +162,7 @@ public final class Redis {
 
   private LinuxProgram installed(LinuxProgram program, int port) {
     return program
-        .software(Installed.require(folder, SERVER, VARIABLE, "redis-server"))
+        .software(FINDER.require(folder).toString())
         .waitingFor(new ReadyWhen(port, null, true));
   }
 }

@@ -1,23 +1,33 @@
 package dev.cascade.models.postgres;
 
-import dev.cascade.linux.Command;
 import dev.cascade.linux.Images;
+import dev.cascade.models.linux.HostCommands;
+import dev.cascade.models.linux.LinuxProgram;
+import dev.cascade.models.linux.ServerFinder;
 import dev.cascade.models.program.SqlScripts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The commands that make and serve the files of one entry, which PostgreSQL calls a cluster. */
-record Cluster(String database, PostgresConfig config, Installation installation) {
-  static final String FOLDER = "/data/pg";
-  static final String SOCKETS = "/tmp";
-  static final String FIRST_ROLE = "postgres";
+/** The programs that make and serve the files of one entry, which PostgreSQL calls a cluster. */
+record Cluster(String database, PostgresConfig config) {
+  static final String SERVER = "postgres";
+
+  /** The packages of Debian and of Red Hat put each major version into a folder of its own. */
+  static final ServerFinder FINDER =
+      new ServerFinder(
+          "CASCADE_POSTGRES",
+          List.of(SERVER),
+          List.of("initdb", "pg_ctl", "psql", "pg_basebackup", "pg_resetwal"),
+          List.of("/usr/lib/postgresql/", "/usr/pgsql-"),
+          "sudo apt-get install postgresql");
+
+  private static final String FIRST_ROLE = "postgres";
 
   /** The user of a JVM program, as which its driver logs in unless it is given another. */
   private static final String DEFAULT_ROLE = "root";
@@ -26,12 +36,9 @@ record Cluster(String database, PostgresConfig config, Installation installation
   private static final Pattern DUMP_WITH_DATABASE =
       Pattern.compile("(?ms)\\A--\\R-- PostgreSQL database dump$.*?^CREATE DATABASE ");
 
-  private static final String SCRIPTS = "/data/schema/";
-
   /** After a crash, one syncfs replaces a sync of each of a thousand files. */
   private static final String INITIALIZE =
       """
-      set -e
       initdb --username=postgres --auth=trust --no-sync
       printf '%s\\n' 'host all all all trust' 'host replication all all trust' >> $PGDATA/pg_hba.conf
       printf '%s\\n' "listen_addresses = '0.0.0.0'" "unix_socket_directories = '$PGHOST'" \\
@@ -41,16 +48,14 @@ record Cluster(String database, PostgresConfig config, Installation installation
   /** Each script has its own session, as the output of pg_dump changes the search path. */
   private static final String FILL =
       """
-      set -e
       cp $PGDATA/postgresql.conf /data/plain.conf
       cat /data/settings.conf >> $PGDATA/postgresql.conf
       pg_ctl start --silent --timeout=600 -o "-h '' -c fsync=off -c synchronous_standby_names= -c log_min_messages=log"
       run() { psql --quiet --no-psqlrc --set=ON_ERROR_STOP=1 --output=/dev/null --file="$1"; }
       run /data/create.sql
-      export PGDATABASE="$1"
-      shift
+      export PGDATABASE='%s'
       cd /data/schema
-      for script; do run "$script"; done
+      for script in %s; do base64 -d $script.base64 > $script; run $script; rm $script; done
       pg_ctl stop --silent --timeout=600
       mv /data/plain.conf $PGDATA/postgresql.conf
       """;
@@ -63,27 +68,35 @@ record Cluster(String database, PostgresConfig config, Installation installation
       "rm -f $PGDATA/postmaster.pid $PGHOST/.s.PGSQL.%d.lock; exec postgres \"$@\""
           .formatted(Postgres.PORT);
 
+  /** The whole server as one program, for a host or a pod. */
+  LinuxProgram program() {
+    return filling(server("", Map.of()), INITIALIZE);
+  }
+
   /**
-   * All entries of one installation share the first step, which takes longest.
+   * The same set-up in two steps, so that all entries of one installation share the first, which
+   * takes longest. All hosts share both, as a standby needs the files of its primary.
    *
    * @param before commands that run before the scripts
    */
   Images.Recipe image(String before) {
-    Map<String, String> files = new TreeMap<>();
-    List<String> arguments =
-        new ArrayList<>(List.of("/bin/sh", "-c", before + FILL, "sh", database));
-    scripts()
-        .forEach(
-            (name, text) -> {
-              files.put(SCRIPTS + name, text);
-              arguments.add(name);
-            });
-    files.put("/data/settings.conf", settings());
-    files.put("/data/create.sql", creation());
-    return new Images.Recipe(
-        new Images.Recipe(null, Map.of(), shell(INITIALIZE)),
-        files,
-        installation.command(arguments));
+    Images.Recipe first = on("", shell(":").setUp(INITIALIZE)).image();
+    Images.Recipe second = on(database + "-1", filling(shell(":"), before)).image();
+    return new Images.Recipe(first, second.files(), second.command());
+  }
+
+  private LinuxProgram filling(LinuxProgram program, String before) {
+    Map<String, String> scripts = scripts();
+    for (Map.Entry<String, String> script : scripts.entrySet()) {
+      program = program.encodedFile("schema/" + script.getKey() + ".base64", script.getValue());
+    }
+    return program
+        .file("settings.conf", settings())
+        .file("create.sql", creation())
+        .setUp(
+            before
+                + FILL.formatted(
+                    database.replace("'", "'\\''"), String.join(" ", scripts.keySet())));
   }
 
   /**
@@ -92,16 +105,41 @@ record Cluster(String database, PostgresConfig config, Installation installation
    * @param before commands that run first
    * @param defaults settings that those of the user override
    */
-  Command server(String before, Map<String, String> defaults) {
-    List<String> arguments = new ArrayList<>(List.of("/bin/sh", "-c", before + SERVE, "sh"));
+  LinuxProgram server(String before, Map<String, String> defaults) {
+    List<String> arguments = new ArrayList<>(List.of("-c", before + SERVE, "sh"));
     Stream.of(defaults, config.settings())
         .flatMap(settings -> settings.entrySet().stream())
         .forEach(one -> arguments.addAll(List.of("-c", one.getKey() + "=" + one.getValue())));
-    return installation.command(arguments);
+    return installed().command("/bin/sh", arguments.toArray(String[]::new));
   }
 
-  Command shell(String commands) {
-    return installation.command(List.of("/bin/sh", "-c", commands));
+  LinuxProgram shell(String commands) {
+    return installed().script(commands);
+  }
+
+  /** SIGINT is the fast shutdown, and the STOPSIGNAL of PostgreSQL's Docker image. */
+  private LinuxProgram installed() {
+    return LinuxProgram.of(database, 1)
+        .software(FINDER.require(config.installation()).toString())
+        .environment("PGDATA", "/data/pg")
+        .environment("PGHOST", "/tmp")
+        .environment("PGUSER", FIRST_ROLE)
+        .stopSignal("SIGINT")
+        .waitingFor(PostgresConfig.READY);
+  }
+
+  /**
+   * Returns the commands of one of its programs on a host.
+   *
+   * @throws IllegalArgumentException if this command may not start the installation
+   */
+  static HostCommands on(String host, LinuxProgram program) {
+    return HostCommands.ofServer(program, SERVER, host);
+  }
+
+  /** Returns the real path of the server's binary, under the same condition. */
+  String binary() {
+    return on("", shell(":")).locate(SERVER);
   }
 
   private String settings() {

@@ -1,6 +1,6 @@
 package dev.cascade.models.postgres;
 
-import dev.cascade.linux.LinuxPlatform;
+import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.program.SqlScripts;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Size;
@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The real PostgreSQL on the host {@code <name>-1}, with a database of that name, and perhaps with
@@ -29,8 +31,15 @@ public final class Postgres {
   private final PostgresConfig config;
   private final int hosts;
   private final List<String> scripts;
+  private final @Nullable Consumer<String> lines;
 
-  private Postgres(String name, PostgresConfig config, int hosts, List<String> scripts) {
+  private Postgres(
+      String name,
+      PostgresConfig config,
+      int hosts,
+      List<String> scripts,
+      @Nullable Consumer<String> lines) {
+    this.lines = lines;
     this.scripts = scripts;
     this.name = name;
     this.config = config;
@@ -39,15 +48,17 @@ public final class Postgres {
 
   /** An empty database. */
   public static Postgres named(String name) {
-    return new Postgres(name, Settings.defaults(PostgresConfig.class), 1, List.of());
+    return new Postgres(name, Settings.defaults(PostgresConfig.class), 1, List.of(), null);
   }
 
   /**
    * Whether this machine has a PostgreSQL and can run it, for JUnit's
    * {@code @EnabledIf("dev.cascade.models.postgres.Postgres#isAvailable")}.
+   *
+   * @throws IllegalArgumentException if {@code CASCADE_POSTGRES} names a folder without one
    */
   public static boolean isAvailable() {
-    return Installation.find().isPresent() && LinuxPlatform.refusal().isEmpty();
+    return Cluster.FINDER.isAvailable();
   }
 
   /**
@@ -55,7 +66,7 @@ public final class Postgres {
    * #entry} reads it, so a story may keep this object in a static field.
    */
   public Postgres schema(String script) {
-    return new Postgres(name, config, hosts, plus(scripts, script));
+    return new Postgres(name, config, hosts, plus(scripts, script), lines);
   }
 
   /** Adds a superuser, before the scripts run. */
@@ -81,7 +92,7 @@ public final class Postgres {
       throw new IllegalArgumentException(
           "The number of standbys (%d) is negative.".formatted(count));
     }
-    return new Postgres(name, config, count + 1, scripts);
+    return new Postgres(name, config, count + 1, scripts, lines);
   }
 
   /** Lets each commit wait for the standby that a failover would promote. */
@@ -99,6 +110,11 @@ public final class Postgres {
     return with(copy().diskSpace(new DiskSpace(size, new Size(0))));
   }
 
+  /** See {@link LinuxProgram#logging}. */
+  public Postgres logging(Consumer<String> consumer) {
+    return new Postgres(name, config, hosts, scripts, consumer);
+  }
+
   /**
    * Returns the primary's URL for PostgreSQL's driver. Further settings follow after an {@code &}.
    */
@@ -107,20 +123,47 @@ public final class Postgres {
   }
 
   /**
-   * Returns an entry for {@code ScenarioBuilder.entry}.
+   * Returns the server as a program, for a pod or for further settings.
+   *
+   * @throws IllegalArgumentException if none is installed, or a script or a setting is unfit
+   * @throws IllegalStateException if it has standbys
+   */
+  public LinuxProgram program() {
+    if (hosts > 1 || config.synchronous()) {
+      throw new IllegalStateException(
+          "The PostgreSQL (%s) has standbys or is synchronous, but a program cannot fail over. Maybe use its entry()?"
+              .formatted(name));
+    }
+    for (String key : config.settings().keySet()) {
+      PostgresModel.refusalOf(key, hosts)
+          .ifPresent(
+              refusal -> {
+                throw new IllegalArgumentException(refusal);
+              });
+    }
+    LinuxProgram program = new Cluster(name, withScripts()).program();
+    program = lines == null ? program : program.logging(lines);
+    return config.diskSpace() == null ? program : program.diskSpace(config.diskSpace().size());
+  }
+
+  /**
+   * Returns an entry for {@code ScenarioBuilder.entry}, spread over these zones.
    *
    * @throws IllegalArgumentException if a script is missing, or neither UTF-8 nor UTF-16
    */
-  public TopologyEntry<PostgresConfig> entry() {
-    List<PostgresConfig.Script> schema =
-        scripts.stream().map(one -> new PostgresConfig.Script(one, SqlScripts.read(one))).toList();
-    return new TopologyEntry<>(
-        name,
-        new PostgresModel(),
-        copy().schema(schema).build(),
-        hosts,
-        List.of(),
-        new TreeMap<>());
+  public TopologyEntry<PostgresConfig> entry(String... zones) {
+    PostgresModel model =
+        lines == null ? new PostgresModel() : new PostgresModel("postgres-" + name, lines);
+    return new TopologyEntry<>(name, model, withScripts(), hosts, List.of(zones), new TreeMap<>());
+  }
+
+  private PostgresConfig withScripts() {
+    return copy()
+        .schema(
+            scripts.stream()
+                .map(one -> new PostgresConfig.Script(one, SqlScripts.read(one)))
+                .toList())
+        .build();
   }
 
   private PostgresConfigCopy copy() {
@@ -128,7 +171,7 @@ public final class Postgres {
   }
 
   private Postgres with(PostgresConfigCopy changed) {
-    return new Postgres(name, changed.build(), hosts, scripts);
+    return new Postgres(name, changed.build(), hosts, scripts, lines);
   }
 
   private static <T> List<T> plus(List<T> old, T added) {

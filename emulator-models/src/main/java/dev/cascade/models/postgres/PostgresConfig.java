@@ -46,6 +46,8 @@ public record PostgresConfig(
         @JsonProperty(defaultValue = "5s")
         Duration restartAfter)
     implements ProgramConfig {
+  static final ReadyWhen READY = new ReadyWhen(null, "database system is ready to accept", true);
+
   /** The default of Kubernetes. */
   private static final Duration GRACE = Duration.ofSeconds(30);
 
@@ -74,8 +76,11 @@ public record PostgresConfig(
 
   @Override
   public Lifecycle lifecycle() {
-    ReadyWhen sign = new ReadyWhen(null, "database system is ready to accept", true);
-    return new Lifecycle(sign, null, restartAfter, GRACE, List.of(), false);
+    return new Lifecycle(READY, null, restartAfter, GRACE, List.of(), false);
+  }
+
+  @Nullable String installation() {
+    return installedIn == null ? null : resolve(installedIn).toString();
   }
 
   Path resolve(String path) {

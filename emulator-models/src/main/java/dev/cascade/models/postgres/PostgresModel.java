@@ -19,20 +19,24 @@ import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.net.ModelBridge;
 import dev.cascade.random.Hash64;
 import dev.cascade.run.UnsupportedScenarioException;
-import dev.cascade.scenario.Settings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** The installed PostgreSQL on the hosts of an entry. */
-public final class PostgresModel
+/**
+ * The installed PostgreSQL on the hosts of an entry.
+ *
+ * @param lines a test's consumer of printed lines
+ */
+public record PostgresModel(String name, @Nullable Consumer<String> lines)
     implements SupervisedModel<PostgresConfig>, Reconfigurable<PostgresConfig> {
   /** PostgreSQL sizes nothing by them. */
-  static final int CORES = 2;
+  private static final int CORES = 2;
 
   private static final String TEMPLATE = "node";
   private static final ProgramKind KIND = new ProgramKind("postgres", "PostgreSQL", "SIGINT");
@@ -49,18 +53,18 @@ public final class PostgresModel
           "port",
           "unix_socket_directories");
 
+  /** The model of scenario files. */
+  public PostgresModel() {
+    this("postgres", null);
+  }
+
   /**
    * Returns the folder of the PostgreSQL that runs unless an entry names another.
    *
    * @throws IllegalArgumentException if there is none
    */
   public static Path installation() {
-    return Installation.of(Settings.defaults(PostgresConfig.class)).folder();
-  }
-
-  @Override
-  public String name() {
-    return "postgres";
+    return Cluster.FINDER.require(null);
   }
 
   @Override
@@ -88,18 +92,13 @@ public final class PostgresModel
             entry,
             config.lifecycle(),
             others,
-            null,
-            supervisor ->
-                new PostgresServer(supervisor, replication, () -> clusterOf(entry, config)));
+            lines,
+            supervisor -> new PostgresServer(supervisor, replication, new Cluster(entry, config)));
     placement.template(
         TEMPLATE,
         HostSpec.cores(CORES).diskSpace(config.diskSpace()),
         boot -> boot.start(entry, process));
     placement.replicas(TEMPLATE);
-  }
-
-  private static Cluster clusterOf(String entry, PostgresConfig config) {
-    return new Cluster(entry, config, Installation.of(config).requireAllowed());
   }
 
   @Override
@@ -119,22 +118,25 @@ public final class PostgresModel
               .formatted(entry));
     }
     for (String key : config.settings().keySet()) {
-      String plain = key.toLowerCase(Locale.ROOT);
-      if (!SETTING.matcher(key).matches()
-          || OWN_SETTINGS.contains(plain)
-          || (hosts > 1 && Replication.OWN_SETTINGS.contains(plain))) {
-        others.problem(
-            entry,
-            key,
-            "The setting (%s) is no name, or is one that Cascade sets itself. Maybe leave it out?"
-                .formatted(key));
-      }
+      refusalOf(key, hosts).ifPresent(refusal -> others.problem(entry, key, refusal));
     }
     try {
-      var unused = clusterOf(entry, config).scripts();
+      var unused = Cluster.on("", new Cluster(entry, config).program());
     } catch (IllegalArgumentException wrong) {
-      others.problem(entry, name(), String.valueOf(wrong.getMessage()));
+      others.problem(entry, KIND.prefix(), String.valueOf(wrong.getMessage()));
     }
+  }
+
+  /** Says why an entry with this many hosts cannot have a setting. */
+  static Optional<String> refusalOf(String key, int hosts) {
+    String plain = key.toLowerCase(Locale.ROOT);
+    return !SETTING.matcher(key).matches()
+            || OWN_SETTINGS.contains(plain)
+            || (hosts > 1 && Replication.OWN_SETTINGS.contains(plain))
+        ? Optional.of(
+            "The setting (%s) is no name, or is one that Cascade sets itself. Maybe leave it out?"
+                .formatted(key))
+        : Optional.empty();
   }
 
   @Override
@@ -156,20 +158,25 @@ public final class PostgresModel
   }
 
   @Override
+  public boolean showsLines(PostgresConfig config) {
+    return lines != null;
+  }
+
+  @Override
   public void prepare() {
     LinuxPlatform.require();
   }
 
   @Override
   public String fingerprint(PostgresConfig config) {
-    Cluster cluster = clusterOf("", config);
+    Cluster cluster = new Cluster("db", config);
     return binary(config).flatMap(UsedBinaries::hashOf).orElse("")
         + Hash64.of(cluster.scripts().toString());
   }
 
   @Override
   public Optional<String> binary(PostgresConfig config) {
-    return Optional.of(Installation.of(config).program("postgres"));
+    return Optional.of(new Cluster("db", config).binary());
   }
 
   @Override

@@ -3,7 +3,8 @@ package dev.cascade.models.postgres;
 import dev.cascade.linux.Command;
 import dev.cascade.linux.Images;
 import dev.cascade.linux.LinuxLaunch;
-import dev.cascade.models.program.Guest;
+import dev.cascade.models.linux.LinuxProcess;
+import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.program.LifecycleRules;
 import dev.cascade.models.program.Supervisor;
 import dev.cascade.node.internal.MovingName;
@@ -11,49 +12,47 @@ import dev.cascade.os.net.HostNetwork;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Runs the server of one host. Its set-up lies in the image of the host's disk. */
-final class PostgresServer implements Guest, LinuxLaunch.Observer {
-  /** The fast shutdown, which is the STOPSIGNAL of PostgreSQL's Docker image. */
-  private static final int SIGINT = 2;
-
-  private final Supervisor supervisor;
+/** Runs the server of one host, in the role that the entry's name gives it. */
+final class PostgresServer extends LinuxProcess {
   private final Replication replication;
-  private final Supplier<Cluster> clusters;
-  private @Nullable LinuxLaunch running;
+  private final Cluster cluster;
 
   /** The entry's name as it was when this host took its role; null without standbys. */
   private @Nullable MovingName known;
 
-  PostgresServer(Supervisor supervisor, Replication replication, Supplier<Cluster> clusters) {
-    this.supervisor = supervisor;
+  PostgresServer(Supervisor supervisor, Replication replication, Cluster cluster) {
+    super(supervisor, cluster.server("", Map.of()).entry().config());
     this.replication = replication;
-    this.clusters = clusters;
+    this.cluster = cluster;
   }
 
   @Override
   public String name() {
-    return "postgres";
+    return Cluster.SERVER;
   }
 
   @Override
   public void launch() {
-    Cluster cluster = clusters.get();
     known = nameNow();
     boolean isPrimary = known == null || known.host().equals(host());
-    Command server =
+    LinuxProgram server =
         known == null
             ? cluster.server("", Map.of())
             : cluster.server(
                 isPrimary ? "" : replication.follow(known),
                 replication.settings(host(), isPrimary));
     Images.Recipe image = cluster.image(known == null ? "" : Replication.SMALL_SEGMENTS);
-    running = new LinuxLaunch(supervisor.env(), image, Collections.emptyMap(), server, this);
+    running =
+        new LinuxLaunch(supervisor.env(), image, Collections.emptyMap(), commandOf(server), this);
     if (known != null && known.term() > 0 && isPrimary) {
-      running.startBeside(cluster.shell(Replication.PROMOTE));
+      running.startBeside(commandOf(cluster.shell(Replication.PROMOTE)));
     }
+  }
+
+  private Command commandOf(LinuxProgram program) {
+    return Cluster.on(host(), program).command(Collections.emptyMap());
   }
 
   @Override
@@ -66,7 +65,7 @@ final class PostgresServer implements Guest, LinuxLaunch.Observer {
       return true; // its next start takes the role
     } else if (name.host().equals(host())) {
       known = name;
-      running.startBeside(clusters.get().shell(Replication.PROMOTE));
+      running.startBeside(commandOf(cluster.shell(Replication.PROMOTE)));
     } else {
       supervisor.terminate(); // its files may be ahead of the new primary's
     }
@@ -95,37 +94,5 @@ final class PostgresServer implements Guest, LinuxLaunch.Observer {
 
   private String host() {
     return supervisor.env().host().name();
-  }
-
-  @Override
-  public void terminate() {
-    Objects.requireNonNull(running).signal(SIGINT);
-  }
-
-  @Override
-  public void kill() {
-    if (running != null) {
-      running.kill();
-    }
-  }
-
-  @Override
-  public void syncFiles() {
-    Objects.requireNonNull(running).syncFiles();
-  }
-
-  @Override
-  public void printed(String line, boolean isError) {
-    supervisor.printed(line);
-  }
-
-  @Override
-  public void listens(int port) {
-    supervisor.listens(port);
-  }
-
-  @Override
-  public void exited(int status) {
-    supervisor.exited(status);
   }
 }

@@ -101,7 +101,7 @@ class OtherLanguagesScenarioTest {
   private static LinuxProgram shopIn(String language, Path folder)
       throws IOException, InterruptedException {
     String variable = "CASCADE_" + language.toUpperCase(Locale.ROOT);
-    Optional<Path> installation = Installed.find(variable, language);
+    Optional<Path> installation = ServerFinder.of(variable, "", language).find(System.getenv());
     assumeTrue(installation.isPresent(), language + " is not installed");
     LinuxProgram program = LinuxProgram.of("shop", 1).app(folder.toString()).waitingForPort(80);
     if (!language.equals("go")) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class InstalledTest {
+class ServerFinderTest {
   @TempDir Path folder;
 
   @BeforeEach
@@ -23,10 +23,24 @@ class InstalledTest {
   }
 
   private static Optional<Path> find(String named, String path) {
-    return Installed.find(
-        Map.of("CASCADE_SERVER", named, "PATH", path),
-        "CASCADE_SERVER",
-        List.of("first-server", "second-server"));
+    return ServerFinder.of("CASCADE_SERVER", "", "first-server", "second-server")
+        .find(Map.of("CASCADE_SERVER", named, "PATH", path));
+  }
+
+  @Test
+  void emptyVariableLeadsToTheNewestVersionThatHasAllTools() throws IOException {
+    for (String file :
+        List.of("v14/bin/db", "v14/bin/tool", "v15/bin/db", "v15/bin/tool", "v16/bin/db")) {
+      Files.createDirectories(folder.resolve(file).getParent());
+      assertThat(Files.createFile(folder.resolve(file)).toFile().setExecutable(true)).isTrue();
+    }
+    ServerFinder finder =
+        new ServerFinder("CASCADE_DB", List.of("db"), List.of("tool"), List.of(folder + "/v"), "");
+
+    assertThat(finder.find(Map.of("CASCADE_DB", "", "PATH", folder + "/v16/bin")))
+        .contains(folder.resolve("v15").toRealPath());
+    assertThat(finder.find(Map.of("PATH", folder + "/v14/bin")))
+        .contains(folder.resolve("v14").toRealPath());
   }
 
   @Test
