@@ -28,7 +28,7 @@ public final class Volume implements HostFiles {
   public static final long WRITEBACK_NANOS = 5_000_000_000L;
 
   /** The heap that a host's files may take; a few such hosts fit into a default heap. */
-  static final long MEMORY_BYTES_MAX = 256L << 20;
+  public static final long MEMORY_BYTES_MAX = 256L << 20;
 
   /** The heap for the record of a block or a write, and for an inode; estimates. */
   static final int ENTRY_BYTES = 64;

@@ -5,6 +5,7 @@ import dev.cascade.models.linux.HostCommands;
 import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.linux.ServerFinder;
 import dev.cascade.models.program.SqlScripts;
+import dev.cascade.os.fs.Volume;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ record Cluster(String database, PostgresConfig config) {
       new ServerFinder(
           "CASCADE_POSTGRES",
           List.of(SERVER),
-          List.of("initdb", "pg_ctl", "psql", "pg_basebackup", "pg_resetwal"),
+          List.of("initdb", "pg_ctl", "psql", "pg_basebackup"),
           List.of("/usr/lib/postgresql/", "/usr/pgsql-"),
           "sudo apt-get install postgresql");
 
@@ -36,16 +37,30 @@ record Cluster(String database, PostgresConfig config) {
   private static final Pattern DUMP_WITH_DATABASE =
       Pattern.compile("(?ms)\\A--\\R-- PostgreSQL database dump$.*?^CREATE DATABASE ");
 
-  /** After a crash, one syncfs replaces a sync of each of a thousand files. */
+  /**
+   * The default max_wal_size, in place of 1 GB. It is a soft limit, so the tables get most of what
+   * a host can hold. A smaller one costs more checkpoints.
+   */
+  private static final long LOG_BYTES = Volume.MEMORY_BYTES_MAX / 8;
+
+  /**
+   * After a crash, one syncfs replaces a sync of each of a thousand files. Computing takes no time,
+   * so only the syncs of a segment slow a large write down. With segments of 16 MB, the log would
+   * outrun each checkpoint.
+   */
   private static final String INITIALIZE =
       """
-      initdb --username=postgres --auth=trust --no-sync
-      printf '%s\\n' 'host all all all trust' 'host replication all all trust' >> $PGDATA/pg_hba.conf
-      printf '%s\\n' "listen_addresses = '0.0.0.0'" "unix_socket_directories = '$PGHOST'" \\
-        'recovery_init_sync_method = syncfs' >> $PGDATA/postgresql.conf
-      """;
+      initdb --username=postgres --auth=trust --no-sync --wal-segsize=1
+      printf '%%s\\n' 'host all all all trust' 'host replication all all trust' >> $PGDATA/pg_hba.conf
+      printf '%%s\\n' "listen_addresses = '0.0.0.0'" "unix_socket_directories = '$PGHOST'" \\
+        'recovery_init_sync_method = syncfs' 'max_wal_size = %dMB' >> $PGDATA/postgresql.conf
+      """
+          .formatted(LOG_BYTES >> 20);
 
-  /** Each script has its own session, as the output of pg_dump changes the search path. */
+  /**
+   * Each script has its own session, as the output of pg_dump changes the search path. A run begins
+   * with a new segment of the log, so that a small test meets no switch.
+   */
   private static final String FILL =
       """
       cp $PGDATA/postgresql.conf /data/plain.conf
@@ -56,6 +71,7 @@ record Cluster(String database, PostgresConfig config) {
       export PGDATABASE='%s'
       cd /data/schema
       for script in %s; do base64 -d $script.base64 > $script; run $script; rm $script; done
+      echo 'select pg_switch_wal()' | run -
       pg_ctl stop --silent --timeout=600
       mv /data/plain.conf $PGDATA/postgresql.conf
       """;
@@ -76,12 +92,10 @@ record Cluster(String database, PostgresConfig config) {
   /**
    * The same set-up in two steps, so that all entries of one installation share the first, which
    * takes longest. All hosts share both, as a standby needs the files of its primary.
-   *
-   * @param before commands that run before the scripts
    */
-  Images.Recipe image(String before) {
+  Images.Recipe image() {
     Images.Recipe first = on("", shell(":").setUp(INITIALIZE)).image();
-    Images.Recipe second = on(database + "-1", filling(shell(":"), before)).image();
+    Images.Recipe second = on(database + "-1", filling(shell(":"), "")).image();
     return new Images.Recipe(first, second.files(), second.command());
   }
 

@@ -1,7 +1,6 @@
 package dev.cascade.models.postgres;
 
 import dev.cascade.linux.Command;
-import dev.cascade.linux.Images;
 import dev.cascade.linux.LinuxLaunch;
 import dev.cascade.models.linux.LinuxProcess;
 import dev.cascade.models.linux.LinuxProgram;
@@ -41,11 +40,11 @@ final class PostgresServer extends LinuxProcess {
         known == null
             ? cluster.server("", Map.of())
             : cluster.server(
-                isPrimary ? "" : replication.follow(known),
+                isPrimary ? "" : replication.follow(host(), known),
                 replication.settings(host(), isPrimary));
-    Images.Recipe image = cluster.image(known == null ? "" : Replication.SMALL_SEGMENTS);
     running =
-        new LinuxLaunch(supervisor.env(), image, Collections.emptyMap(), commandOf(server), this);
+        new LinuxLaunch(
+            supervisor.env(), cluster.image(), Collections.emptyMap(), commandOf(server), this);
     if (known != null && known.term() > 0 && isPrimary) {
       running.startBeside(commandOf(cluster.shell(Replication.PROMOTE)));
     }

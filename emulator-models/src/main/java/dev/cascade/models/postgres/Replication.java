@@ -19,7 +19,7 @@ record Replication(String entry, int hosts, boolean isSynchronous) {
   static final int HOSTS_MAX = 5;
 
   static final List<String> OWN_SETTINGS =
-      List.of("hot_standby", "primary_conninfo", "synchronous_standby_names");
+      List.of("hot_standby", "primary_conninfo", "primary_slot_name", "synchronous_standby_names");
 
   /** A standby does not start if one of these is lower than it was on the primary. */
   static final List<String> FIXED_SETTINGS =
@@ -29,9 +29,6 @@ record Replication(String entry, int hosts, boolean isSynchronous) {
           "max_prepared_transactions",
           "max_wal_senders",
           "max_worker_processes");
-
-  /** Each copy of the files fills up a segment of the log, which takes 16 MB by default. */
-  static final String SMALL_SEGMENTS = "pg_resetwal --wal-segsize=1 $PGDATA || exit\n";
 
   /** Ends a connection to a silent or restarted primary within 5 s. */
   private static final String KEEPALIVES =
@@ -47,19 +44,24 @@ record Replication(String entry, int hosts, boolean isSynchronous) {
 
   /**
    * Makes the files a copy of the term's primary, unless they are. In the first term all hosts have
-   * the same files. It works in the background, so that SIGINT ends the shell at once.
+   * the same files. It works in the background, so that SIGINT ends the shell at once. Its slot
+   * lets the primary keep just the log that it lacks, as in CloudNativePG; a wal_keep_size would
+   * fill the host or lose a standby.
    */
   private static final String FOLLOW =
       """
       trap 'exit 0' INT
       term=%d
+      slot=%s
+      reserve="select pg_create_physical_replication_slot('$slot', true)
+        where not exists (select from pg_replication_slots where slot_name = '$slot')"
       primary='host=%s target_session_attrs=primary connect_timeout=5 %s'
       copy() {
         echo 'copies the files of the new primary'
         rm -rf $PGDATA && pg_basebackup --dbname="$primary" --pgdata=$PGDATA --checkpoint=fast --no-sync --no-manifest
       }
       until [ -e /data/term-$term ]; do
-        psql --no-psqlrc --command= "$primary" 2>/dev/null && { [ $term = 0 ] || copy; } &&
+        psql --no-psqlrc --command="$reserve" "$primary" >/dev/null 2>&1 && { [ $term = 0 ] || copy; } &&
           : > $PGDATA/standby.signal && sync && : > /data/term-$term && sync || sleep 0.5
       done &
       wait $! || exit
@@ -94,8 +96,16 @@ record Replication(String entry, int hosts, boolean isSynchronous) {
   }
 
   /** The commands that precede a standby's server. */
-  String follow(MovingName name) {
-    return FOLLOW.formatted(name.term(), entry, KEEPALIVES);
+  String follow(String host, MovingName name) {
+    return FOLLOW.formatted(name.term(), slotOf(host), entry, KEEPALIVES);
+  }
+
+  private int numberOf(String host) {
+    return Integer.parseInt(host.substring(entry.length() + 1));
+  }
+
+  private String slotOf(String host) {
+    return "standby_" + numberOf(host);
   }
 
   /**
@@ -105,19 +115,18 @@ record Replication(String entry, int hosts, boolean isSynchronous) {
    * applies only while it streams (measured on PostgreSQL 15.18).
    */
   Map<String, String> settings(String host, boolean isPrimary) {
-    int number = Integer.parseInt(host.substring(entry.length() + 1));
     Map<String, String> all = new TreeMap<>();
-    all.put("wal_keep_size", "512MB"); // these three are the defaults of CloudNativePG 1.24
-    all.put("wal_receiver_timeout", "5s");
+    all.put("wal_receiver_timeout", "5s"); // these two are the defaults of CloudNativePG 1.24
     all.put("wal_sender_timeout", "5s");
     all.put("wal_retrieve_retry_interval", "1s"); // a guess
     if (!isPrimary) { // it would stream from itself until it is promoted
+      all.put("primary_slot_name", slotOf(host));
       all.put(
           "primary_conninfo",
           "host=%s application_name=%s tcp_user_timeout=5000 %s"
               .formatted(entry, host, KEEPALIVES));
     }
-    all.put("synchronous_standby_names", isSynchronous ? '"' + primary(number) + '"' : "");
+    all.put("synchronous_standby_names", isSynchronous ? '"' + primary(numberOf(host)) + '"' : "");
     return all;
   }
 }

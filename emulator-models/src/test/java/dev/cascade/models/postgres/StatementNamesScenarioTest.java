@@ -12,8 +12,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
 @EnabledIf("dev.cascade.models.postgres.Postgres#isAvailable")
 @Tag("incident")
 class StatementNamesScenarioTest {
-  private static final String WAL = "/data/pg/pg_wal/000000010000000000000001";
-
   /** The last of some statements comes at 4.5 s, and the crash before one of its effects. */
   private static String failureOf(String statements, int afterEffects) {
     int last = statements.lastIndexOf('\n') + 1;
@@ -34,7 +32,9 @@ class StatementNamesScenarioTest {
   @Test
   void crashBeforeAWriteNamesTheStatementThatWrites() {
     assertThat(failureOf("insert into note values ('a')\ninsert into note values ('b')", 0))
-        .containsIgnoringWhitespaces("just before db-1 writes " + WAL + " during INSERT note");
+        .containsPattern(
+            "just before db-1 writes /data/pg/pg_wal/\\p{XDigit}{24} during INSERT note"
+                .replace(" ", "\\s+"));
   }
 
   @Test

@@ -1,0 +1,151 @@
+package dev.cascade.models.postgres;
+
+import static dev.cascade.models.postgres.PostgresScenarioTest.DB;
+import static dev.cascade.models.postgres.PostgresScenarioTest.logOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.cascade.models.linux.LinuxProgram;
+import dev.cascade.models.manifest.Deployment;
+import dev.cascade.run.Emulation;
+import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.TopologyEntry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The server can do what other Linux programs can, and its log fits into a host. */
+@EnabledIf("dev.cascade.models.postgres.Postgres#isAvailable")
+@Tag("incident")
+class PostgresProgramScenarioTest {
+  private static final String MANIFEST =
+      """
+      kind: Deployment
+      metadata: {name: db}
+      spec:
+        selector: {matchLabels: {app: db}}
+        template:
+          metadata: {labels: {app: db}}
+          spec:
+            containers:
+              - name: db
+                image: postgres:15
+                args: [-c, max_connections=17]
+                readinessProbe: {tcpSocket: {port: 5432}, periodSeconds: 1}
+      ---
+      kind: Service
+      metadata: {name: db}
+      spec:
+        selector: {app: db}
+        ports: [{port: 5432}]
+      ---
+      kind: Deployment
+      metadata: {name: app}
+      spec:
+        template:
+          spec:
+            containers: [{name: app, image: app}]
+      """;
+
+  /** The script has the function {@code sql}, which prints each answer after a {@code >}. */
+  private static LinuxProgram client(String script) {
+    String sql = "sql() { echo \"> $(psql -h ${2:-db} -U postgres -d db -Atc \"$1\" 2>&1)\"; }\n";
+    return LinuxProgram.of("app", 1)
+        .software(PostgresModel.installation().toString())
+        .script(sql + script);
+  }
+
+  private static Emulation asking(TopologyEntry<?> server, String script) {
+    return Emulation.of(
+        Scenario.named("asking")
+            .duration(Duration.ofSeconds(50))
+            .entry(server)
+            .entry(client(script).entry()));
+  }
+
+  private static List<String> answersOf(Emulation emulation) {
+    return logOf(emulation).stream()
+        .filter(line -> line.contains(" > "))
+        .map(line -> line.split(" > ", 2)[1])
+        .toList();
+  }
+
+  @Test
+  void logsItsLinesAndSpreadsOverZones() {
+    List<String> lines = new CopyOnWriteArrayList<>();
+    var entry = DB.logging(lines::add).standbys(1).entry("east", "west");
+
+    assertThat(answersOf(asking(entry, "sql 'show max_wal_size'"))).containsExactly("32MB");
+    assertThat(lines).anyMatch(line -> line.matches(".* db-2 .*started streaming.*"));
+    assertThat(entry.zones()).containsExactly("east", "west");
+  }
+
+  @Test
+  void servesItsSchemaInAPodWithTheArgumentsOfTheManifest(@TempDir Path folder) throws IOException {
+    Path schema = Files.writeString(folder.resolve("a.sql"), "create view v as select '{host}' h;");
+    Deployment all =
+        Deployment.fromManifest(Files.writeString(folder.resolve("db.yaml"), MANIFEST).toString());
+    Deployment db =
+        all.named("db").image("postgres", Postgres.named("db").schema(schema.toString()).program());
+    Deployment app =
+        all.named("app")
+            .image("app", client("sleep 2; sql 'table v'; sql 'show max_connections'; sleep 99"));
+
+    assertThat(
+            answersOf(
+                Emulation.of(
+                    Scenario.named("pods").duration(Duration.ofSeconds(10)).entry(db.entry(app)))))
+        .containsExactly("{host}", "17");
+  }
+
+  @Test
+  void programRefusesStandbysAndCascadesOwnSettings() {
+    assertThatThrownBy(DB.standbys(1)::program).hasMessageContaining("cannot fail over");
+    assertThatThrownBy(DB.setting("port", "1")::program).hasMessageContaining("sets itself");
+  }
+
+  /** The tables take half of a host's 256 MiB, and their log would take more than the rest. */
+  @Test
+  @Tag("long")
+  void largeWritesFitIntoThePrimaryAndItsStandby() {
+    String script =
+        """
+        sql 'create table item as select n, md5(n::text) tag from generate_series(1, 1000000) n'
+        sql 'create unique index on item (n)'
+        sql 'update item set tag = reverse(tag) where n <= 500000'
+        """;
+
+    for (Postgres db : List.of(DB, DB.standbys(1))) {
+      assertThat(answersOf(asking(db.entry(), script)))
+          .containsExactly("SELECT 1000000", "CREATE INDEX", "UPDATE 500000");
+    }
+  }
+
+  /** The checkpoints would remove all but the last segments of the log. */
+  @Test
+  void standbyCatchesUpWithALogThatCheckpointsHavePassed() {
+    String script =
+        """
+        sleep 4
+        for round in 1 2 3; do
+          sql "insert into note values ('a'); select pg_switch_wal(); checkpoint" >/dev/null
+        done
+        sleep 20
+        sql 'select count(*) from note' db-2
+        """;
+    String crash = "{at: 3s, action: crash, target: db-2, duration: 10s}";
+
+    assertThat(
+            answersOf(
+                asking(DB.standbys(1).entry(), script).with(DrawnSteps.adding(List.of(crash)))))
+        .containsExactly("3");
+  }
+}
