@@ -516,7 +516,9 @@
             <argLine>${test.jvm}</argLine>
             <environmentVariables>
               <CASCADE_JAVA_OPTS>${test.child.jvm}</CASCADE_JAVA_OPTS>
+              <CASCADE_VALUES>${project.build.directory}/values</CASCADE_VALUES>
               <LANG>C.UTF-8</LANG>
+              <MARKED_TOKEN>marked-token-of-the-build</MARKED_TOKEN>
             </environmentVariables>
             <systemPropertyVariables>
               <cascade.full>${cascade.full}</cascade.full>
@@ -532,7 +534,9 @@
             <argLine>${test.jvm}</argLine>
             <environmentVariables>
               <CASCADE_JAVA_OPTS>${test.child.jvm}</CASCADE_JAVA_OPTS>
+              <CASCADE_VALUES>${project.build.directory}/values</CASCADE_VALUES>
               <LANG>C.UTF-8</LANG>
+              <MARKED_TOKEN>marked-token-of-the-build</MARKED_TOKEN>
             </environmentVariables>
             <systemPropertyVariables>
               <cascade.full>${cascade.full}</cascade.full>

@@ -46,6 +46,7 @@ import dev.cascade.study.StudyException;
 import dev.cascade.text.Wrapping;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -199,7 +200,7 @@ public final class CascadeMain implements Callable<Integer> {
     CascadeMain main = (CascadeMain) parsed.commandSpec().root().userObject();
     if (!printsData(parsed.subcommand())) {
       CommandLine commands = parsed.commandSpec().commandLine();
-      commands.setOut(CommandName.ofProcess().in(commands.getOut()));
+      commands.setOut(PrintableWriter.withColours(CommandName.ofProcess().in(commands.getOut())));
     }
     CommandSpec command = (parsed.hasSubcommand() ? parsed.subcommand() : parsed).commandSpec();
     String binaries;
@@ -308,6 +309,12 @@ public final class CascadeMain implements Callable<Integer> {
       code = ExitCode.DEVIATED;
     } else if (thrown instanceof ImportException && Boolean.getBoolean("cascade.stderr.terminal")) {
       Wrapping.ofMessage(CommandName.ofProcess().in("cascade: " + thrown.getMessage()))
+          .forEach(err::println);
+      code = ExitCode.USAGE;
+    } else if (thrown instanceof InvalidPathException unspelt) {
+      Wrapping.ofMessage(
+              "cascade: The name (%s) is no path in this locale. Maybe export LC_ALL=C.UTF-8?"
+                  .formatted(unspelt.getInput()))
           .forEach(err::println);
       code = ExitCode.USAGE;
     } else if (isUsersOwn(thrown)) {

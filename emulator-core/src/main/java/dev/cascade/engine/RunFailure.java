@@ -1,5 +1,6 @@
 package dev.cascade.engine;
 
+import dev.cascade.text.Masking;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,11 @@ public record RunFailure(
     String message,
     List<String> lastEvents,
     @Nullable Throwable cause) {
+
+  public RunFailure {
+    message = Masking.shown(message);
+    lastEvents = lastEvents.stream().map(Masking::shown).toList();
+  }
 
   /** Sorts of defects. */
   public enum Kind {

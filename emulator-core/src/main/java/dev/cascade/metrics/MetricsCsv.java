@@ -1,5 +1,6 @@
 package dev.cascade.metrics;
 
+import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -97,7 +98,10 @@ public final class MetricsCsv {
   static String labels(SeriesKey key) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < key.labelCount(); i++) {
-      text.append(i == 0 ? "" : ";").append(key.labelKey(i)).append('=').append(key.labelValue(i));
+      text.append(i == 0 ? "" : ";")
+          .append(key.labelKey(i))
+          .append('=')
+          .append(Masking.maskedLabel(key.labelValue(i)));
     }
     return text.toString();
   }

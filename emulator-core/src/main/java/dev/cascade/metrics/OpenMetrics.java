@@ -1,6 +1,7 @@
 package dev.cascade.metrics;
 
 import dev.cascade.node.MetricInfo;
+import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -328,7 +329,7 @@ public final class OpenMetrics {
   }
 
   private static String braces(SeriesKey key, String... more) {
-    String text = key.toString().substring(key.name().length());
+    String text = key.text(Masking::maskedLabel).substring(key.name().length());
     if (more.length == 0) {
       return text;
     }

@@ -2,6 +2,7 @@ package dev.cascade.metrics;
 
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Vital;
+import dev.cascade.text.Masking;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -131,7 +132,7 @@ public final class SeriesFile {
       put(series.key().labelCount());
       for (int i = 0; i < series.key().labelCount(); i++) {
         out.writeUTF(series.key().labelKey(i));
-        out.writeUTF(series.key().labelValue(i));
+        out.writeUTF(Masking.maskedLabel(series.key().labelValue(i)));
       }
       out.writeUTF(series.kind().name());
       if (series instanceof GaugeSeries gauge) {

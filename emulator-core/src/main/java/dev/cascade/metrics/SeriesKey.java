@@ -3,6 +3,7 @@ package dev.cascade.metrics;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,13 +159,18 @@ public final class SeriesKey implements Comparable<SeriesKey> {
   /** Prometheus's spelling: {@code http_requests_total{outcome="error"}}. */
   @Override
   public String toString() {
+    return text(value -> value);
+  }
+
+  /** The same with other texts for the values of its labels. */
+  String text(UnaryOperator<String> shown) {
     if (labels.length == 0) {
       return name;
     }
     StringBuilder text = new StringBuilder(name).append('{');
     for (int i = 0; i < labelCount(); i++) {
       text.append(i == 0 ? "" : ",").append(labelKey(i)).append("=\"");
-      appendEscaped(text, labelValue(i));
+      appendEscaped(text, shown.apply(labelValue(i)));
       text.append('"');
     }
     return text.append('}').toString();

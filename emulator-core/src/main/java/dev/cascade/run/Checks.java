@@ -3,6 +3,7 @@ package dev.cascade.run;
 import dev.cascade.engine.check.Sighting;
 import dev.cascade.engine.check.Usage;
 import dev.cascade.scenario.DrawnFault;
+import dev.cascade.text.Masking;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -78,6 +79,10 @@ public record Checks(
    * @param reason why it does not hold, in one or more lines; empty if it holds
    */
   public record Check(String name, Outcome outcome, @Nullable Duration violation, String reason) {
+    public Check {
+      reason = Masking.shown(reason);
+    }
+
     static Check holds(String name) {
       return new Check(name, Outcome.HOLDS, null, "");
     }

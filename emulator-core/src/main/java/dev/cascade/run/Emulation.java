@@ -28,6 +28,7 @@ import dev.cascade.scenario.Timing;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
+import dev.cascade.text.Masking;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -717,7 +718,7 @@ public final class Emulation implements AutoCloseable {
       throw new IllegalStateException(
           "The run failed at %s in %s: %s"
               .formatted(DurationText.format(now()), failure.actor(), failure.message()),
-          failure.cause());
+          Masking.shown(failure.cause()));
     }
   }
 

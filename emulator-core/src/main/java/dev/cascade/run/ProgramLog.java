@@ -9,6 +9,7 @@ import dev.cascade.scenario.DrawnFault;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.text.Masking;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -125,6 +126,6 @@ final class ProgramLog {
   }
 
   private static Line note(long timeNanos, String text) {
-    return new Line(timeNanos, PrintedLines.MARK, text);
+    return new Line(timeNanos, PrintedLines.MARK, Masking.shown(text));
   }
 }

@@ -218,6 +218,7 @@ public final class ScenarioBuilder {
     check.expressions(catalog.vocabulary(scenario));
     problems.throwIfAny();
     ScenarioDocument document = new ScenarioDocument(Rendering.document(scenario));
+    GivenValues.noteSecrets(document.root());
     if (!mitigations.isEmpty()) {
       document = document.withItems(Section.MITIGATIONS, mitigationsAsWritten);
       new ScenarioFile(document, catalog.including(scenario), problems, true);

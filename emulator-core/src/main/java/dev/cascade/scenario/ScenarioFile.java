@@ -9,6 +9,7 @@ import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.patch.PatchFormat;
 import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.text.Masking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -252,6 +253,18 @@ public final class ScenarioFile {
    */
   public String text() {
     return texts.get(true, any -> document.text());
+  }
+
+  /** Returns {@code path=value} for a saved command: without a value that a program gets. */
+  public String withheld(String setting) {
+    GivenValues values = new GivenValues(given.root(), GivenValues.ALL);
+    String path = setting.split("=", 2)[0];
+    String keys = ".spec." + path.replaceFirst("^spec\\.", "") + ".";
+    return PatchFormat.valuesOf(PatchFormat.option(setting, new Problems())).stream()
+            .flatMap(value -> GivenValues.leavesOf(value, keys).stream())
+            .anyMatch(values::has)
+        ? path + "=" + Masking.MASK
+        : setting;
   }
 
   /** A reader of other files that name the same models. */
@@ -521,6 +534,7 @@ public final class ScenarioFile {
     for (Shorthand shorthand : Shorthand.ALL) {
       spec = shorthand.expanded(spec, problems);
     }
+    GivenValues.noteSecrets(changed.root().with("spec", written.location(), spec));
     return new ScenarioParts(changed, spec, catalog, problems).scenario(mitigations, active);
   }
 }

@@ -117,7 +117,8 @@ public final class ScenarioReader {
   private ScenarioFile read(ScenarioSource source, Overrides overrides, boolean checksAll) {
     Problems problems = new Problems();
     Tree tree = parse(source, problems);
-    if (tree instanceof Mapping document) {
+    if (tree instanceof Mapping written) {
+      Mapping document = Withholding.restored(written, source);
       Path folder = source.directory();
       Mapping respelt =
           respelt(
@@ -152,7 +153,7 @@ public final class ScenarioReader {
                 "spec", root.keyLocation("spec"), shorthand.withFiles(spec, source, problems));
       }
     }
-    return new ScenarioDocument(root);
+    return new ScenarioDocument(Withholding.withSources(root));
   }
 
   /** Parses a file and inlines the histogram logs and the stacks that it references. */
@@ -171,7 +172,9 @@ public final class ScenarioReader {
   private static Mapping respelt(Mapping document, Problems problems) {
     Mapping respelt =
         Respelling.of(
-            document, Stream.concat(ROOT_KEYS.stream(), Stream.of(VALUES_FILE)).toList(), problems);
+            document,
+            Stream.concat(ROOT_KEYS.stream(), Stream.of(VALUES_FILE, Withholding.KEY)).toList(),
+            problems);
     if (!(respelt.get("spec") instanceof Mapping spec)) {
       return respelt;
     }

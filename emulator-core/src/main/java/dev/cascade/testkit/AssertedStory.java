@@ -10,6 +10,7 @@ import dev.cascade.study.story.StoryRun;
 import dev.cascade.study.story.StoryRun.Outcome;
 import dev.cascade.study.story.StorySystem;
 import dev.cascade.study.story.StoryVerdict;
+import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,7 +63,11 @@ final class AssertedStory implements AutoCloseable {
     this.timeLimit = method.timeLimit();
     this.warnings = new Warnings(test);
     this.system = method.system();
-    this.loop = new StoryLoop(shortName, system, method.terms(), this::warn, System.out::println);
+    this.loop = new StoryLoop(shortName, system, method.terms(), this::warn, AssertedStory::print);
+  }
+
+  private static void print(String line) {
+    System.out.println(Masking.shown(line));
   }
 
   private synchronized void warn(String warning) {
@@ -96,7 +101,7 @@ final class AssertedStory implements AutoCloseable {
     }
     try {
       loop.begin(choice.points, AssertedSearch.threadsFor(first.result().scenario()))
-          .forEach(point -> tests.add(new Test(point.name(), () -> run(point))));
+          .forEach(point -> tests.add(new Test(Masking.shown(point.name()), () -> run(point))));
     } catch (IllegalArgumentException unknown) {
       throw new ExtensionConfigurationException(String.valueOf(unknown.getMessage()), unknown);
     }
@@ -134,7 +139,8 @@ final class AssertedStory implements AutoCloseable {
       lines.add("To keep this point as a regression test, add to @AtEachStep:");
       lines.add(
           "  only = \"%s\""
-              .formatted(point.lastingName().replace("\\", "\\\\").replace("\"", "\\\"")));
+              .formatted(
+                  Masking.shown(point.lastingName()).replace("\\", "\\\\").replace("\"", "\\\"")));
       lines.add("To run it alone:");
       lines.add(
           "  mvn test -Dtest='%s' -D%s=%d"
@@ -160,13 +166,13 @@ final class AssertedStory implements AutoCloseable {
     require(run, null);
     StoryVerdict verdict = loop.finish();
     verdict.doubt().ifPresent(AssertedStory::failAsInconclusive);
-    Wrapping.ofLines(test + " holds without a fault.").forEach(System.out::println);
-    verdict.text().forEach(System.out::println);
+    Wrapping.ofLines(test + " holds without a fault.").forEach(AssertedStory::print);
+    verdict.text().forEach(AssertedStory::print);
   }
 
   private static void failAsInconclusive(String reason) {
     throw new AssertionError(
-        String.join("\n", Wrapping.ofLines("The story is inconclusive. " + reason)));
+        String.join("\n", Wrapping.ofLines(Masking.shown("The story is inconclusive. " + reason))));
   }
 
   @Override
@@ -195,8 +201,8 @@ final class AssertedStory implements AutoCloseable {
     StoryVerdict verdict = loop.finish();
     verdict.doubt().ifPresent(AssertedStory::failAsInconclusive);
     writePage();
-    Wrapping.ofLines("%s: %s.".formatted(test, verdict.headline())).forEach(System.out::println);
-    verdict.text().forEach(System.out::println);
+    Wrapping.ofLines("%s: %s.".formatted(test, verdict.headline())).forEach(AssertedStory::print);
+    verdict.text().forEach(AssertedStory::print);
     System.out.println("  page         " + page().toUri());
     if (verdict.kind() == StoryVerdict.Kind.INCONCLUSIVE) {
       failAsInconclusive(

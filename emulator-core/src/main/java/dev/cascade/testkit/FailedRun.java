@@ -16,6 +16,7 @@ import dev.cascade.run.folder.RunLog;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.LineLayout;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,7 +47,7 @@ record FailedRun(RunResult result, @Nullable String test) {
     private static final long serialVersionUID = 1;
 
     Failure(String message, @Nullable Throwable cause) {
-      super(message, cause);
+      super(Masking.shown(message), Masking.shown(cause));
     }
   }
 
@@ -157,7 +158,7 @@ record FailedRun(RunResult result, @Nullable String test) {
       String problem = JacksonVersions.onClassPath().problem().orElseThrow(() -> unfit);
       lines.addAll(Wrapping.ofLines("  not saved: " + problem));
     }
-    return lines;
+    return lines.stream().map(Masking::shown).toList();
   }
 
   /** Formats a timeline entry's measured and expected time. */

@@ -8,6 +8,7 @@ import dev.cascade.schedule.Strategy;
 import dev.cascade.study.explore.Coverage;
 import dev.cascade.study.explore.Search;
 import dev.cascade.study.explore.SearchRun;
+import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +84,6 @@ final class SearchFailure {
                 lines.addAll(
                     Wrapping.of(
                         "  %-12s %s".formatted(line.label(), line.text().replace('\n', ' ')), 15)));
-    return String.join(System.lineSeparator(), lines);
+    return Masking.shown(String.join(System.lineSeparator(), lines));
   }
 }

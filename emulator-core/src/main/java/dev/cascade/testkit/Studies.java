@@ -6,6 +6,7 @@ import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
 import dev.cascade.run.batch.UnmatchedCosts;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.util.List;
 import java.util.function.Function;
@@ -28,7 +29,7 @@ record Studies(Emulation emulation, List<Long> seeds, @Nullable Runner runner) {
             throw new AssertionError(
                 "The run with seed %d failed in %s: %s"
                     .formatted(run.seed(), failure.actor(), failure.message()),
-                failure.cause());
+                Masking.shown(failure.cause()));
           }
         }
       };

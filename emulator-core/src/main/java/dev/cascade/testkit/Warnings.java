@@ -9,6 +9,7 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.Verdict;
 import dev.cascade.run.batch.Finished;
 import dev.cascade.run.batch.Runner;
+import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.util.List;
 import java.util.Set;
@@ -102,6 +103,6 @@ final class Warnings implements Runner.Listener {
   }
 
   private static String line(@Nullable String test, String warning) {
-    return "warning: " + (test == null ? "" : test + ": ") + warning;
+    return Masking.shown("warning: " + (test == null ? "" : test + ": ") + warning);
   }
 }

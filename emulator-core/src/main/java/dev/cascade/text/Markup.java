@@ -49,10 +49,11 @@ public final class Markup {
   }
 
   /**
-   * Escapes text for HTML. Bidirectional overrides and invisible control characters become the
-   * replacement character.
+   * Escapes text for HTML, and masks its secrets. Bidirectional overrides and invisible control
+   * characters become the replacement character.
    */
-  public static String escaped(String text) {
+  public static String escaped(String written) {
+    String text = Masking.masked(written);
     StringBuilder escaped = new StringBuilder(text.length() + 16);
     for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
       int c = text.codePointAt(i);

@@ -47,7 +47,7 @@ public final class Wrapping {
   /** The same for lines of another length. */
   public static List<String> of(String line, int hang, int columns) {
     List<String> lines = new ArrayList<>();
-    String rest = line;
+    String rest = Masking.masked(line); // a break would hide a secret from a later look
     int from = line.length() - line.stripLeading().length();
     from += line.startsWith("- ", from) ? 1 : 0; // keep a dash with its first word
     from += line.startsWith("at ", from) ? 2 : 0; // and a stack's frame in one piece

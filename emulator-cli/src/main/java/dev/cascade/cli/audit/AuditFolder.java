@@ -6,6 +6,7 @@ import dev.cascade.run.WholeFiles;
 import dev.cascade.run.folder.JunitXml;
 import dev.cascade.run.result.ResultMapper;
 import dev.cascade.run.result.RunJson;
+import dev.cascade.scenario.Withholding;
 import dev.cascade.study.audit.result.AuditReport;
 import dev.cascade.study.audit.result.Finding;
 import dev.cascade.study.audit.result.Remedy;
@@ -60,7 +61,7 @@ public record AuditFolder(Path path, AuditReport report) {
     WholeFiles files = new WholeFiles(WholeFiles.OTHER_OUT);
     for (int rank = 1; rank <= report.findings().size(); rank++) {
       Finding finding = report.findings().get(rank - 1);
-      files.add(path.resolve(scenarioName(rank)), finding.scenarioText());
+      files.add(path.resolve(scenarioName(rank)), Withholding.saved(finding.scenarioText(), path));
       for (Remedy remedy : finding.remedies()) {
         files.add(path.resolve(remedyName(rank)), remedy.valuesText());
         if (!diff(remedy).isEmpty()) {

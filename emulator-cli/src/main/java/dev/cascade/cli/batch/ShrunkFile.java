@@ -17,6 +17,7 @@ import dev.cascade.run.folder.RunFolder;
 import dev.cascade.run.folder.RunLog;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.Withholding;
 import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.study.explore.RunShrinker;
 import dev.cascade.text.Wrapping;
@@ -70,7 +71,7 @@ public record ShrunkFile(Path file, String text, RunShrinker.Shrunk shrunk) {
     Violations.Violation violated = Violations.first(folder, property);
     Duration violation = violated.at();
     String name = violated.name();
-    String text = ScenarioSource.file(folder.scenarioFile()).text();
+    String text = Withholding.restored(ScenarioSource.file(folder.scenarioFile()));
     RunShrinker.Budget budget = how.budget(Files.exists(folder.path().resolve(RunLog.OF_PROGRAMS)));
     SlowProgress progress = new SlowProgress(output.screen(), output.quiet);
     IntConsumer onRun =
@@ -84,7 +85,8 @@ public record ShrunkFile(Path file, String text, RunShrinker.Shrunk shrunk) {
                 new RunShrinker(runner.timeLimit(how.limit()), Models.catalog(), name, budget)
                     .onProgress(onRun)
                     .shrink(text, violation, known));
-    return new ShrunkFile(file, heading(folder, name, shrunk) + shrunk.text(), shrunk);
+    return new ShrunkFile(
+        file, Withholding.saved(heading(folder, name, shrunk) + shrunk.text(), file), shrunk);
   }
 
   private static String heading(RunFolder original, String property, RunShrinker.Shrunk shrunk) {

@@ -21,6 +21,7 @@ import dev.cascade.scenario.FaultReach;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.Withholding;
 import dev.cascade.text.Wrapping;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -52,7 +53,7 @@ public final class PlanCommand implements Callable<Integer> {
     DryRun.of(scenario);
     Blueprint blueprint = Blueprint.of(scenario);
     if (output.format == OutputOptions.Format.yaml) {
-      output.screen().out().print(scenario.merged());
+      output.screen().out().print(Withholding.printed(scenario.merged()));
       output.screen().out().flush();
     } else if (output.isText()) {
       print(scenario, blueprint);

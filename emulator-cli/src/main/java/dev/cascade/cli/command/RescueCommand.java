@@ -26,6 +26,7 @@ import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.HistoryCheck;
 import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.run.result.PropertyReport;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
@@ -35,6 +36,7 @@ import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.Timing;
+import dev.cascade.scenario.Withholding;
 import dev.cascade.study.rescue.Moments;
 import dev.cascade.study.rescue.RecoveryCheck;
 import dev.cascade.study.rescue.Rescue;
@@ -291,11 +293,12 @@ public final class RescueCommand implements Callable<Integer> {
       if (last != null && one.isMitigation()) {
         String name = one.remedy().name().replaceAll("[^\\p{L}\\p{N}._-]+", "-");
         Scenario future = plan.applied(one.remedy(), last).seed(seeds.all().get(0));
-        files.add(run.path().resolve("rescue-" + name + ".yaml"), future.merged());
+        Path file = run.path().resolve("rescue-" + RunFolderWriter.fileName(name) + ".yaml");
+        files.add(file, Withholding.saved(future.merged(), file));
       }
     }
     Path file = run.path().resolve(FILE);
-    files.add(file, json.toPrettyString() + "\n").write();
+    files.add(file, RunJson.text(json)).write();
     return file;
   }
 }

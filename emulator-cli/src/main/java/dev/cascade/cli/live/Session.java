@@ -11,6 +11,7 @@ import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioProblem;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.Withholding;
 import dev.cascade.scenario.edit.PlayedScenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -435,7 +436,8 @@ public final class Session implements AutoCloseable {
           Scenario scenario = current.scenario();
           boolean isChanged = current.file() != original || !scenario.active().isEmpty();
           PlayedScenario alone = PlayedScenario.of(scenario.merged());
-          return isChanged ? alone.expecting(resultsOf(current)).text() : alone.text();
+          return Withholding.saved(
+              isChanged ? alone.expecting(resultsOf(current)).text() : alone.text());
         });
   }
 

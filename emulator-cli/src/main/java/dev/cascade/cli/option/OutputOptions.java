@@ -14,6 +14,7 @@ import dev.cascade.run.result.RunJson;
 import dev.cascade.text.Wrapping;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.Function;
@@ -99,11 +100,9 @@ public final class OutputOptions {
   public <T> void printAll(List<T> items, Function<T, JsonNode> json) {
     PrintWriter out = screen().out();
     Iterable<JsonNode> trees = () -> items.stream().map(json).iterator();
-    try {
-      (format == Format.yaml ? yamlMapper() : RunJson.MAPPER)
-          .writer()
-          .without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
-          .writeValue(out, trees);
+    ObjectMapper mapper = format == Format.yaml ? yamlMapper() : RunJson.MAPPER;
+    try (JsonGenerator text = RunJson.masking(mapper.createGenerator(out))) {
+      mapper.writeValue(text.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET), trees);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
@@ -126,11 +125,14 @@ public final class OutputOptions {
   }
 
   private static String yaml(JsonNode json) {
-    try {
-      return yamlMapper().writeValueAsString(json);
+    StringWriter text = new StringWriter();
+    ObjectMapper mapper = yamlMapper();
+    try (JsonGenerator out = RunJson.masking(mapper.createGenerator(text))) {
+      mapper.writeValue(out, json);
     } catch (IOException impossible) {
       throw new UncheckedIOException(impossible);
     }
+    return text.toString();
   }
 
   private static ObjectMapper yamlMapper() {

@@ -156,7 +156,10 @@ public final class ScenarioOptions {
   /** The options as they were typed, for the command that repeats a run. */
   public String typed() {
     StringBuilder text = new StringBuilder(Shell.quoted(scenario));
-    settings.forEach(setting -> text.append(" --set ").append(Shell.quoted(setting)));
+    for (String setting : settings) {
+      text.append(" --set ")
+          .append(Shell.quoted(whole == null ? setting : whole.withheld(setting)));
+    }
     values.forEach(file -> text.append(" --values ").append(Shell.quoted(file.toString())));
     if (duration != null) {
       text.append(" --duration ").append(Shell.quoted(duration));

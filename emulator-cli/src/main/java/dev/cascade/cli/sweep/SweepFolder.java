@@ -6,6 +6,7 @@ import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.StudyFolder;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.Withholding;
 import dev.cascade.study.sweep.Sweep;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ public final class SweepFolder {
 
   private WholeFiles scenarioAndCsv(Path path, Sweep sweep) {
     return new WholeFiles(WholeFiles.OTHER_OUT)
-        .add(path.resolve("scenario.yaml"), scenario.merged())
+        .add(path.resolve("scenario.yaml"), Withholding.saved(scenario.merged(), path))
         .add(path.resolve(CSV), SweepFiles.csvHeading(sweep) + SweepFiles.csvLines(sweep));
   }
 }

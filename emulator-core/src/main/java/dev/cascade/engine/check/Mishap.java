@@ -1,6 +1,7 @@
 package dev.cascade.engine.check;
 
 import dev.cascade.node.Address;
+import dev.cascade.text.Masking;
 
 /**
  * Failures of one kind in a host's program, after which the run has gone on.
@@ -11,6 +12,10 @@ import dev.cascade.node.Address;
  */
 public record Mishap(
     Kind kind, String label, Address process, long timeNanos, String words, long count) {
+  public Mishap {
+    words = Masking.shown(words);
+  }
+
   /** The last two fail the run at its end; the others are counted. */
   public enum Kind {
     DEAD_THREAD("Threads that died"),

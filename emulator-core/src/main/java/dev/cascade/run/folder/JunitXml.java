@@ -11,6 +11,7 @@ import dev.cascade.run.ThresholdVerdict;
 import dev.cascade.run.TimelineVerdict;
 import dev.cascade.run.result.JsonNumbers;
 import dev.cascade.run.result.RunInfo;
+import dev.cascade.text.Masking;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -165,7 +166,8 @@ public final class JunitXml {
 
   /** XML has no way to write some characters; they become a question mark. */
   private static String escape(String text) {
-    return text.replaceAll(UNWRITABLE, "?")
+    return Masking.masked(text)
+        .replaceAll(UNWRITABLE, "?")
         .replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")

@@ -15,8 +15,11 @@ import dev.cascade.run.result.Results;
 import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.Withholding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -58,6 +61,10 @@ public final class RunFolderWriter {
   private final Path whole;
   private final SideBySide others = new SideBySide();
   private final WallClock clock = new WallClock();
+
+  /** The text of scenario.yaml at the start. */
+  private final String saved;
+
   private boolean withTables = true;
   private Duration nextSnapshot = Duration.ZERO;
 
@@ -66,6 +73,7 @@ public final class RunFolderWriter {
     this.start = start;
     this.partial = partial;
     this.whole = whole;
+    this.saved = Withholding.saved(scenario.merged(), whole);
   }
 
   /** Creates the folder of a run that starts now. */
@@ -93,7 +101,7 @@ public final class RunFolderWriter {
       Path whole = parent.resolve(taken.substring(0, taken.length() - RunFolder.PARTIAL.length()));
       RunFolderWriter begun = new RunFolderWriter(scenario, start, partial, whole);
       try {
-        files().add(partial.resolve("scenario.yaml"), scenario.merged()).write();
+        files().add(partial.resolve("scenario.yaml"), begun.saved).write();
         RunLink.begun(partial);
       } catch (WriteException full) {
         begun.discard();
@@ -105,13 +113,15 @@ public final class RunFolderWriter {
     }
   }
 
-  /** Sanitizes and truncates a text to a portable file name. */
-  private static String fileName(String text) {
+  /** Sanitizes and truncates a text to a portable file name, which this JVM's locale can spell. */
+  public static String fileName(String text) {
+    CharsetEncoder locale = Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder();
     StringBuilder name = new StringBuilder();
     int bytes = 0;
     for (int character : text.codePoints().toArray()) {
       boolean isTaken = character < ' ' || "/\\:*?\"<>|".indexOf(character) >= 0;
-      String next = isTaken ? "_" : Character.toString(character);
+      String own = Character.toString(character);
+      String next = isTaken || !locale.canEncode(own) ? "_" : own;
       bytes += next.getBytes(StandardCharsets.UTF_8).length;
       if (bytes > NAME_BYTES_MAX) {
         break;
@@ -260,11 +270,12 @@ public final class RunFolderWriter {
       files.add(partial.resolve(RunLog.OF_PROGRAMS), String.join("\n", recording.log()) + "\n");
     }
     files.add(partial.resolve(JunitXml.FILE), JunitXml.of(result));
-    Scenario kept = scenario.drawsFaults() ? result.scenario() : scenario;
+    String kept = saved;
     if (scenario.drawsFaults()) { // they are steps now
-      files.add(partial.resolve("scenario.yaml"), kept.merged());
+      kept = Withholding.saved(result.scenario().merged(), whole);
+      files.add(partial.resolve("scenario.yaml"), kept);
     }
-    String hash = RunFolder.hash(kept.merged().getBytes(StandardCharsets.UTF_8));
+    String hash = RunFolder.hash(kept.getBytes(StandardCharsets.UTF_8));
     files.add(
         partial.resolve("run.json"),
         RunJson.text(ResultMapper.tree(RunInfo.of(result, hash, start, command))));

@@ -3,6 +3,7 @@ package dev.cascade.run.folder;
 import dev.cascade.random.DurationText;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
+import dev.cascade.text.Masking;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +36,7 @@ public final class RunLog {
     for (Map.Entry<String, String> field : entry.fields().entrySet()) {
       line.append(' ').append(field.getKey()).append('=').append(field.getValue());
     }
-    return line.toString();
+    return Masking.shown(line.toString());
   }
 
   private static String time(long nanos) {

@@ -1,8 +1,11 @@
 package dev.cascade.run.result;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -11,6 +14,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
+import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -22,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** JSON as text, and the lines of a run's journal. */
 public final class RunJson {
-  /** Writes JSON for files and for people: indented, numbers without exponents. */
+  /** Writes JSON for files and for people: indented, numbers without exponents, no secrets. */
   public static final ObjectMapper MAPPER =
-      JsonMapper.builder()
+      JsonMapper.builder(JsonFactory.builder().addDecorator((_, json) -> masking(json)).build())
           .enable(SerializationFeature.INDENT_OUTPUT)
           .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
           .build();
@@ -35,6 +39,16 @@ public final class RunJson {
       MAPPER.readerFor(new TypeReference<LinkedHashMap<String, String>>() {});
 
   private RunJson() {}
+
+  /** Returns a generator that masks the secrets in its strings. */
+  public static JsonGenerator masking(JsonGenerator json) {
+    return new JsonGeneratorDelegate(json, false) {
+      @Override
+      public void writeString(@Nullable String text) throws IOException {
+        super.writeString(text == null ? null : Masking.masked(text));
+      }
+    };
+  }
 
   /**
    * The summary that {@code run -o json} prints, without an answer.

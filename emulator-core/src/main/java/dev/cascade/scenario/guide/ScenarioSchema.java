@@ -27,6 +27,7 @@ import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.Section;
 import dev.cascade.scenario.Timing;
 import dev.cascade.scenario.TopologyReader;
+import dev.cascade.scenario.Withholding;
 import dev.cascade.scenario.config.Metric;
 import dev.cascade.scenario.config.Product;
 import dev.cascade.scenario.config.ProjectLayout;
@@ -94,6 +95,10 @@ public final class ScenarioSchema {
         .put(
             "description",
             "Values file beside this one, or a list of them, which is merged into the spec before all other changes.");
+    properties
+        .putObject(Withholding.KEY)
+        .put("type", "object")
+        .put("description", "In a saved scenario: the places of the values that its programs get.");
     properties.set("spec", spec());
     root.set("required", TypeSchemas.texts(ScenarioReader.ROOT_KEYS));
     root.put("additionalProperties", false);

@@ -5,6 +5,7 @@ import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
 import dev.cascade.scenario.config.RecordWriter;
 import dev.cascade.scenario.config.YamlWriter;
+import dev.cascade.text.Masking;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -134,6 +135,11 @@ public final class Point {
   /** One that outlasts changes of lines and times, as {@code kill before COMMIT #2}. */
   public String lastingName() {
     return draft.lastingName;
+  }
+
+  /** Whether a text is its lasting name, also as a failure shows that. */
+  boolean isNamed(String text) {
+    return lastingName().equals(text) || Masking.shown(lastingName()).equals(text);
   }
 
   Mode mode() {

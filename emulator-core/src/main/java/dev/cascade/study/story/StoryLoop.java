@@ -4,6 +4,7 @@ import dev.cascade.run.WallClock;
 import dev.cascade.run.remote.RunPool;
 import dev.cascade.run.remote.Workers;
 import dev.cascade.study.story.StoryRun.Outcome;
+import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.time.Duration;
 import java.util.Collections;
@@ -155,7 +156,9 @@ public final class StoryLoop implements AutoCloseable {
 
   private static boolean isSelected(Point point, String selected) {
     if (!selected.matches("\\d{1,9}(-\\d{1,9})?(,\\d{1,9}(-\\d{1,9})?)*")) {
-      return point.name().contains(selected) || point.lastingName().equals(selected);
+      return point.name().contains(selected)
+          || Masking.shown(point.name()).contains(selected)
+          || point.isNamed(selected);
     }
     return Stream.of(selected.split(",", -1))
         .map(range -> range.split("-", -1))

@@ -168,7 +168,7 @@ final class StorySearch {
   private Optional<String> selectOnly() {
     String only = terms.only();
     List<String> names = points.stream().map(Point::lastingName).toList();
-    points.removeIf(one -> !only.isEmpty() && !one.lastingName().equals(only));
+    points.removeIf(one -> !only.isEmpty() && !one.isNamed(only));
     if (!points.isEmpty() || terms.hasNoPoints(first().story())) {
       return Optional.empty();
     } else if (names.isEmpty()) {

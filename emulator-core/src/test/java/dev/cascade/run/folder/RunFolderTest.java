@@ -55,6 +55,16 @@ class RunFolderTest {
   }
 
   @Test
+  void nameHasOnlyCharactersThatTheLocaleCanSpell() {
+    String usual = System.setProperty("sun.jnu.encoding", "ANSI_X3.4-1968"); // as with LC_ALL=C
+    try {
+      assertThat(RunFolderWriter.fileName("plus-tôt")).isEqualTo("plus-t_t");
+    } finally {
+      System.setProperty("sun.jnu.encoding", usual);
+    }
+  }
+
+  @Test
   void resultsAreReadAsTheyWereWritten() throws IOException {
     RunResult result = Emulation.of(FILE, List.of("longer"), 77).run();
     RunFolder folder = keep(result);

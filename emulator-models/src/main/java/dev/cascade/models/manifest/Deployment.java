@@ -118,7 +118,7 @@ public final class Deployment {
     return new Deployment(keys.with("images", HERE, images));
   }
 
-  /** Gives one key of a Secret a value, in plain text. The folder of a failed run has it. */
+  /** Gives one key of a Secret a value, in plain text. */
   public Deployment secret(String name, String key, String value) {
     return with(Objects.requireNonNull(value, key), "secrets", name, key);
   }

@@ -6,6 +6,7 @@ import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Sequence;
+import dev.cascade.text.Masking;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -97,6 +98,20 @@ final class Manifest {
             tree ->
                 !Node.of(tree).text("kind").equals("Secret") || words.contains(name(Node.of(tree))))
         .toList();
+  }
+
+  /** Masks the values of the Secrets among some objects, and of those that the user has given. */
+  static void hideSecrets(List<Tree> objects, Node given) {
+    for (Tree tree : objects) {
+      Node object = Node.of(tree);
+      if (object.text("kind").equals("Secret")) {
+        new DataSource(true, object)
+            .entriesOf(object)
+            .values()
+            .forEach(one -> Masking.hide(one.text()));
+      }
+    }
+    words(given).forEach(Masking::hide);
   }
 
   private static Stream<String> words(Node node) {

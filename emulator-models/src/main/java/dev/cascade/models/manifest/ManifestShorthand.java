@@ -144,6 +144,9 @@ public final class ManifestShorthand implements Shorthand {
     List<Tree> deployments = new ArrayList<>();
     ServiceList services = new ServiceList();
     for (Tree item : written.items()) {
+      if (item instanceof Mapping keys) {
+        Manifest.hideSecrets(Trees.items(keys, MANIFEST), Node.of(keys).get("secrets"));
+      }
       deployments.add(
           item instanceof Mapping keys && keys.get(MANIFEST) != null
               ? DeploymentReader.read(keys, services, wording, problems)

@@ -8,6 +8,7 @@ import dev.cascade.models.jvm.JvmModel;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Surroundings;
 import dev.cascade.scenario.Settings;
+import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
@@ -110,6 +111,7 @@ final class NodeProgram {
     all.keySet().removeIf(name -> name.matches("TZ|CASCADE_.*|_|OLDPWD|SHLVL"));
     // optionsOfCommand has their properties, and the rest is meant for the real JVM.
     all.keySet().removeIf(name -> name.matches("(JAVA_TOOL|JDK_JAVA|_JAVA)_OPTIONS"));
+    Masking.hideVariables(all::containsValue);
     return all;
   }
 

@@ -1,0 +1,307 @@
+package dev.cascade.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.cascade.cli.process.Models;
+import dev.cascade.engine.check.ProgramModel;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.Withholding;
+import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.text.Masking;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Saved scenarios refer to the values that programs get. Each of those has a mark. */
+@EnabledOnOs(OS.LINUX)
+class WithheldValuesTest {
+  private static final String MARK = "mArK";
+  private static final String STORE = "cascade.values";
+  private static final String MANIFEST =
+      """
+      kind: Secret
+      metadata: {name: keys}
+      data: {hook: %s, spare: %s}
+      ---
+      kind: Secret
+      metadata: {name: of-mailer}
+      stringData: {pin: mArK1}
+      ---
+      kind: ConfigMap
+      metadata: {name: options}
+      data: {mode: mArK-mode}
+      ---
+      kind: Deployment
+      metadata: {name: till}
+      spec:
+        template:
+          metadata: {annotations: {note: mArK-note}}
+          spec:
+            containers:
+              - name: till
+                image: till
+                env:
+                  - {name: HOOK, valueFrom: {secretKeyRef: {name: keys, key: hook}}}
+                  - {name: URL, value: "mArK-$(HOOK)"}
+      ---
+      kind: Deployment
+      metadata: {name: mailer}
+      spec:
+        template:
+          spec:
+            containers:
+              - {name: mailer, image: mailer, args: [mArK-arg], envFrom: [{secretRef: {name: of-mailer}}]}
+      """
+          .formatted(base64("mArK-hook-1"), base64("mArK-spare-2"));
+  private static final String SCENARIO =
+      """
+      apiVersion: cascade/v1alpha1
+      kind: Scenario
+      metadata: {name: tills}
+      spec:
+        duration: 8s
+        configuration: {login: "ann:$(word)", word: mArK-word, given: mArK-given-9}
+        topology:
+          - name: cluster
+            model: kubernetes
+            config:
+              warmStart: true
+              deployments:
+                - name: till
+                  manifest: till.yaml
+                  startTime: 1s
+                  secrets: {keys: {spare: $(given)}}
+                  images: {till: {model: linux, config: {script: "exec sleep 99 # mArK"}}}
+          - name: job
+            model: linux
+            config:
+              command: [sh, -c, "exec sleep 99", mArK-zero]
+              environment: {LOGIN: $(login)}
+              files: {/etc/key: "mArK-a\\nmArK-b\\n"}
+          - {name: api, model: service, config: {threads: 1, queue: {capacity: 5}, endpoints: [{path: /hooks/mArK-hook-1, hold: 1ms}]}}
+        load:
+          - {name: users, executor: constant-arrival-rate, target: api, path: /hooks/mArK-hook-1, rate: 5/s, timeout: 1s}
+        method:
+          - {name: cut, at: 3s, action: pause, target: api, duration: 3s}
+        properties:
+          - name: quick
+            always: quantile(0.95, 'http_client_request_duration_seconds', '2s') < 0.5
+        mitigations:
+          - {name: by-set, set: {topology.job.environment.LOGIN: mArK-set, configuration.word: mArK-other}}
+          - {name: by-patch, patch: [{op: set, path: topology.job.environment.LOGIN, value: mArK-patch}]}
+      """;
+  private static final String OTHER_PROGRAMS =
+      """
+      metadata: {name: others}
+      spec:
+        topology:
+          - name: app
+            model: jvm
+            config: {arguments: [mArK], setUp: [Init, mArK], properties: {a.b: mArK}, files: {/a: mArK}}
+          - name: nodes
+            model: pekko
+            config: {application: {arguments: [mArK], overrides: [a = mArK]}, jvm: {environment: {A: mArK}}}
+          - {name: db, model: postgres, config: {settings: {a: mArK}, schema: [{sql: mArK}]}}
+        method:
+          - {name: change, action: configure, target: db, set: {settings: {a: mArK}}}
+      """;
+
+  @TempDir Path folder;
+  private Path project;
+  private Path scenario;
+
+  private static String base64(String text) {
+    return Base64.getEncoder().encodeToString(text.getBytes(ISO_8859_1));
+  }
+
+  @BeforeEach
+  void writeProject() throws IOException {
+    System.setProperty(STORE, folder.resolve("values").toString());
+    project = Files.createDirectory(folder.resolve("project"));
+    Files.writeString(project.resolve("till.yaml"), MANIFEST);
+    scenario = Files.writeString(project.resolve("tills.yaml"), SCENARIO);
+  }
+
+  @AfterEach
+  void forgetStore() {
+    System.clearProperty(STORE);
+  }
+
+  private static Scenario read(Path file, String... settings) {
+    return new ScenarioReader(Models.catalog())
+        .readToRun(ScenarioSource.file(file), Overrides.set(settings))
+        .scenario();
+  }
+
+  private Path save(String... settings) throws IOException {
+    Path file = Files.createDirectory(project.resolve("run")).resolve("scenario.yaml");
+    return Files.writeString(file, Withholding.saved(read(scenario, settings).merged(), file));
+  }
+
+  private void moveToOtherMachine() throws IOException {
+    System.setProperty(STORE, folder.resolve("none").toString());
+    project = Files.move(project, folder.resolve("checkout"));
+  }
+
+  private static void assertUnmarked(String place, String text) {
+    assertThat(text).as(place).doesNotContain(MARK, base64("mArK-h"), base64("mArK-s"));
+  }
+
+  @Test
+  void savedScenarioReadsBackAlthoughItsSourcesHaveChanged() throws IOException {
+    Path saved = save("topology.job.environment.TOKEN=mArK-typed");
+    String hash = read(scenario, "topology.job.environment.TOKEN=mArK-typed").hash();
+    Files.delete(project.resolve("till.yaml"));
+
+    assertUnmarked("scenario.yaml", Files.readString(saved));
+    assertThat(read(saved).hash()).isEqualTo(hash);
+    try (Stream<Path> kept = Files.walk(folder.resolve("values"))) {
+      assertThat(kept.toList())
+          .map(file -> PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+          .containsExactly("rwx------", "rw-------");
+    }
+  }
+
+  @Test
+  void checkoutOnAnotherMachineHasTheValues() throws IOException {
+    save();
+    moveToOtherMachine();
+    Files.writeString(project.resolve("till.yaml"), "# A later comment.\n" + MANIFEST);
+
+    assertThat(read(project.resolve("run/scenario.yaml")).hash())
+        .isEqualTo(read(project.resolve("tills.yaml")).hash());
+  }
+
+  @Test
+  void changedSourceIsNamed() throws IOException {
+    save();
+    moveToOtherMachine();
+    Files.writeString(project.resolve("till.yaml"), MANIFEST.replace("mArK1", "mArK2"));
+
+    assertThatThrownBy(() -> read(project.resolve("run/scenario.yaml")))
+        .hasMessageContainingAll("till.yaml", "checkout", "copy", "none")
+        .hasMessageNotContaining(MARK);
+  }
+
+  @Test
+  void valueOfAnOptionIsNamedAndCanBeWrittenIn() throws IOException {
+    save("topology.job.environment.TOKEN=mArK-typed");
+    moveToOtherMachine();
+    Path saved = project.resolve("run/scenario.yaml");
+
+    assertThatThrownBy(() -> read(saved)).hasMessageContaining("Some (TOKEN) are from");
+    Files.writeString(saved, Files.readString(saved).replace("$(withheld:TOKEN)", "mArK-typed"));
+    assertThat(read(saved).hash())
+        .isEqualTo(
+            read(project.resolve("tills.yaml"), "topology.job.environment.TOKEN=mArK-typed")
+                .hash());
+  }
+
+  @Test
+  void commandForStrangersScenariosReadsNoValues() throws IOException {
+    Cli.Said said = new Cli(folder).keeping("audit", save().toString());
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.err()).contains("reads no withheld values");
+  }
+
+  @Test
+  void eachKindOfProgramHasItsValuesWithheld() {
+    assertUnmarked("the text", Withholding.saved(OTHER_PROGRAMS));
+  }
+
+  @Test
+  void eachTextOfAProgramIsWithheldOrKnownToBeNoValue() {
+    List<String> kept = new ArrayList<>();
+    for (var model : Models.catalog().models().values()) {
+      for (var key : RecordShape.of(model.configType()).keys()) {
+        String text =
+            "spec: {topology: [{model: %s, config: {%s: mArK}}]}"
+                .formatted(model.name(), key.name());
+        if (model instanceof ProgramModel
+            && key.type().toCanonical().contains("java.lang.String")
+            && Withholding.saved(text).contains(MARK)) {
+          kept.add(key.name());
+        }
+      }
+    }
+
+    assertThat(kept)
+        .as("names and paths; any other setting belongs into GivenValues.ALL")
+        .isNotEmpty()
+        .allMatch(
+            key ->
+                key.matches(
+                    "main|jars|withoutJars|upgradeTo|relativeTo|opens|decoders|dependsOn|app|software|installedIn|roles|extensions|joins|store|allow"));
+  }
+
+  @Test
+  void scenarioWithoutProgramsIsSavedAsItIs() {
+    assertThat(Withholding.saved(Cli.QUEUE)).isEqualTo(Cli.QUEUE);
+  }
+
+  @Test
+  void printedScenarioLacksOnlyItsSecrets() {
+    assertThat(Withholding.printed(read(scenario).merged()))
+        .contains("mArK-word", "mArK-zero")
+        .doesNotContain("mArK-hook", "mArK-given", "mArK1", base64("mArK-h"), Masking.MASK);
+  }
+
+  @Test
+  @Tag("incident")
+  @EnabledIf("dev.cascade.models.linux.LinuxProgram#isAvailable")
+  void noFileAndNoMessageOfACommandHasAValue() throws IOException {
+    forgetStore(); // the JVM of a replay has only the variable
+    Cli cli = new Cli(project);
+    String typed = "--set=topology.job.environment.TOKEN=mArK-typed";
+    String latest = cli.runs().resolve("tills/latest").toString();
+    Path small = cli.runs().resolve("small.yaml");
+
+    Cli.Said run = cli.keeping("run", scenario.toString(), typed, "--no-causes", "-v");
+    Cli.Said why = cli.call("why", latest, "quick", "-o", "yaml");
+    Cli.Said replay = cli.call("replay", latest);
+    Cli.Said shrink = cli.call("shrink", latest, "--shrink-runs=3", small.toString());
+    Cli.Said again = cli.keeping("run", small.toString(), "--no-causes", "--no-why", "-o", "json");
+    Cli.Said compare = cli.keeping("compare", scenario.toString(), typed, "--seed=1");
+
+    assertThat(List.of(run, why, replay, shrink, again, compare))
+        .allSatisfy(said -> assertUnmarked("the output", said.out() + said.err()))
+        .map(Cli.Said::code)
+        .as("%s", List.of(why.err(), replay.err(), shrink.err(), again.err()))
+        .containsExactly(1, 0, 0, 0, 1, 1);
+    assertThat(Path.of(latest, "metrics.csv")).content().contains("/hooks/***");
+    try (Stream<Path> files = Files.walk(cli.runs())) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertUnmarked(file.toString(), contentOf(file));
+      }
+    }
+  }
+
+  private static String contentOf(Path file) throws IOException {
+    byte[] bytes = Files.readAllBytes(file);
+    boolean isCompressed = bytes.length > 1 && bytes[0] == 0x1f && bytes[1] == (byte) 0x8b;
+    try (InputStream in = Files.newInputStream(file)) {
+      return new String(isCompressed ? new GZIPInputStream(in).readAllBytes() : bytes, ISO_8859_1);
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package dev.cascade.scenario;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.config.Substitution;
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.Tree.Sequence;
+import dev.cascade.scenario.config.YamlParser;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The place of a withheld value in a file of the project.
+ *
+ * @param file relative to the checkout
+ * @param at the document's index in that file, then keys, and the names or indexes of list items
+ * @param escaped whether the scenario has it with its dollar signs escaped, as those of a manifest
+ */
+record ValueSource(
+    String file, List<String> at, @JsonProperty(defaultValue = "false") boolean escaped) {
+
+  /** The values of some files. */
+  static final class Index {
+    private record Found(ValueSource source, Scalar value) {}
+
+    private final Map<ValueSource, Scalar> bySource =
+        new TreeMap<>(Comparator.comparing(ValueSource::toString));
+    private final Map<String, List<Found>> byText = new TreeMap<>();
+
+    /** Reads those of the files that exist. */
+    Index(Path checkout, Stream<String> files) {
+      files
+          .distinct()
+          .filter(file -> Files.isRegularFile(checkout.resolve(file)))
+          .forEach(file -> add(file, List.of(), documentsOf(checkout.resolve(file))));
+    }
+
+    private static Tree documentsOf(Path file) {
+      Location place = Location.of(file.toString());
+      try {
+        return new Sequence(
+            place, YamlParser.parseForeign(ScenarioSource.file(file), new Problems()));
+      } catch (ScenarioException unreadable) {
+        return Tree.emptyMapping(place);
+      }
+    }
+
+    private void add(String file, List<String> at, Tree tree) {
+      switch (tree) {
+        case Mapping keys ->
+            keys.entries().forEach((key, entry) -> add(file, with(at, key), entry.value()));
+        case Sequence list -> {
+          for (int i = 0; i < list.items().size(); i++) {
+            Tree item = list.items().get(i);
+            String name = item instanceof Mapping keys ? keys.text("name") : null;
+            boolean isNamed = name != null && list.indexOf(name) == i;
+            add(file, with(at, isNamed ? Objects.requireNonNull(name) : "" + i), item);
+          }
+        }
+        case Scalar value -> {
+          add(new ValueSource(file.replace(File.separatorChar, '/'), at, false), value);
+          if (Substitution.escaped(value) instanceof Scalar escaped
+              && !escaped.text().equals(value.text())) {
+            add(new ValueSource(file.replace(File.separatorChar, '/'), at, true), escaped);
+          }
+        }
+      }
+    }
+
+    private void add(ValueSource source, Scalar value) {
+      if (bySource.putIfAbsent(source, value) == null) {
+        byText.computeIfAbsent(value.text(), _ -> new ArrayList<>()).add(new Found(source, value));
+      }
+    }
+
+    private static List<String> with(List<String> keys, String key) {
+      return Stream.concat(keys.stream(), Stream.of(key)).toList();
+    }
+
+    Optional<Scalar> valueAt(ValueSource source) {
+      return Optional.ofNullable(bySource.get(source));
+    }
+
+    /** Of several places with an equal value, returns the one whose keys are most alike. */
+    Optional<ValueSource> sourceOf(GivenValues.Leaf leaf) {
+      Tree.Kind kind = leaf.value().scalarKind();
+      return byText.getOrDefault(leaf.value().text(), List.of()).stream()
+          .filter(one -> !one.value.isNull())
+          .filter(one -> kind == Tree.Kind.TEXT || kind == one.value.scalarKind())
+          .map(Found::source)
+          .max(
+              Comparator.comparingLong(
+                  one ->
+                      one.at.stream()
+                          .filter(key -> leaf.path().contains("." + key + "."))
+                          .count()));
+    }
+  }
+}

@@ -1,0 +1,220 @@
+package dev.cascade.text;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.File;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes a text safe to show. It knows the secrets of all scenarios that this JVM has read or built.
+ * Other JVMs know others, so no history may depend on a masked text.
+ */
+public final class Masking {
+  /** Stands for a secret. */
+  public static final String MASK = "***";
+
+  /** Shorter values, such as ports and "admin", occur in other text by chance. */
+  private static final int LENGTH_MIN = 6;
+
+  /** The same for a plain word or number; a guess. */
+  private static final int WORD_LENGTH_MIN = 8;
+
+  /** The same for one line of a longer value, which may be a mere key of YAML; a guess. */
+  private static final int LINE_LENGTH_MIN = 12;
+
+  private static final Pattern LETTERS_AND_DIGITS = Pattern.compile("(?s)(?=.*\\pL)(?=.*\\d).*");
+
+  /** Parts that a program uses alone: a URL's password and path, and the value of a setting. */
+  private static final List<Pattern> PARTS =
+      Stream.of(
+              "://[^/@:\\s]*+:([^/@\\s]++)@",
+              "https?://[^/\\s]++(/[^?#\\s\"']++)",
+              "(?m)(?:^|[?&;])[ \\t]*+\"?[\\w.-]++\"? ?(?:=|: ) *+[\"']?(?=[^\\s&;]*\\d)([^\\s&;\"']{8,}+)")
+          .map(Pattern::compile)
+          .toList();
+
+  private static final Pattern ELLIPSIS = Pattern.compile("\\.{3}|…");
+
+  /** Surrogates are left alone, since a write may end between the two of a pair. */
+  private static final Pattern CONTROL =
+      Pattern.compile("(?!\\r\\n)[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}&&[^\\t\\n]]");
+
+  /** The secrets, by each of their spellings in lower case. */
+  private static final NavigableMap<String, String> SECRETS = new ConcurrentSkipListMap<>();
+
+  /** Texts in lower case that are shown anyway. The working directory is in most paths. */
+  private static final Set<String> NAMES =
+      new ConcurrentSkipListSet<>(Set.of(folded(new File("").getAbsolutePath())));
+
+  private Masking() {}
+
+  /** Masks a value from now on, unless it is so short that it would garble other text. */
+  public static void hide(String secret) {
+    partsOf(secret)
+        .filter(Masking::isDistinct)
+        .flatMap(Masking::spellingsOf)
+        .map(Masking::folded)
+        .filter(spelling -> spelling.length() >= LENGTH_MIN && !SECRETS.containsKey(spelling))
+        .filter(spelling -> NAMES.stream().noneMatch(name -> name.contains(spelling)))
+        .forEach(spelling -> SECRETS.putIfAbsent(spelling, secret));
+  }
+
+  /** Masks those values of the real environment that a program gets, except for existing paths. */
+  public static void hideVariables(Predicate<String> isGiven) {
+    System.getenv().values().stream()
+        .filter(value -> value.length() >= WORD_LENGTH_MIN && isGiven.test(value))
+        .filter(value -> Stream.of(value.split(File.pathSeparator)).noneMatch(Masking::isPath))
+        .forEach(Masking::hide);
+  }
+
+  private static boolean isPath(String text) {
+    File file = new File(text);
+    return file.isAbsolute() && file.exists() && file.getParentFile() != null;
+  }
+
+  /** Stops masking what these names show anyway, as the user name postgres beside that model. */
+  public static void exempt(Collection<String> names) {
+    for (String name : names) {
+      if (NAMES.add(folded(name))) {
+        matchesIn(folded(name)).forEach(match -> SECRETS.remove(match.spelling));
+      }
+    }
+  }
+
+  private static boolean isDistinct(String value) {
+    return value.length() >= WORD_LENGTH_MIN
+        || (value.length() >= LENGTH_MIN && LETTERS_AND_DIGITS.matcher(value).matches());
+  }
+
+  private static Stream<String> partsOf(String secret) {
+    return Stream.of(
+            Stream.of(secret.strip()),
+            secret.lines().map(String::strip).filter(line -> line.length() >= LINE_LENGTH_MIN),
+            PARTS.stream().flatMap(part -> part.matcher(secret).results()).map(one -> one.group(1)))
+        .flatMap(parts -> parts)
+        .distinct();
+  }
+
+  private static Stream<String> spellingsOf(String value) {
+    String inQuery = URLEncoder.encode(value, UTF_8);
+    String inPath = inQuery.replace("+", "%20");
+    List<String> all = new ArrayList<>(List.of(value, inQuery, inPath, inPath.replace("%2F", "/")));
+    all.add(Base64.getEncoder().encodeToString(value.getBytes(UTF_8)));
+    // Inside longer Base64, a value has three spellings. Their ends depend on its neighbours.
+    for (int offset = 0; offset < 3; offset++) {
+      byte[] shifted = (" ".repeat(offset) + value).getBytes(UTF_8);
+      String encoded = Base64.getEncoder().encodeToString(shifted);
+      all.add(encoded.substring(Math.ceilDiv(offset * 4, 3), shifted.length * 4 / 3));
+    }
+    return all.stream();
+  }
+
+  /** Lower case of the same length, since decoders change the case of names. */
+  private static String folded(String text) {
+    char[] all = text.toCharArray();
+    for (int i = 0; i < all.length; i++) {
+      all[i] = Character.toLowerCase(all[i]);
+    }
+    return new String(all);
+  }
+
+  private record Match(int start, String spelling, String secret) {}
+
+  private static List<Match> matchesIn(String folded) {
+    List<Match> matches = new ArrayList<>();
+    for (int at = 0; at + LENGTH_MIN <= folded.length(); at++) {
+      String start = folded.substring(at, at + LENGTH_MIN);
+      for (Map.Entry<String, String> next = SECRETS.ceilingEntry(start);
+          next != null && next.getKey().startsWith(start);
+          next = SECRETS.higherEntry(next.getKey())) {
+        if (folded.startsWith(next.getKey(), at)) {
+          matches.add(new Match(at, next.getKey(), next.getValue()));
+        }
+      }
+    }
+    return matches;
+  }
+
+  /** Returns the secrets of which a text has a spelling. */
+  public static Set<String> secretsIn(String text) {
+    Set<String> secrets = new TreeSet<>();
+    matchesIn(folded(text)).forEach(match -> secrets.add(match.secret));
+    return secrets;
+  }
+
+  /** Returns a text without secrets, also those that an ellipsis has cut. */
+  public static String masked(String text) {
+    if (SECRETS.isEmpty()) {
+      return text;
+    }
+    String folded = folded(text);
+    BitSet hidden = new BitSet();
+    matchesIn(folded).forEach(one -> hidden.set(one.start, one.start + one.spelling.length()));
+    ELLIPSIS.matcher(text).results().forEach(cut -> markAround(cut, folded, hidden));
+    StringBuilder shown = new StringBuilder();
+    int at = 0;
+    for (int start = hidden.nextSetBit(0); start >= 0; start = hidden.nextSetBit(at)) {
+      shown.append(text, at, start).append(MASK);
+      at = hidden.nextClearBit(start);
+    }
+    return at == 0 ? text : shown.append(text, at, text.length()).toString();
+  }
+
+  private static void markAround(MatchResult cut, String folded, BitSet hidden) {
+    for (String spelling : SECRETS.keySet()) {
+      for (int length = LENGTH_MIN; length < spelling.length(); length++) {
+        if (folded.regionMatches(cut.start() - length, spelling, 0, length)) {
+          hidden.set(cut.start() - length, cut.start());
+        }
+        if (folded.regionMatches(cut.end(), spelling, spelling.length() - length, length)) {
+          hidden.set(cut.end(), cut.end() + length);
+        }
+      }
+    }
+  }
+
+  /** The same for a metric's label, which must still differ from other labels. */
+  public static String maskedLabel(String label) {
+    String masked = masked(label);
+    return masked.equals(label) ? label : masked + "#%04x".formatted(label.hashCode() & 0xffff);
+  }
+
+  /** Returns a text without secrets, and with a question mark for each terminal control. */
+  public static String shown(String text) {
+    return CONTROL.matcher(masked(text)).replaceAll("?");
+  }
+
+  /** Returns an exception itself, or one with its stack if its printed form is not safe to show. */
+  public static @Nullable Throwable shown(@Nullable Throwable thrown) {
+    if (thrown == null) {
+      return null;
+    }
+    StringWriter trace = new StringWriter();
+    thrown.printStackTrace(new PrintWriter(trace));
+    String shown = shown(trace.toString());
+    if (shown.equals(trace.toString())) {
+      return thrown;
+    }
+    Throwable copy = new Throwable(shown.stripTrailing());
+    copy.setStackTrace(new StackTraceElement[0]); // its message has all frames
+    return copy;
+  }
+}
