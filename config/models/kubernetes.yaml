@@ -1912,6 +1912,9 @@ deployments: []
 #       Port of a real program that the hook asks. If absent, the pod's httpPort. (a whole number)
 #       port:
 
+#       Headers of the request. (a mapping by name, each a text)
+#       headers: {}
+
 #     Whether it is a native sidecar, an init container with restartPolicy: Always. Later containers
 #     wait for its startupProbe, and it gets its SIGTERM after they have ended. (true or false)
 #     endsLast: false
@@ -2714,10 +2717,20 @@ deployments: []
 #     Port of a real program that the hook asks. If absent, the pod's httpPort. (a whole number)
 #     port:
 
-#   The real program's port for each port of its services, as {80: 8080}. If absent, a service
-#   passes each port on as it is. A node port that is not named here leads to the httpPort. (a
-#   mapping by name, each a whole number)
+#     Headers of the request. (a mapping by name, each a text)
+#     headers: {}
+
+#   The real program's port for each port of its services, as {80: 8080}; 0 refuses. If absent, a
+#   service passes each port on as it is. (a mapping by name, each a whole number)
 #   ports: {}
+
+#   The real program's port to which its services lead the requests of models, and each node port
+#   that ports does not name; 0 refuses them. If absent, the httpPort. (a whole number)
+#   targetPort:
+
+#   Whether the service of its name selects its pods. Otherwise that refuses all connections, as
+#   with a wrong selector. (true or false)
+#   selected: true
 
 #   Whether real programs that look up its service get the addresses of the ready pods, as with
 #   clusterIP: None. (true or false)

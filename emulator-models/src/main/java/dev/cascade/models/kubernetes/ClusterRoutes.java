@@ -263,9 +263,12 @@ record ClusterRoutes(List<DeploymentConfig> deployments, List<SharedService> sha
    *
    * @param isCalled whether pods call a service by its name
    * @param endpoints the ready pods of a deployment
+   * @param terminating its deleted pods that still serve
    */
   List<KubeProxy.Service> describe(
-      Predicate<String> isCalled, Function<String, List<Address>> endpoints) {
+      Predicate<String> isCalled,
+      Function<String, List<Address>> endpoints,
+      Function<String, List<Address>> terminating) {
     List<KubeProxy.Service> services = new ArrayList<>();
     for (DeploymentConfig one : deployments) {
       services.add(
@@ -274,9 +277,12 @@ record ClusterRoutes(List<DeploymentConfig> deployments, List<SharedService> sha
               one.nodePorts(),
               isCalled.test(one.name()),
               one.externalTrafficPolicy(),
-              endpoints.apply(one.name())));
+              one.extras().selected() ? endpoints.apply(one.name()) : List.of(),
+              one.extras().selected() ? terminating.apply(one.name()) : List.of(),
+              null));
     }
-    shared.forEach(one -> services.add(one.describe(isCalled.test(one.name()), endpoints)));
+    shared.forEach(
+        one -> services.add(one.describe(isCalled.test(one.name()), endpoints, terminating)));
     return services;
   }
 }

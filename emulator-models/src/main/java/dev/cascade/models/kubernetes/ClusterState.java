@@ -200,10 +200,10 @@ final class ClusterState {
     nodes.put(name, new Node(before.machine(), status.number(), condition, before.taints()));
     boolean anyGone = false;
     for (Pod pod : pods.on(name)) {
-      if (!pod.terminating()) {
+      if (!pod.terminating() || status.pods().contains(pod.name())) {
         boolean isReady = condition == Condition.READY && status.readyPods().contains(pod.name());
         update(pod, known -> withReady(known, isReady));
-      } else if (!status.pods().contains(pod.name())) {
+      } else {
         pods.remove(pod);
         anyGone = true;
       }
@@ -273,7 +273,7 @@ final class ClusterState {
   /** All services, as proxies need them. */
   List<KubeProxy.Service> services(List<SharedService> shared) {
     return new ClusterRoutes(deployments.live(), shared)
-        .describe(deployments::isCalled, this::endpoints);
+        .describe(deployments::isCalled, this::endpoints, pods::terminatingEndpoints);
   }
 
   /** Returns the addresses of a service's ready pods. */
@@ -322,12 +322,12 @@ final class ClusterState {
   }
 
   private Pod withReady(Pod pod, boolean ready) {
-    return pod.ready() == ready
+    return pod.serving() == ready
         ? pod
-        : ClusterViewPodCopy.of(pod).ready(ready).readyChangedNanos(clock.getAsLong()).build();
+        : ClusterViewPodCopy.of(pod).serving(ready).readyChangedNanos(clock.getAsLong()).build();
   }
 
   private Pod terminating(Pod pod) {
-    return ClusterViewPodCopy.of(withReady(pod, false)).terminating(true).build();
+    return ClusterViewPodCopy.of(pod).terminating(true).build();
   }
 }

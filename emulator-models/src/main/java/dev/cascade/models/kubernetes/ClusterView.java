@@ -175,7 +175,7 @@ record ClusterView(
    * @param isInitial whether it stands for a pod that existed before the run began
    * @param requests the sum over its containers
    * @param node the node it is bound to; null while pending
-   * @param ready whether its kubelet says that it may be sent requests
+   * @param serving whether its kubelet says that it may be sent requests, also while it terminates
    * @param terminating whether it was deleted and its kubelet has not said that it is gone
    * @param boundNanos when it was bound, by the control plane's clock
    * @param readyChangedNanos when it last became ready or unready; at first, when it was bound
@@ -188,10 +188,15 @@ record ClusterView(
       boolean isInitial,
       Requests requests,
       @Nullable String node,
-      boolean ready,
+      boolean serving,
       boolean terminating,
       long boundNanos,
       long readyChangedNanos) {
+
+    /** Whether it serves, and has not been deleted. */
+    boolean ready() {
+      return serving && !terminating;
+    }
 
     boolean isPending() {
       return node == null;

@@ -24,8 +24,15 @@ record DeploymentExtras(
             "A preStop hook that requests a path, in place of one that sleeps. The SIGTERM follows its answer.")
         @Nullable PreStopRequest preStopRequest,
     @JsonPropertyDescription(
-            "The real program's port for each port of its services, as {80: 8080}. If absent, a service passes each port on as it is. A node port that is not named here leads to the httpPort.")
+            "The real program's port for each port of its services, as {80: 8080}; 0 refuses. If absent, a service passes each port on as it is.")
         Map<String, Integer> ports,
+    @JsonPropertyDescription(
+            "The real program's port to which its services lead the requests of models, and each node port that ports does not name; 0 refuses them. If absent, the httpPort.")
+        @Nullable Integer targetPort,
+    @JsonProperty(defaultValue = "true")
+        @JsonPropertyDescription(
+            "Whether the service of its name selects its pods. Otherwise that refuses all connections, as with a wrong selector.")
+        boolean selected,
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Whether real programs that look up its service get the addresses of the ready pods, as with clusterIP: None.")
@@ -35,6 +42,7 @@ record DeploymentExtras(
       Durations.requirePositive("readyAfter", readyAfter);
     }
     DeploymentChecks.notNegative("startTime", startTime);
+    checkTarget(targetPort);
     ports = Collections.unmodifiableMap(new TreeMap<>(ports));
     for (Map.Entry<String, Integer> port : ports.entrySet()) {
       if (!port.getKey().matches("[1-9][0-9]{0,4}")) {
@@ -43,7 +51,14 @@ record DeploymentExtras(
                 .formatted(port.getKey()));
       }
       DeploymentChecks.port(Integer.valueOf(port.getKey()));
-      DeploymentChecks.port(port.getValue());
+      checkTarget(port.getValue());
+    }
+  }
+
+  /** 0 stands for a targetPort whose name no container has. */
+  private static void checkTarget(@Nullable Integer port) {
+    if (port != null && port != 0) {
+      DeploymentChecks.port(port);
     }
   }
 

@@ -48,6 +48,8 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
    *
    * @param ports the service's NodePorts, open on every node
    * @param isCalled whether pods call it by its name, for which every node then has rules
+   * @param endpoints its ready pods
+   * @param terminating its deleted pods that still serve, as far as a node would use them
    * @param split a mesh's division of the requests; null if each connection goes to any endpoint
    */
   record Service(
@@ -56,15 +58,36 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
       boolean isCalled,
       TrafficPolicy policy,
       List<Address> endpoints,
+      List<Address> terminating,
       @Nullable Split split) {
-    /** A service without weights or routes. */
-    Service(
-        String name,
-        List<Integer> ports,
-        boolean isCalled,
-        TrafficPolicy policy,
-        List<Address> endpoints) {
-      this(name, ports, isCalled, policy, endpoints, null);
+    Service {
+      terminating =
+          terminating.stream()
+              .filter(
+                  pod ->
+                      (policy == TrafficPolicy.LOCAL ? on(pod.host(), endpoints) : endpoints)
+                          .isEmpty())
+              .toList();
+    }
+
+    /**
+     * The pods that take connections from anywhere (CategorizeEndpoints, pkg/proxy/topology.go).
+     */
+    List<Address> usable() {
+      return endpoints.isEmpty() ? terminating : endpoints;
+    }
+
+    /** The pods that take the connections to a node's ports. */
+    List<Address> usableAt(String node) {
+      if (policy == TrafficPolicy.CLUSTER) {
+        return usable();
+      }
+      List<Address> ready = on(node, endpoints);
+      return ready.isEmpty() ? on(node, terminating) : ready;
+    }
+
+    private static List<Address> on(String node, List<Address> pods) {
+      return pods.stream().filter(pod -> pod.host().equals(node)).toList();
     }
 
     /** Like equals, but lists of different lengths are not walked: each node gets each change. */
@@ -73,7 +96,8 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
     }
 
     private int sizeBytes() {
-      return ApiServer.OBJECT_BYTES + 200 * endpoints.size(); // an address in JSON: a guess
+      return ApiServer.OBJECT_BYTES
+          + 200 * (endpoints.size() + terminating.size()); // a guess at an address in JSON
     }
   }
 

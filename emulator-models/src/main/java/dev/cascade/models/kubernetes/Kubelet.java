@@ -274,7 +274,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     if (pod.isReady()) {
       ready.add(pod.pod());
       PodSpec spec = requireNonNull(pods.get(pod.pod())).spec();
-      if (spec.template().isReal() && !spec.isOld()) {
+      if (spec.template().isReal() && !spec.isOld() && !ending.contains(pod.pod())) {
         env.send(
             Address.of(node.apiServer().host(), DeploymentController.PROCESS),
             new DeploymentController.PodReady());
@@ -282,8 +282,10 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     } else {
       ready.remove(pod.pod());
     }
-    env.event(
-        pod.isReady() ? "pod-ready" : "pod-unready", "pod", pod.pod(), "service", pod.service());
+    if (!ending.contains(pod.pod())) { // a deleted pod is not ready, although it may serve
+      env.event(
+          pod.isReady() ? "pod-ready" : "pod-unready", "pod", pod.pod(), "service", pod.service());
+    }
     reportChange(pod.pod());
     return this;
   }

@@ -42,26 +42,33 @@ final class NodePort extends AbstractBehavior<WireMessage> {
    *
    * @param service the port's service
    * @param endpoints the endpoints usable from this node
+   * @param areReady false if they are terminating, so that only these rules use them
    * @param isElsewhere whether all pods are on other nodes and the traffic policy excludes them
    * @param split a mesh's division of the requests; null without one
    */
-  record Rules(String service, List<Address> endpoints, boolean isElsewhere, @Nullable Split split)
+  record Rules(
+      String service,
+      List<Address> endpoints,
+      boolean areReady,
+      boolean isElsewhere,
+      @Nullable Split split)
       implements WireMessage {
     static Rules of(KubeProxy.Service service, String node) {
-      List<Address> usable =
-          service.policy() == TrafficPolicy.CLUSTER
-              ? service.endpoints()
-              : service.endpoints().stream().filter(pod -> pod.host().equals(node)).toList();
+      return to(service, service.usableAt(node));
+    }
+
+    private static Rules to(KubeProxy.Service service, List<Address> usable) {
       return new Rules(
           service.name(),
           usable,
-          usable.isEmpty() && !service.endpoints().isEmpty(),
+          usable.isEmpty() || !service.terminating().contains(usable.getFirst()),
+          usable.isEmpty() && !service.usable().isEmpty(),
           service.split());
     }
 
     /** Returns the rules for a service's own address, which routes to all its pods. */
     static Rules toAll(KubeProxy.Service service) {
-      return new Rules(service.name(), service.endpoints(), false, service.split());
+      return to(service, service.usable());
     }
   }
 
@@ -72,7 +79,7 @@ final class NodePort extends AbstractBehavior<WireMessage> {
   private final Map<String, Metrics.Counter> connections = new TreeMap<>();
   private final Conntrack kept = new Conntrack();
   private final Watchers watchers = new Watchers();
-  private Rules rules = new Rules("", List.of(), false, null);
+  private Rules rules = new Rules("", List.of(), true, false, null);
   private long revision;
   private Cause changedBy = Cause.NONE;
 
@@ -134,12 +141,13 @@ final class NodePort extends AbstractBehavior<WireMessage> {
     return this;
   }
 
-  /** A caller without a ready pod gets this address, where it is refused. */
+  /** A caller without a ready pod gets an address at which it is refused. */
   private void tellEndpoints(Address watcher) {
+    Address closed = rules.areReady() ? env.self() : env.self().child("closed");
     env.send(
         watcher,
-        rules.endpoints().isEmpty()
-            ? new Endpoints(revision, List.of(env.self()))
+        rules.endpoints().isEmpty() || !rules.areReady()
+            ? new Endpoints(revision, List.of(closed))
             : new Endpoints(revision, rules.endpoints(), rules.split()));
   }
 

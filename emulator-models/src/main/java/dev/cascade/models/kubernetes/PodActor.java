@@ -160,6 +160,9 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
   /** The readiness that the kubelet was last told. */
   private boolean isReady;
 
+  /** A kubelet looks at a deleted pod's containers only by its readiness probes. */
+  private boolean wasUpAtDeletion;
+
   /** The start that waits until the pod's proxy is ready, or a native sidecar has started. */
   private @Nullable StartDue held;
 
@@ -181,12 +184,7 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
     this.spec = spec;
     this.containers = new PodContainers(env, timers, host, spec);
     this.probes =
-        new PodProbes(
-            env,
-            spec,
-            containers.program(),
-            ContainerSettings.of(spec.template()),
-            host.bornNanos());
+        new PodProbes(env, spec, containers.program(), ContainerSettings.of(spec.template()), host);
     this.real = new RealContainers(env, timers, host, spec, containers);
     switch (origin) {
       case ASSIGNED -> startAfter(containers.get(0), Duration.ZERO);
@@ -484,7 +482,12 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
     graceEndNanos = env.monotonicNanos() + grace.toNanos();
     PreStopRequest request = spec.template().extras().preStopRequest();
     if (request != null && !grace.isZero()) {
-      request.send(env, spec, grace, new HookEnded(containers.program().run()));
+      request.send(
+          env,
+          spec,
+          host.programs().addressOf(spec),
+          grace,
+          new HookEnded(containers.program().run()));
       return;
     }
     Duration hook = Collections.min(List.of(spec.template().preStop(), grace));
@@ -584,7 +587,8 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
         .proxy()
         .ifPresent(proxy -> drainedNanos = env.monotonicNanos() + proxy.drain(grace).toNanos());
     state = State.TERMINATING;
-    allProbes().forEach(PodProbes::stop);
+    wasUpAtDeletion = containers.areUp();
+    allProbes().forEach(PodProbes::stopLivenessAndStartup);
     return runs || real.endNext() ? this : remove();
   }
 
@@ -652,8 +656,9 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
   }
 
   private Behavior<Command> updateReadiness() {
-    boolean now = containers.areUp() && allProbes().allMatch(PodProbes::pass) && !isHeldBack;
-    if (now != isReady && !isEnding()) {
+    boolean isUp = state == State.TERMINATING ? wasUpAtDeletion : containers.areUp();
+    boolean now = isUp && allProbes().allMatch(PodProbes::pass) && !isHeldBack;
+    if (now != isReady && (state == State.TERMINATING || !isEnding())) {
       isReady = now;
       host.tell(new Kubelet.PodReadiness(spec.name(), spec.service(), now));
     }

@@ -4,8 +4,10 @@ import dev.cascade.models.http.HttpChecker;
 import dev.cascade.models.kubernetes.Prober.Purpose;
 import dev.cascade.node.Env;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class PodProbes {
   private final Env<PodActor.Command> env;
   private final PodSpec pod;
+  private final @Nullable String ip;
   private final PodContainer container;
   private final ContainerSettings settings;
 
   /** Time from the kubelet's start to the pod's arrival. */
   private final long arrivedAfterNanos;
 
-  private final List<ActorRef<HttpChecker.Command>> probers = new ArrayList<>();
+  private final Map<Purpose, ActorRef<HttpChecker.Command>> probers = new EnumMap<>(Purpose.class);
 
   /** Numbers the sets of probers, so that the verdict of a stopped one is recognised. */
   private int round;
@@ -35,25 +38,25 @@ final class PodProbes {
   /** Whether it is a real program of a warm start, which counts as passing until it is probed. */
   private boolean isWarm;
 
+  /** Whether the pod has been deleted. */
+  private boolean isTerminating;
+
   /** When the container started; null if it is older than the kubelet, and past its delays. */
   private @Nullable Long startedNanos;
 
-  /**
-   * Creates probes that do not run yet.
-   *
-   * @param bornNanos when the kubelet started
-   */
+  /** Creates probes that do not run yet. */
   PodProbes(
       Env<PodActor.Command> env,
       PodSpec pod,
       PodContainer container,
       ContainerSettings settings,
-      long bornNanos) {
+      PodHost host) {
     this.env = env;
     this.pod = pod;
     this.container = container;
     this.settings = settings;
-    this.arrivedAfterNanos = env.monotonicNanos() - bornNanos;
+    this.arrivedAfterNanos = env.monotonicNanos() - host.bornNanos();
+    this.ip = host.programs().addressOf(pod);
   }
 
   /** Starts probing the program's new container, whether or not the program listens yet. */
@@ -128,7 +131,10 @@ final class PodProbes {
 
   /** Whether a verdict calls for a restart of the program. */
   boolean isFatal(PodActor.Judged judged) {
-    return judged.round() == round && judged.purpose() != Purpose.READINESS && !judged.passes();
+    return !isTerminating
+        && judged.round() == round
+        && judged.purpose() != Purpose.READINESS
+        && !judged.passes();
   }
 
   /** Records a verdict. After a passed startup probe, readiness is due at once. */
@@ -150,8 +156,17 @@ final class PodProbes {
     return passes;
   }
 
+  /** A deleted pod keeps its readiness probe (SyncTerminatingPod in pkg/kubelet/kubelet.go). */
+  void stopLivenessAndStartup() {
+    isTerminating = true;
+    Stream.of(Purpose.LIVENESS, Purpose.STARTUP)
+        .map(probers::remove)
+        .filter(Objects::nonNull)
+        .forEach(env.context()::stop);
+  }
+
   void stop() {
-    probers.forEach(env.context()::stop);
+    probers.values().forEach(env.context()::stop);
     probers.clear();
     passes = false;
     hasStarted = false;
@@ -161,14 +176,15 @@ final class PodProbes {
 
   private void probe(
       Purpose purpose, @Nullable ProbeConfig config, boolean isSpread, @Nullable Boolean before) {
-    if (config == null) {
+    if (config == null || (isTerminating && purpose != Purpose.READINESS)) {
       return;
     }
     ActorRef<PodActor.Command> self = env.context().getSelf();
     int of = round;
     Prober.Probe probe =
-        new Prober.Probe(pod, purpose, config, delayLeft(config), isSpread, before);
-    probers.add(
+        new Prober.Probe(pod, ip, purpose, config, delayLeft(config), isSpread, before);
+    probers.put(
+        purpose,
         env.spawn(
             (container.role() == PodContainer.Role.PROGRAM ? "" : container.name() + "-")
                 + purpose.word()

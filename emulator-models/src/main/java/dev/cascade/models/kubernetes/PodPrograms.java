@@ -25,6 +25,7 @@ import dev.cascade.node.Resources;
 import dev.cascade.node.Site;
 import dev.cascade.node.Workload;
 import dev.cascade.node.WorkloadConfig;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,11 @@ final class PodPrograms {
     return Startup.spec(pod.service(), startup, whenDone).container(programContainer(pod));
   }
 
+  /** Returns the address of a pod with real programs; null for a modelled one. */
+  @Nullable String addressOf(PodSpec pod) {
+    return pod.template().isReal() ? ProgramPods.addressText(cluster(), pod.name()) : null;
+  }
+
   /** Gives a pod with real programs its address, unless it has that. */
   void openNetwork(Env<?> env, PodSpec pod) {
     ProgramPods.open(
@@ -85,7 +91,8 @@ final class PodPrograms {
         pod.process(),
         new PodBridges.PodPorts(
             cluster(),
-            ContainerSettings.httpPortOf(pod.template()),
+            Optional.ofNullable(pod.template().extras().targetPort())
+                .orElse(ContainerSettings.httpPortOf(pod.template())),
             pod.template().extras().portsByNumber()));
   }
 

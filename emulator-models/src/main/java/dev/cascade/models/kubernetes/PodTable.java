@@ -18,6 +18,7 @@ final class PodTable {
   private final Map<String, Row> byName = new LinkedHashMap<>();
   private final Index<Pod> byNode = new Index<>();
   private final Index<Address> readyByService = new Index<>();
+  private final Index<Address> terminatingByService = new Index<>();
   private final Numbered<Pod> all = new Numbered<>();
   private final BiFunction<Pod, Address, Address> entrance;
   private long created;
@@ -49,10 +50,8 @@ final class PodTable {
     } else {
       byNode.of(pod.node()).put(number, pod);
     }
-    if (pod.ready()) {
-      pod.address()
-          .ifPresent(
-              at -> readyByService.of(pod.deployment()).put(number, entrance.apply(pod, at)));
+    if (pod.serving()) {
+      pod.address().ifPresent(at -> endpointsLike(pod).put(number, entrance.apply(pod, at)));
     }
   }
 
@@ -71,9 +70,13 @@ final class PodTable {
     } else {
       byNode.of(pod.node()).remove(row.number());
     }
-    if (pod.ready()) {
-      readyByService.of(pod.deployment()).remove(row.number());
+    if (pod.serving()) {
+      endpointsLike(pod).remove(row.number());
     }
+  }
+
+  private Numbered<Address> endpointsLike(Pod pod) {
+    return (pod.terminating() ? terminatingByService : readyByService).of(pod.deployment());
   }
 
   List<Pod> all() {
@@ -87,6 +90,11 @@ final class PodTable {
   /** Addresses of a service's pods that are ready. */
   List<Address> endpoints(String service) {
     return readyByService.of(service).list();
+  }
+
+  /** Addresses of a service's pods that have been deleted, and still serve. */
+  List<Address> terminatingEndpoints(String service) {
+    return terminatingByService.of(service).list();
   }
 
   /** Number of pods that wait for a node. */

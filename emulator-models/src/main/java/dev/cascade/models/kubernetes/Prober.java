@@ -4,25 +4,20 @@ import static dev.cascade.node.Purpose.HEALTH_CHECK;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.cascade.models.heartbeat.Heartbeats;
-import dev.cascade.models.http.Headers;
 import dev.cascade.models.http.HttpChecker;
-import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.models.http.PortCheck;
+import dev.cascade.models.program.ProgramPods;
 import dev.cascade.models.service.Server;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Handshake;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
-import dev.cascade.node.ReplyTo;
 import dev.cascade.property.Result;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.Locale;
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -54,12 +49,14 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
   /**
    * One probe of a pod.
    *
+   * @param ip null for a modelled pod
    * @param delay the rest of its initialDelay
    * @param isSpread whether its period has a random phase; otherwise the period begins now
    * @param before its verdict until a threshold is reached; null for none
    */
   record Probe(
       PodSpec pod,
+      @Nullable String ip,
       Purpose purpose,
       ProbeConfig config,
       Duration delay,
@@ -70,8 +67,7 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
   private static final int REDIRECTS_MAX = 10;
 
   private final Address pod;
-  private final String service;
-  private final boolean isReal;
+  private final PodCall first;
   private final Purpose purpose;
   private final ProbeConfig config;
   private final Consumer<Boolean> verdict;
@@ -84,16 +80,25 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
   private long deadlineNanos;
 
   private int redirects;
+  private PodCall call;
 
   private Prober(
       Env<Command> env, Probe probe, Consumer<Boolean> verdict, TimerScheduler<Command> timers) {
     super(env, ProbeDue.class, Probed.class);
     Heartbeats.charge(env, ProbeDue.class);
     this.pod = Address.of(env.host().name(), probe.pod().process());
-    this.service = probe.pod().service();
-    this.isReal = probe.pod().template().isReal();
+
     this.purpose = probe.purpose();
     this.config = probe.config();
+    this.first =
+        PodCall.of(
+            probe.pod(),
+            probe.ip(),
+            "probe",
+            config.extras().port(),
+            requireNonNullElse(config.path(), Server.GRPC_HEALTH),
+            config.extras().headers());
+    this.call = first;
     this.verdict = verdict;
     this.state = new ProbeState(config, probe.before());
     if (config.type() == ProbeConfig.Type.EXEC) {
@@ -128,56 +133,38 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
     isDue = false;
     deadlineNanos = env.monotonicNanos() + config.timeout().toNanos();
     redirects = 0;
+    call = first;
     if (config.type() != ProbeConfig.Type.TCP) {
-      ask(requireNonNullElse(config.path(), Server.GRPC_HEALTH));
-    } else if (isReal) {
-      env.request(
-          HEALTH_CHECK,
-          pod,
-          replyTo -> new PortCheck(config.extras().port(), replyTo),
-          config.timeout(),
-          outcome ->
-              new Probed(
-                  outcome instanceof Outcome.Reply ? new Outcome.Reply(HttpResponse.OK) : outcome));
+      ask();
+    } else if (call.ip() != null) {
+      checkPort();
     } else {
       connect();
     }
   }
 
-  private void ask(String path) {
+  private void checkPort() {
+    env.request(
+        HEALTH_CHECK,
+        pod,
+        replyTo -> new PortCheck(call.port(), replyTo),
+        timeLeft(),
+        outcome ->
+            new Probed(
+                outcome instanceof Outcome.Reply ? new Outcome.Reply(HttpResponse.OK) : outcome));
+  }
+
+  private Duration timeLeft() {
+    return Duration.ofNanos(Math.max(1, deadlineNanos - env.monotonicNanos()));
+  }
+
+  private void ask() {
     env.request(
         HEALTH_CHECK,
         config.type() == ProbeConfig.Type.EXEC ? env.self().child(ProbeCommand.NAME) : pod,
-        replyTo -> request(path, config.extras().port(), config.extras().headers(), replyTo),
-        Duration.ofNanos(Math.max(1, deadlineNanos - env.monotonicNanos())),
+        call::request,
+        timeLeft(),
         Probed::new);
-  }
-
-  /** Returns a kubelet's request to a port of a pod; null stands for its usual one. */
-  static HttpRequest request(
-      String path, @Nullable Integer port, Map<String, String> headers, ReplyTo replyTo) {
-    SortedMap<String, String> all = new TreeMap<>(headers);
-    if (port != null) {
-      all.put(Headers.PORT, port.toString());
-    }
-    long unknown = HttpRequest.UNKNOWN;
-    return new HttpRequest(
-        path, replyTo, unknown, unknown, unknown, Collections.unmodifiableSortedMap(all), "");
-  }
-
-  /**
-   * Returns the path to which a real program sends the probe; null if it stays or leaves the pod.
-   */
-  private @Nullable String redirectOf(@Nullable HttpResponse response) {
-    String location =
-        isReal && response != null && response.status() / 100 == 3
-            ? response.headers().get("location")
-            : null;
-    if (location == null) {
-      return null;
-    }
-    String path = location.replaceFirst("^http://" + service + "(:\\d+)?(?=/)", "");
-    return path.startsWith("/") && !path.startsWith("//") ? path : null;
   }
 
   /**
@@ -203,12 +190,33 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
 
   @Override
   protected Behavior<Command> onResult(Probed probed) {
-    String next = redirectOf(probed.response());
-    if (next != null && ++redirects < REDIRECTS_MAX) {
-      ask(next);
-      return this;
+    if (call.isTls() && probed.succeeded()) {
+      throw ProgramPods.refusal(
+          "A probe (%s) is redirected to HTTPS at the port (%d), but probes send only plain HTTP here. Maybe exempt its path from the redirect?"
+              .formatted(first.path(), call.port()));
     }
-    boolean success = next == null && probed.succeeded();
+    Optional<PodCall> next;
+    try {
+      next = call.after(probed.response());
+    } catch (IllegalArgumentException noUrl) {
+      return judge(false);
+    }
+    if (next.isEmpty()) {
+      return judge(probed.succeeded());
+    } else if (++redirects == REDIRECTS_MAX
+        || (next.get().isTls() && next.get().port() == call.port())) { // which speaks no TLS
+      return judge(false);
+    }
+    call = next.get();
+    if (call.isTls()) {
+      checkPort();
+    } else {
+      ask();
+    }
+    return this;
+  }
+
+  private Behavior<Command> judge(boolean success) {
     env.metrics()
         .counter(
             "kubelet_probes_total",

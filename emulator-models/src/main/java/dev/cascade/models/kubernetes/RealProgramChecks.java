@@ -51,9 +51,10 @@ final class RealProgramChecks {
     refuseIf(
         extras.headless()
             || !extras.ports().isEmpty()
+            || extras.targetPort() != null
             || (hook != null && hook.port() != null)
             || own.probes().stream().anyMatch(probe -> probe.extras().port() != null),
-        "The program of (%s) is a model, whose pods have no ports or addresses of their own. Maybe leave out port, ports and headless?",
+        "The program of (%s) is a model, whose pods have no ports or addresses of their own. Maybe leave out port, ports, targetPort and headless?",
         name);
     refuseIf(
         hook != null && !Mesh.speaksHttp(deployment.config()),

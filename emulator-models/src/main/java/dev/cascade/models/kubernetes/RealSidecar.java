@@ -23,6 +23,7 @@ final class RealSidecar {
   private final Env<PodActor.Command> env;
   private final TimerScheduler<PodActor.Command> timers;
   private final PodSpec pod;
+  private final @Nullable String ip;
   private final ContainerSettings settings;
 
   /** The probe that it has failed, while it stops for that. */
@@ -44,7 +45,8 @@ final class RealSidecar {
     this.pod = pod;
     this.container = container;
     this.settings = ContainerSettings.of(pod.service(), config);
-    this.probes = new PodProbes(env, pod, container, settings, host.bornNanos());
+    this.probes = new PodProbes(env, pod, container, settings, host);
+    this.ip = host.programs().addressOf(pod);
     this.endsLast = config.extras().endsLast();
   }
 
@@ -79,7 +81,7 @@ final class RealSidecar {
     if (hook == null || grace.isZero()) {
       schedule(Step.HOOK_ENDED, hookTime(grace));
     } else {
-      hook.send(env, pod, grace, due(Step.HOOK_ENDED));
+      hook.send(env, pod, ip, grace, due(Step.HOOK_ENDED));
     }
   }
 

@@ -96,7 +96,9 @@ final class ReplicaSets {
         pods.stream()
             .map(
                 pod ->
-                    ClusterViewPodCopy.of(pod).ready(deployment.isAvailable(pod, nowNanos)).build())
+                    ClusterViewPodCopy.of(pod)
+                        .serving(deployment.isAvailable(pod, nowNanos))
+                        .build())
             .toList();
     List<Pod> old = all.stream().filter(pod -> pod.version() != deployment.version()).toList();
     RollingUpdate update = deployment.rollingUpdate();

@@ -159,10 +159,20 @@ public record SharedService(
    * Returns the service as proxies learn it.
    *
    * @param endpoints the ready pods of a deployment
+   * @param terminating its deleted pods that still serve
    */
-  KubeProxy.Service describe(boolean isCalled, Function<String, List<Address>> endpoints) {
+  KubeProxy.Service describe(
+      boolean isCalled,
+      Function<String, List<Address>> endpoints,
+      Function<String, List<Address>> terminating) {
     return new KubeProxy.Service(
-        name, nodePorts, isCalled, TrafficPolicy.CLUSTER, pods(ALL, endpoints), split(endpoints));
+        name,
+        nodePorts,
+        isCalled,
+        TrafficPolicy.CLUSTER,
+        pods(ALL, endpoints),
+        pods(ALL, terminating),
+        split(endpoints));
   }
 
   private @Nullable Split split(Function<String, List<Address>> endpoints) {

@@ -175,13 +175,19 @@ final class ContainerReader {
           isHttp ? put(values, "path", path(action), action) : put(values, "type", "tcp", action);
       values = over.get("port") != null ? values : put(values, "port", port(action), action);
       action.get("port").accept();
-      for (Node header : action.items("httpHeaders")) {
-        Mapping headers =
-            put(Trees.below(values, "headers"), header.text("name"), header.text("value"), header);
-        values = put(values, "headers", headers, header);
-      }
+      values = withHeaders(values, action);
     }
     keys = put(keys, key, values, probe);
+  }
+
+  private static Mapping withHeaders(Mapping request, Node action) {
+    Mapping all = request;
+    for (Node header : action.items("httpHeaders")) {
+      Mapping headers =
+          put(Trees.below(all, "headers"), header.text("name"), header.text("value"), header);
+      all = put(all, "headers", headers, header);
+    }
+    return all;
   }
 
   /** Refuses a request that uses TLS, or goes to another host than the pod. */
@@ -237,7 +243,8 @@ final class ContainerReader {
     Sleeps sleeps = new Sleeps(command, variables);
     if (request.exists()) {
       if (isPlain(request, instead)) {
-        Mapping values = put(Trees.empty(request), "path", path(request), request);
+        Mapping values =
+            withHeaders(put(Trees.empty(request), "path", path(request), request), request);
         keys = put(keys, "preStopRequest", put(values, "port", port(request), request), hook);
       }
     } else if (seconds.isPresent()) {

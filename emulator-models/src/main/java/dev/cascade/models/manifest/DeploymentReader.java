@@ -120,7 +120,7 @@ final class DeploymentReader {
                     pod.get("terminationGracePeriodSeconds")));
     strategy();
     List<Tree> sidecars = containers();
-    services(services);
+    keys = new ServiceReader(reading, own, keys).read(services);
     autoscaler();
     budget();
     reading.omissions.addUnread(reading.deployment);
@@ -235,53 +235,6 @@ final class DeploymentReader {
         .filter(one -> reading.program(one.text("image")).get("config", "httpPort").exists())
         .findFirst()
         .orElse(containers.get(0));
-  }
-
-  private void services(ServiceList services) {
-    for (Node service : reading.manifest.all("Service", reading.namespace())) {
-      Node selector = service.get("spec", "selector");
-      if (selector.entries().isEmpty() || !reading.has(selector)) {
-        continue;
-      }
-      service.items("spec", "ports").forEach(this::port);
-      boolean isHeadless = service.get("spec", "clusterIP").is("None");
-      if (!Manifest.name(service).equals(name)) {
-        services.add(service, name, isHeadless);
-      } else if (isHeadless) {
-        set("headless", true, service.get("spec", "clusterIP"));
-      } else if (service.get("spec", "externalTrafficPolicy").is("Local")) {
-        set("externalTrafficPolicy", "local", service.get("spec", "externalTrafficPolicy"));
-      }
-      reading.omissions.addUnread(service);
-    }
-  }
-
-  private void port(Node port) {
-    if (!port.text("protocol").matches("(TCP)?")) {
-      reading.omissions.add(
-          "the %s port %s".formatted(port.text("protocol"), port.text("port")), port);
-      return;
-    }
-    Mapping ports = Trees.below(keys, "ports");
-    String number = String.valueOf(reading.number(port, "port").orElse(0));
-    int target = reading.portNumber(port);
-    String earlier = ports.text(number);
-    if (target == 0) {
-      reading.omissions.add(
-          "the Service's port %s, whose targetPort no container has".formatted(number), port);
-    } else if (earlier != null && !earlier.equals(String.valueOf(target))) {
-      if (Trees.below(own, "ports").get(number) == null) {
-        reading.refuse(
-            port,
-            "Two Services lead the port (%s) to different ports (%s and %s), but the services of a deployment share their ports here. Maybe %s?",
-            number,
-            earlier,
-            target,
-            reading.wording.keys("ports: {%s: %s}".formatted(number, earlier)));
-      }
-    } else {
-      set("ports", put(ports, number, target, port), port);
-    }
   }
 
   private void autoscaler() {

@@ -12,7 +12,7 @@ public interface PodBridges {
   /**
    * The ports of a pod.
    *
-   * @param httpPort takes the requests of models; null if there is none
+   * @param httpPort takes the requests of models that come through a service; null if there is none
    * @param ports the pod's port for each port of its services; if empty, they are the same
    */
   record PodPorts(String cluster, @Nullable Integer httpPort, Map<Integer, Integer> ports) {}

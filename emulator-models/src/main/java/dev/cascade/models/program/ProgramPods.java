@@ -86,6 +86,11 @@ public final class ProgramPods {
     ((LowLevel) env).print(PrintedLines.MARK + " " + text);
   }
 
+  /** Returns a pod's address as text. */
+  public static String addressText(String cluster, String pod) {
+    return Ipv4.text(addressOf(cluster, pod));
+  }
+
   /** No two pods of a cluster's deployments ever have one name, and so none have one address. */
   private static int addressOf(String cluster, String pod) {
     return Ipv4.ofHost(Reference.name(cluster, pod));
@@ -101,9 +106,13 @@ public final class ProgramPods {
     return PodControl.setUpOf(env, cluster, SetUp.class)
         .orElseThrow(
             () ->
-                new CannotEmulateException(
-                    new IllegalStateException(
-                        "A step gives the cluster (%s) its first real program. Maybe declare that deployment in the topology, with replicas: 0?"
-                            .formatted(cluster))));
+                refusal(
+                    "A step gives the cluster (%s) its first real program. Maybe declare that deployment in the topology, with replicas: 0?"
+                        .formatted(cluster)));
+  }
+
+  /** Returns an exception that ends the run without a verdict. */
+  public static RuntimeException refusal(String reason) {
+    return new CannotEmulateException(new IllegalStateException(reason));
   }
 }

@@ -88,21 +88,26 @@ class PodTimersScenarioTest {
 
   /**
    * The only pod of web is deleted at 30.5 s, and serves 100 requests a second until the rules
-   * change. The proxy's list of all services, at 30 s, changes nothing and so delays nothing.
+   * change, as a service with weights uses no deleted pod. The proxy's list of all services, at 30
+   * s, changes nothing and so delays nothing.
    */
   @ParameterizedTest(name = "another change at {0}, a sync takes {1}: {2} s late")
   @CsvSource({"10s, 0s, 0", "30200ms, 0s, 0.7", "10s, 400ms, 0.4", "30200ms, 400ms, 1.5"})
   void idleProxyWritesAChangeAtOnce(String otherChange, String syncTime, double late) {
     String served = "sum(total('http_client_requests_total{outcome=\"success\"}'))";
     Pods pods =
-        Pods.web("nodePorts: [30080], preStop: 10s, " + SERVER)
+        new Pods()
+            .and("only", "preStop: 10s, " + SERVER)
             .and("other", SERVER)
-            .cluster(1, "warmStart: true, node: {proxySyncTime: %s}".formatted(syncTime))
+            .cluster(
+                1,
+                "warmStart: true, node: {proxySyncTime: %s}, services: [{name: web, deployments: [only], nodePorts: [30080], weights: {only: 1}}]"
+                    .formatted(syncTime))
             .load("executor: constant-arrival-rate, rate: 100/s, arrivals: constant")
             .step(
                 "{name: a, at: %s, action: delete-pods, target: cluster/other}"
                     .formatted(otherChange))
-            .step("{name: b, at: 30500ms, action: delete-pods, target: cluster/web}");
+            .step("{name: b, at: 30500ms, action: delete-pods, target: cluster/only}");
 
     try (Emulation run = pods.start("35s")) {
       double before = value(run.advanceTo(Duration.ofSeconds(30)), served);

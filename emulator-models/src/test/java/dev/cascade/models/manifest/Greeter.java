@@ -3,10 +3,12 @@ package dev.cascade.models.manifest;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.TreeMap;
 
 /** A server that prints its settings, and passes each request on to NEXT if that is set. */
 public final class Greeter {
@@ -23,6 +25,8 @@ public final class Greeter {
     HttpServer server = HttpServer.create(new InetSocketAddress(8080), 0);
     server.createContext("/ready", exchange -> answer(exchange, 204));
     server.createContext("/broken", exchange -> answer(exchange, 503));
+    server.createContext("/headers", Greeter::printHeaders);
+    server.createContext("/secure", Greeter::redirect);
     server.createContext("/greet", Greeter::greet);
     server.start();
   }
@@ -33,6 +37,18 @@ public final class Greeter {
       URI.create(next).toURL().openStream().close();
     }
     answer(exchange, 204);
+  }
+
+  private static void printHeaders(HttpExchange exchange) throws IOException {
+    String own = InetAddress.getLocalHost().getHostAddress();
+    System.out.println(new TreeMap<>(exchange.getRequestHeaders()).toString().replace(own, "OWN"));
+    answer(exchange, 204);
+  }
+
+  private static void redirect(HttpExchange exchange) throws IOException {
+    String host = exchange.getRequestHeaders().getFirst("Host");
+    exchange.getResponseHeaders().add("Location", "https://" + host + "/ready");
+    answer(exchange, 301);
   }
 
   private static void answer(HttpExchange exchange, int status) throws IOException {

@@ -34,6 +34,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real JVM program runs as its manifest says. */
 @OnLinux
@@ -155,6 +157,58 @@ class ManifestProgramScenarioTest {
 
     assertThat(events(run, "pod-unready", "pod"))
         .containsExactlyInAnyOrder("greeter-1", "greeter-2");
+  }
+
+  @Test
+  void probesAndHooksSendTheHeadersOfAKubelet() {
+    Deployment probed =
+        greeter.with(
+            """
+            readiness: {path: /headers}
+            liveness: {path: /headers, period: 2s, headers: {Host: shop, Accept: ""}}
+            preStopRequest: {path: /headers, headers: {Token: t}}
+            """);
+    String delete = "{name: scale-in, at: 5s, action: scale, target: cluster/greeter, replicas: 1}";
+
+    RunResult run =
+        Emulation.of(shop(probed)).with(ScenarioPatch.EMPTY.add("method", delete)).run();
+
+    assertThat(log(run))
+        .contains(
+            "{Accept=[*/*], Connection=[close], Host=[OWN:8080], User-agent=[kube-probe/1.33]}",
+            "{Connection=[close], Host=[shop], User-agent=[kube-probe/1.33]}",
+            "Host=[OWN:8080], Token=[t], User-agent=[kube-lifecycle/1.33]}");
+  }
+
+  @Test
+  void aProbeFailsAtARedirectToHttpsOnItsPlainPort() {
+    RunResult run = Emulation.of(shop(greeter.with("readiness: {path: /secure}"))).run();
+
+    assertThat(events(run, "pod-unready", "pod")).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "selector: {app: greeter}, ports: [{port: 80, targetPort: 8000}]",
+        "selector: {app: greeter}, ports: [{port: 80, targetPort: unknown}]",
+        "selector: {app: other}, ports: [{port: 80, targetPort: 8080}]"
+      })
+  void aServiceThatMissesTheProgramRefusesEachRequest(String spec) throws IOException {
+    Path service = folder.resolve("service.yaml");
+    Files.writeString(
+        service, "{kind: Service, metadata: {name: greeter}, spec: {%s}}".formatted(spec));
+    Deployment broken =
+        Deployment.fromManifest(MANIFEST.toString(), service.toString()).image(IMAGE, PROGRAM);
+
+    RunResult run = Emulation.of(shop(broken)).run();
+
+    assertThat(run.recording().series().series())
+        .map(Series::key)
+        .filteredOn(key -> key.name().equals("http_client_requests_total"))
+        .map(key -> key.label("outcome"))
+        .containsOnly("refused");
+    assertThat(events(run, "pod-unready", "pod")).isEmpty();
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,6 +102,40 @@ class ManifestShorthandTest {
 
     read(web.replace("${POD}", "{host}"), "");
     assertThat(problems.errors().toString()).contains("This text contains {host}");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          web    | web | {port: 80, targetPort: http}               |                   |
+          web    | web | {port: 9000}, {port: 80, targetPort: 8080} |                   |
+          web    | web | {port: 9000}, {port: 80}                   | targetPort: 80    | targetPort: 8080
+          public | web | {port: 80, targetPort: 81}                 | targetPort: 81    | ports: {80: 8080}
+          web    | db  | {port: 80, targetPort: http}               | selected: false   | selected: true
+          public | db  | {port: 80, targetPort: http}               | selected: false   | selected: true
+          db     | db  | {port: 5432}                               |                   |
+          """)
+  void aServiceThatMissesTheProgramHasItsEffectAndAWarning(
+      String name, String app, String ports, @Nullable String effect, @Nullable String cure)
+      throws IOException {
+    String manifest =
+        web.replaceFirst(
+            "(?s)kind: Service.*?---",
+            "kind: Service\nmetadata: {name: %s}\nspec: {selector: {app: %s}, ports: [%s]}\n---"
+                .formatted(name, app, ports));
+    String program = "config: {httpPort: 8080}";
+
+    String keys = line(read(manifest, program));
+    if (effect == null) {
+      assertThat(keys).doesNotContain("targetPort", "selected");
+    } else {
+      assertThat(keys).containsPattern(effect + "\\b");
+      assertThat(problems.notices()).hasSize(1);
+      assertThat(line(read(manifest, program + ", " + cure))).doesNotContainPattern(effect + "\\b");
+    }
+    assertThat(problems.all()).isEmpty();
   }
 
   @Test
