@@ -134,6 +134,9 @@ final class Binaries {
     task.name = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX));
     task.process.binary = machine.disk.software.withoutLinks(file.path());
     task.process.stack = stackOf(task, all, variables);
+    if (task.process.limits.stackBytes() != Exec.STACK_BYTES) {
+      Limits.resizeStack(task.process);
+    }
     reset(task);
   }
 

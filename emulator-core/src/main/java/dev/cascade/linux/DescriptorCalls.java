@@ -4,7 +4,6 @@ import static dev.cascade.os.Errno.EBADF;
 import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.ENOTTY;
 import static dev.cascade.os.Errno.EOPNOTSUPP;
-import static dev.cascade.os.Errno.EPERM;
 import static dev.cascade.os.Errno.ESRCH;
 
 import dev.cascade.linux.ptrace.Call;
@@ -24,11 +23,8 @@ final class DescriptorCalls {
   private static final int GET_OWNER = 9;
   private static final int GET_OWNER_WITH_KIND = 16;
   private static final int DUPLICATE_CLOSING = 1030;
-  private static final int SET_PIPE_SIZE = 1031;
-  private static final int GET_PIPE_SIZE = 1032;
-
-  /** The size of each pipe, which is also its limit, as if pipe-max-size were that. */
-  private static final int PIPE_BYTES = 65_536;
+  private static final int F_SETPIPE_SZ = 1031;
+  private static final int F_GETPIPE_SZ = 1032;
 
   // Requests of ioctl(2)
   private static final int SIOCOUTQ = 0x5411;
@@ -110,13 +106,13 @@ final class DescriptorCalls {
   }
 
   private static Description first(Task task) {
-    return task.process.descriptors.get(task.intArgument(0));
+    return task.process.descriptors.getAny(task.intArgument(0));
   }
 
   private static long replace(Task task, boolean closesOnExec) {
     Description source = first(task);
     int target = task.intArgument(1);
-    EBADF.failIf(target < 0 || target >= task.process.descriptors.limit);
+    EBADF.failIf(target < 0 || target >= task.process.limits.descriptors());
     Description closed = task.process.descriptors.find(target);
     if (target != task.intArgument(0)) {
       task.process.descriptors.set(target, source, closesOnExec);
@@ -141,9 +137,10 @@ final class DescriptorCalls {
     Description open = first(task);
     int command = task.intArgument(1);
     int value = task.intArgument(2);
+    EBADF.failIf(open.has(Disk.O_PATH) && command > GET_FLAGS && command != DUPLICATE_CLOSING);
     return switch (command) {
       case DUPLICATE, DUPLICATE_CLOSING -> {
-        EINVAL.failIf(value < 0 || value >= descriptors.limit);
+        EINVAL.failIf(value < 0 || value >= task.process.limits.descriptors());
         yield descriptors.addFrom(value, open, command == DUPLICATE_CLOSING);
       }
       case GET_CLOSING -> descriptors.closesOnExec.get(task.intArgument(0)) ? 1 : 0;
@@ -173,12 +170,12 @@ final class DescriptorCalls {
             Struct.ofLongs((long) open.ownerId << Integer.SIZE | (open.ownerId == 0 ? 0 : 1)));
         yield 0;
       }
-      case GET_PIPE_SIZE, SET_PIPE_SIZE -> {
-        EBADF.failIf(!(open instanceof PipeEnd));
-        EPERM.failIf(command == SET_PIPE_SIZE && value > PIPE_BYTES);
-        UnsupportedCall.refuseIf(
-            command == SET_PIPE_SIZE && value <= PIPE_BYTES / 2, "a smaller pipe");
-        yield PIPE_BYTES;
+      case F_GETPIPE_SZ, F_SETPIPE_SZ -> {
+        Pipe pipe = descriptors.get(task.intArgument(0), PipeEnd.class, EBADF).pipe;
+        if (command == F_SETPIPE_SZ) {
+          pipe.resize(Integer.toUnsignedLong(value));
+        }
+        yield pipe.capacityBytes();
       }
       case RecordLocks.GET,
           RecordLocks.SET,
@@ -192,7 +189,7 @@ final class DescriptorCalls {
   }
 
   private static void request(Task task) {
-    Description open = first(task);
+    Description open = task.process.descriptors.get(task.intArgument(0));
     int request = task.intArgument(1);
     int group = (request >> Byte.SIZE) & 0xff;
     switch (request) {

@@ -14,19 +14,17 @@ import org.jspecify.annotations.Nullable;
 
 /** The descriptors of a process. The real process has none. */
 final class Descriptors {
-  /** The usual soft limit, and the hard one of systemd. */
-  int limit = 1024;
-
-  int hardLimit = 524_288;
-
+  private final Limits limits;
   private final Map<Integer, Description> open = new TreeMap<>();
   private final BitSet used = new BitSet();
   final BitSet closesOnExec = new BitSet();
 
-  Descriptors copy() {
-    Descriptors copy = new Descriptors();
-    copy.limit = limit;
-    copy.hardLimit = hardLimit;
+  Descriptors(Limits limits) {
+    this.limits = limits;
+  }
+
+  Descriptors copy(Limits ofChild) {
+    Descriptors copy = new Descriptors(ofChild);
     open.forEach((number, one) -> copy.set(number, one, closesOnExec.get(number)));
     return copy;
   }
@@ -35,7 +33,14 @@ final class Descriptors {
     return open.get(number);
   }
 
+  /** Fails for one of O_PATH, as most calls do. */
   Description get(int number) {
+    Description found = getAny(number);
+    EBADF.failIf(found.has(Disk.O_PATH));
+    return found;
+  }
+
+  Description getAny(int number) {
     Description found = open.get(number);
     if (found == null) {
       throw EBADF.failure();
@@ -55,7 +60,7 @@ final class Descriptors {
     for (int i = 0; i < count; i++) {
       number = used.nextClearBit(number + 1);
     }
-    EMFILE.failIf(number >= limit);
+    EMFILE.failIf(number >= limits.descriptors());
   }
 
   /** Takes O_NONBLOCK and O_CLOEXEC among the flags. */
@@ -67,7 +72,7 @@ final class Descriptors {
 
   int addFrom(int least, Description description, boolean closes) {
     int number = used.nextClearBit(least);
-    EMFILE.failIf(number >= limit);
+    EMFILE.failIf(number >= limits.descriptors());
     set(number, description, closes);
     return number;
   }
@@ -83,11 +88,11 @@ final class Descriptors {
   }
 
   void close(int number) {
-    Description closed = get(number);
+    Description closed = getAny(number);
     open.remove(number);
     used.clear(number);
     closesOnExec.clear(number);
-    if (closed instanceof DiskFile file) {
+    if (closed instanceof DiskFile file && !file.has(Disk.O_PATH)) {
       file.machine.disk.recordLocks.release(this, file.node());
     }
     closed.release();

@@ -2,10 +2,10 @@ package dev.cascade.linux;
 
 import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.EISDIR;
+import static dev.cascade.os.Errno.ELOOP;
 import static dev.cascade.os.Errno.ENOENT;
 import static dev.cascade.os.Errno.ENOTDIR;
 import static dev.cascade.os.Errno.ENXIO;
-import static dev.cascade.os.Errno.EOPNOTSUPP;
 
 import dev.cascade.linux.ptrace.RealMemory;
 import dev.cascade.os.Errno;
@@ -43,8 +43,8 @@ final class Disk {
   private static final int NO_FOLLOW = 0x20000;
   private static final int NO_ACCESS_TIME = 0x40000;
   private static final int SYNC = 0x100000;
-  private static final int PATH_ONLY = 0x200000;
-  private static final int NAMELESS = 0x400000;
+  static final int O_PATH = 0x200000;
+  private static final int O_TMPFILE = 0x400000;
 
   // These two mean nothing here. Linux forgets the first, and always reports the second.
   private static final int NO_TERMINAL = 0x100;
@@ -63,6 +63,7 @@ final class Disk {
           | NO_FOLLOW
           | NO_ACCESS_TIME
           | SYNC
+          | O_TMPFILE
           | NO_TERMINAL
           | LARGE_FILE;
 
@@ -113,7 +114,7 @@ final class Disk {
    * looks again whenever another has run, so it misses no munmap.
    */
   void unlockUnmapped(Inode node) {
-    if (closedHolders.stream().anyMatch(one -> one.node().equals(node))) {
+    if (closedHolders.stream().anyMatch(one -> one.node().number == node.number)) {
       List<DiskFile> unmapped = new ArrayList<>(closedHolders);
       for (Group process : machine.processes.all()) {
         if (!process.hasEnded()) {
@@ -149,17 +150,29 @@ final class Disk {
     tree.setUmask(task.process.umask);
     String whole = path;
     if (!path.startsWith("/")) {
-      Inode start =
-          folder == CURRENT_FOLDER
-              ? task.process.folder
-              : task.process.descriptors.get(folder, DiskFile.class, Errno.ENOTDIR).node();
-      ENOTDIR.failIf(start.kind != Inode.Kind.FOLDER);
+      Inode start = folder == CURRENT_FOLDER ? task.process.folder : folderOf(task, folder);
+
       whole = tree.pathTo(start) + "/" + path;
     }
     if (path.endsWith("/")) {
       ENOTDIR.failIf(find(whole).filter(node -> node.kind != Inode.Kind.FOLDER).isPresent());
     }
     return whole;
+  }
+
+  static Inode folderOf(Task task, int descriptor) {
+    if (task.process.descriptors.getAny(descriptor) instanceof DiskFile file
+        && file.node().kind == Inode.Kind.FOLDER) {
+      return file.node();
+    }
+    throw ENOTDIR.failure();
+  }
+
+  /** Follows all links, also one in /proc to an open file that has no name. */
+  Inode target(Task task, String path) {
+    return descriptorAt(task, path).orElse(null) instanceof DiskFile file
+        ? file.node()
+        : tree.find(path);
   }
 
   Optional<Inode> find(String path) {
@@ -197,13 +210,20 @@ final class Disk {
 
   /** Takes an absolute path. */
   Description open(Task task, String path, int flags, int mode) {
-    EINVAL.failIf((flags & DIRECT) != 0); // as on a file system without these two
-    EOPNOTSUPP.failIf((flags & NAMELESS) != 0);
-    UnsupportedCall.requireFlags(flags, KNOWN | (namesOnlyAFolder(path, flags) ? PATH_ONLY : 0));
+    if ((flags & O_PATH) != 0) {
+      return openPath(task, path, flags & (O_PATH | FOLDER | NO_FOLLOW));
+    }
+    EINVAL.failIf((flags & DIRECT) != 0); // as on a file system without it
+    UnsupportedCall.requireFlags(flags, KNOWN);
+    UnsupportedCall.refuseIf(FileTree.normal(path).equals("/dev/ptmx"), "a pseudoterminal");
     UnsupportedCall.refuseIf(
         (flags & Description.ACCESS) == Description.ACCESS, "the access mode 3");
     boolean creates = (flags & Description.CREATE) != 0;
     EINVAL.failIf(creates && (flags & FOLDER) != 0);
+    if ((flags & O_TMPFILE) != 0) {
+      EINVAL.failIf((flags & FOLDER) == 0 || (flags & Description.ACCESS) == Description.READ_ONLY);
+      return openNameless(tree.find(path, (flags & NO_FOLLOW) == 0), flags, mode & 07777);
+    }
     EISDIR.failIf(creates && path.endsWith("/"));
     boolean followsLink =
         (flags & NO_FOLLOW) == 0 && !(creates && flagsOf(flags).contains(Flag.EXCL));
@@ -212,15 +232,16 @@ final class Disk {
             .or(() -> followsLink ? descriptorBehindLink(task, path) : Optional.empty());
     if (behind.isPresent()) {
       return reopen(task, behind.get(), flags);
-    } else if (SharedFiles.contains(FileTree.normal(path))) {
-      return machine.sharedFiles.open(FileTree.normal(path), flags, mode & ~task.process.umask);
     }
     ENOENT.failIf(creates && SystemFiles.contains(FileTree.normal(path)) && find(path).isEmpty());
     Set<Flag> named = flagsOf(path.endsWith("/") ? flags & ~NO_FOLLOW : flags);
     if (!creates || !named.contains(Flag.EXCL)) {
       find(path, !named.contains(Flag.NOFOLLOW)).ifPresent(node -> requireFit(path, node, flags));
     }
-    OpenFile open = tree.open(path, named, mode & 07777);
+    return describe(tree.open(path, named, mode & 07777), named, flags);
+  }
+
+  private Description describe(OpenFile open, Set<Flag> named, int flags) {
     if (open.node.kind == Inode.Kind.PIPE) {
       open.close();
       return openPipe(open.node, (flags & ~NO_TERMINAL) | LARGE_FILE);
@@ -230,13 +251,20 @@ final class Disk {
     return new DiskFile(machine, open, named, (flags & ~NO_TERMINAL) | LARGE_FILE);
   }
 
-  /** O_PATH is known for folders alone, which it opens as for reading. */
-  private boolean namesOnlyAFolder(String path, int flags) {
-    return (flags & PATH_ONLY) != 0
-        && (flags & (Description.ACCESS | Description.CREATE | Description.TRUNCATE)) == 0
-        && ((flags & FOLDER) != 0
-            || find(path, (flags & NO_FOLLOW) == 0).stream()
-                .allMatch(node -> node.kind == Inode.Kind.FOLDER));
+  Description openNameless(Inode folder, int flags, int mode) {
+    Set<Flag> named = flagsOf(flags);
+    return describe(tree.openNameless(folder, named, mode), named, flags);
+  }
+
+  private Description openPath(Task task, String path, int flags) {
+    boolean followsLink = (flags & NO_FOLLOW) == 0 || path.endsWith("/");
+    UnsupportedCall.refuseIf(
+        followsLink
+            && descriptorAt(task, path).filter(one -> !(one instanceof DiskFile)).isPresent(),
+        "O_PATH for a descriptor that is no file");
+    Inode node = followsLink ? target(task, path) : tree.find(path, false);
+    ENOTDIR.failIf((flags & FOLDER) != 0 && node.kind != Inode.Kind.FOLDER);
+    return new DiskFile(machine, tree.hold(node), Set.of(), flags);
   }
 
   private PipeEnd openPipe(Inode name, int flags) {
@@ -255,7 +283,7 @@ final class Disk {
             && node.kind == Inode.Kind.FOLDER);
     Errno.EPERM.failIf((flags & NO_ACCESS_TIME) != 0 && node.attributes().user() != Machine.USER);
     ENXIO.failIf(node.kind == Inode.Kind.SOCKET || Software.isTerminal(node));
-    UnsupportedCall.refuseIf(node instanceof SharedFiles.Content, "a link into /dev/shm");
+
     if ((flags & Description.TRUNCATE) != 0 && node.kind == Inode.Kind.FILE) {
       tree.access(path, WRITE);
     }
@@ -265,10 +293,15 @@ final class Disk {
   private Description reopen(Task task, Description open, int flags) {
     if (open instanceof DiskFile file) {
       String path = file.node().path();
+      if (find(path, false).filter(node -> node.number == file.node().number).isPresent()) {
+        ELOOP.failIf(file.node().kind == Inode.Kind.LINK);
+        return open(task, path, flags, 0);
+      }
       UnsupportedCall.refuseIf(
-          find(path).filter(node -> node.number == file.node().number).isEmpty(),
-          "the descriptor of a deleted file as a path");
-      return open(task, path, flags, 0);
+          file.node().kind != Inode.Kind.FILE || (flags & (FOLDER | Description.EXCLUSIVE)) != 0,
+          "the descriptor of something deleted as a path");
+      Set<Flag> named = flagsOf(flags);
+      return describe(tree.open(file.node(), named), named, flags);
     }
     ENXIO.failIf(open instanceof Socket);
     int mustFit = Description.ACCESS | Description.NON_BLOCKING;
@@ -300,6 +333,20 @@ final class Disk {
       }
     }
     return named;
+  }
+
+  void resize(Task task, OpenFile file, long size) {
+    if (size > file.node.size() && size > task.process.limits.fileBytes()) {
+      throw exceedFileLimit(task);
+    }
+    file.resize(size);
+    copies.changed(file.node);
+  }
+
+  /** Sends the signal for a file that would exceed RLIMIT_FSIZE, and returns the error. */
+  Errno.Failure exceedFileLimit(Task task) {
+    machine.signals.send(task, Signals.info(Signals.SIGXFSZ, Signals.SI_USER, task.process.id, 0));
+    return Errno.EFBIG.failure();
   }
 
   /** Lets a thread wait for a sync. As on Linux, no signal ends that wait. */

@@ -4,6 +4,7 @@ import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Inode;
 import dev.cascade.os.fs.OpenFile;
 import dev.cascade.os.fs.OpenFile.Flag;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -60,12 +61,24 @@ final class DiskFile extends Description {
     }
     return machine.host.withDisk(
         () -> {
-          int count = open.write(at, bytes.get());
+          int count = open.write(at, withinLimit(task, at, bytes.get()));
           machine.disk.copies.changed(node());
           return count > 0 && open.has(Flag.DSYNC)
               ? machine.disk.await(task, open.syncOfWrite(at, count), count)
               : count;
         });
+  }
+
+  /** Cuts a write at RLIMIT_FSIZE. */
+  private byte[] withinLimit(Task task, long at, byte[] bytes) {
+    long start = has(APPEND) ? node().size() : at == OpenFile.HERE ? open.position() : at;
+    long room = task.process.limits.fileBytes() - start;
+    if (bytes.length <= Math.max(0, room) || node().isMounted() || !mayWrite()) {
+      return bytes;
+    } else if (room <= 0) {
+      throw machine.disk.exceedFileLimit(task);
+    }
+    return Arrays.copyOf(bytes, (int) room);
   }
 
   @Override

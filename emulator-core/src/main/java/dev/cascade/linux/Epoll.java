@@ -96,7 +96,7 @@ final class Epoll extends Description {
 
   void control(Task task) {
     Key key = new Key(task.intArgument(2), task.process.descriptors.get(task.intArgument(2)));
-    EPERM.failIf(key.target instanceof DiskFile || key.target instanceof SharedFiles.Open);
+    EPERM.failIf(key.target instanceof DiskFile);
     int operation = task.intArgument(1);
     EINVAL.failIf(equals(key.target) || operation < EPOLL_CTL_ADD || operation > EPOLL_CTL_MOD);
     if (operation == EPOLL_CTL_DEL) {

@@ -1,5 +1,7 @@
 package dev.cascade.linux;
 
+import static dev.cascade.os.Errno.EBADF;
+import static dev.cascade.os.Errno.EFBIG;
 import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.ENOENT;
 import static dev.cascade.os.Errno.ENXIO;
@@ -10,6 +12,7 @@ import dev.cascade.linux.ptrace.Call;
 import dev.cascade.linux.ptrace.Struct;
 import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.RealFile;
 import dev.cascade.os.fs.Volume;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -52,14 +55,13 @@ final class FileCalls {
         Call.PWRITEV, task -> seekable(task).writeAt(task, offsetOf(task), Buffers.vector(task)));
     calls.on(Call.LSEEK, FileCalls::seek);
     calls.on(Call.FTRUNCATE, this::resize);
-    calls.onDone(Call.FALLOCATE, FileCalls::allocate);
+    calls.on(Call.FALLOCATE, this::allocate);
     calls.on(Call.FSYNC, task -> sync(task, true));
     calls.on(Call.FDATASYNC, task -> sync(task, false));
     calls.on(Call.SYNC, this::syncAll);
     calls.on(
         Call.SYNCFS,
-        task ->
-            first(task) instanceof DiskFile file && !file.node().isMounted() ? syncAll(task) : 0);
+        task -> first(task) instanceof DiskFile file && file.node().isOnDisk() ? syncAll(task) : 0);
     calls.on(FileCalls::hint, Call.FADVISE64, Call.READAHEAD);
     calls.on(Call.SYNC_FILE_RANGE, this::writeOut);
     calls.on(Call.GETDENTS64, this::list);
@@ -71,7 +73,7 @@ final class FileCalls {
   }
 
   private static DiskFile file(Task task, Errno ofOtherKinds) {
-    UnsupportedCall.refuseIf(first(task) instanceof SharedFiles.Open, "a file in /dev/shm");
+
     return task.process.descriptors.get(task.intArgument(0), DiskFile.class, ofOtherKinds);
   }
 
@@ -85,10 +87,6 @@ final class FileCalls {
   }
 
   private static long seek(Task task) {
-    if (first(task) instanceof SharedFiles.Open shared) {
-      shared.position = targetOfSeek(task, shared.position, shared.file.size());
-      return shared.position;
-    }
     DiskFile file = seekable(task);
     if (file.node().kind == Inode.Kind.DEVICE) {
       return 0;
@@ -117,25 +115,25 @@ final class FileCalls {
   }
 
   private long resize(Task task) {
-    if (first(task) instanceof SharedFiles.Open shared) {
-      EINVAL.failIf(!shared.mayWrite());
-      shared.file.resize(task.argument(1));
-      return 0;
-    }
+    return resize(task, file(task, Errno.EINVAL), task.argument(1));
+  }
+
+  private long resize(Task task, DiskFile file, long size) {
     return machine.host.withDisk(
         () -> {
-          file(task, Errno.EINVAL).open.resize(task.argument(1));
-          machine.disk.copies.changed(file(task, Errno.EINVAL).node());
+          machine.disk.resize(task, file.open, size);
           return 0;
         });
   }
 
   /** The disk answers as a file system without it, and libc then writes the blocks. */
-  private static void allocate(Task task) {
-    if (!(first(task) instanceof SharedFiles.Open shared) || task.intArgument(1) != 0) {
-      throw EOPNOTSUPP.failure();
-    }
-    shared.file.resize(Math.max(shared.file.size(), task.argument(2) + task.argument(3)));
+  private long allocate(Task task) {
+    DiskFile file = seekable(task);
+    EINVAL.failIf(task.argument(2) < 0 || task.argument(3) <= 0);
+    EBADF.failIf(!file.mayWrite());
+    EOPNOTSUPP.failIf(!file.node().isInMemory() || task.intArgument(1) != 0);
+    EFBIG.failIf(task.argument(2) > Long.MAX_VALUE - task.argument(3));
+    return resize(task, file, Math.max(file.node().size(), task.argument(2) + task.argument(3)));
   }
 
   private static long hint(Task task) {
@@ -158,10 +156,8 @@ final class FileCalls {
   }
 
   private long sync(Task task, boolean withAttributes) {
-    return first(task) instanceof SharedFiles.Open
-        ? 0
-        : machine.host.withDisk(
-            () -> machine.disk.await(task, file(task, Errno.EINVAL).open.sync(withAttributes), 0));
+    return machine.host.withDisk(
+        () -> machine.disk.await(task, file(task, Errno.EINVAL).open.sync(withAttributes), 0));
   }
 
   /** The position of a folder counts its names. */
@@ -173,7 +169,9 @@ final class FileCalls {
       names =
           Stream.of(
                   List.of(".", ".."),
-                  folder.node().names(),
+                  folder.node() instanceof RealFile
+                      ? machine.host.volume().inListingOrder(folder.node().names())
+                      : folder.node().names(),
                   machine.disk.software.rootsIn(folder.node()))
               .flatMap(List::stream)
               .distinct()
@@ -213,8 +211,8 @@ final class FileCalls {
   }
 
   private long lock(Task task) {
-    if (!(first(task) instanceof DiskFile file) || file.node().isMounted()) {
-      throw new UnsupportedCall("a lock on something that is not on its host's disk");
+    if (!(first(task) instanceof DiskFile file)) {
+      throw new UnsupportedCall("a lock on something that is no file");
     }
     int operation = task.intArgument(1);
     EINVAL.failIf(!List.of(SHARED, EXCLUSIVE, UNLOCK).contains(operation & ~NO_WAIT));
@@ -229,7 +227,9 @@ final class FileCalls {
           machine.disk.unlockUnmapped(file.node());
           if (locks.entrySet().stream()
               .anyMatch(
-                  one -> one.getKey().node().equals(file.node()) && (excludes || one.getValue()))) {
+                  one ->
+                      one.getKey().node().number == file.node().number
+                          && (excludes || one.getValue()))) {
             return Wait.GOES_ON;
           }
           locks.put(file, excludes);

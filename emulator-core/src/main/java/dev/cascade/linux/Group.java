@@ -20,6 +20,7 @@ final class Group {
   /** Whether it is the first process of a container, which has no default actions for signals. */
   boolean isInit;
 
+  final Limits limits;
   final Descriptors descriptors;
   final Signals.Action[] actions;
 
@@ -82,7 +83,8 @@ final class Group {
     this.group = id;
     this.session = id;
     this.folder = folder;
-    this.descriptors = new Descriptors();
+    this.limits = new Limits();
+    this.descriptors = new Descriptors(limits);
     this.actions = new Signals.Action[Signals.COUNT + 1];
     Arrays.fill(actions, Signals.Action.DEFAULT);
   }
@@ -101,7 +103,8 @@ final class Group {
     this.stack = parent.stack;
     this.latestLibrary = parent.latestLibrary;
     this.space = sharesMemory ? parent.space : parent.space.copy();
-    this.descriptors = parent.descriptors.copy();
+    this.limits = new Limits(parent.limits);
+    this.descriptors = parent.descriptors.copy(limits);
     this.actions = parent.actions.clone();
   }
 

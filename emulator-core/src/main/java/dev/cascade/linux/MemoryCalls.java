@@ -89,8 +89,8 @@ final class MemoryCalls {
     if (space.isShared(task.argument(0))) {
       AddressSpace.Place start = space.placeOf(task.argument(0));
       UnsupportedCall.refuseIf(
-          !(start.owner() instanceof Inode node)
-              || node.isMounted()
+          !(start.owner() instanceof Inode)
+              || space.segments.containsKey(task.argument(0))
               || task.intArgument(3) != MAY_MOVE,
           "the move of a shared mapping");
       if (task.argument(2) > task.argument(1)) {
@@ -210,11 +210,11 @@ final class MemoryCalls {
     Description open = task.process.descriptors.get(task.intArgument(4));
     boolean stores = isShared && (task.argument(2) & Exec.PROTECTION_WRITE) != 0;
     EACCES.failIf(!open.mayRead() || (stores && !open.mayWrite()));
-    if (open instanceof SharedFiles.Open shared) {
-      long at = isShared ? placeShared(task, shared.file) : task.argument(0);
+    if (open instanceof DiskFile file && file.node() instanceof SharedFiles.Content shared) {
+      long at = isShared ? placeShared(task, shared) : task.argument(0);
       Request request =
           new Request(at, bytes, task.argument(2), flags | (isShared ? Exec.MAP_FIXED : 0), offset);
-      return request.mapReal(task, shared.file.memory.path(), open.mayWrite());
+      return request.mapReal(task, shared.memory.path(), open.mayWrite());
     }
     if (!(open instanceof DiskFile file) || file.node().kind != Inode.Kind.FILE) {
       throw new UnsupportedCall("the mapping of something that is no file");

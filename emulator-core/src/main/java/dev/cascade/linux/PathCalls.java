@@ -33,7 +33,8 @@ final class PathCalls {
   private static final int FOLLOW = 0x400;
   private static final int NO_AUTOMOUNT = 0x800;
   private static final int EMPTY_PATH = 0x1000;
-  private static final int NO_REPLACE = 1;
+  private static final int RENAME_NOREPLACE = 1;
+  private static final int RENAME_EXCHANGE = 2;
 
   // S_IFMT and S_IFBLK
   private static final int KIND_BITS = 0170000;
@@ -66,10 +67,8 @@ final class PathCalls {
     onDone(Call.STAT, task -> task.memory.put(task.argument(1), statusOf(task, path(task, 0))));
     onDone(Call.LSTAT, task -> task.memory.put(task.argument(1), Status.of(itself(path(task, 0)))));
     onDone(Call.NEWFSTATAT, this::putStatus);
-    onDone(Call.MKDIR, task -> tree.makeFolder(onDisk(path(task, 0)), task.intArgument(1) & 01777));
-    onDone(
-        Call.MKDIRAT,
-        task -> tree.makeFolder(onDisk(pathAt(task, 0)), task.intArgument(2) & 01777));
+    onDone(Call.MKDIR, task -> tree.makeFolder(path(task, 0), task.intArgument(1) & 01777));
+    onDone(Call.MKDIRAT, task -> tree.makeFolder(pathAt(task, 0), task.intArgument(2) & 01777));
     onDone(Call.MKNOD, task -> makeNode(path(task, 0), task.intArgument(1)));
     onDone(Call.MKNODAT, task -> makeNode(pathAt(task, 0), task.intArgument(2)));
     onDone(Call.RMDIR, task -> remove(path(task, 0), true));
@@ -87,10 +86,10 @@ final class PathCalls {
     onDone(
         Call.LINKAT,
         task -> {
-          UnsupportedCall.requireFlags(task.intArgument(4), FOLLOW);
-          String source = pathAt(task, 0);
-          tree.link(
-              task.intArgument(4) == 0 ? source : tree.realPath(source), ofLink(pathAt(task, 2)));
+          int flags = task.intArgument(4);
+          EINVAL.failIf((flags & ~(FOLLOW | EMPTY_PATH)) != 0);
+          ENOENT.failIf((flags & EMPTY_PATH) != 0); // it needs a capability
+          tree.link(nodeAt(task, flags == 0 ? NO_FOLLOW : 0), ofLink(pathAt(task, 2)));
         });
     onDone(
         Call.SYMLINK,
@@ -98,18 +97,27 @@ final class PathCalls {
     onDone(
         Call.SYMLINKAT,
         task -> tree.symbolicLink(Disk.textAt(task, task.argument(0)), ofLink(pathAt(task, 1))));
-    on(Call.READLINK, task -> readLink(task, path(task, 0), 1));
-    on(Call.READLINKAT, task -> readLink(task, pathAt(task, 0), 2));
+    on(Call.READLINK, task -> putLink(task, readLink(path(task, 0)), 1));
+    on(
+        Call.READLINKAT,
+        task -> {
+          if (!hasEmptyPath(task)) {
+            return putLink(task, readLink(pathAt(task, 0)), 2);
+          } else if (task.process.descriptors.find(task.intArgument(0)) instanceof DiskFile file
+              && file.node().kind == Inode.Kind.LINK) {
+            return putLink(task, file.node().target(), 2);
+          }
+          throw ENOENT.failure();
+        });
     onDone(Call.CHDIR, task -> enter(task, tree.find(path(task, 0))));
-    onDone(Call.FCHDIR, task -> enter(task, opened(task)));
+    onDone(Call.FCHDIR, task -> enter(task, Disk.folderOf(task, task.intArgument(0))));
     on(Call.GETCWD, PathCalls::putFolder);
     onDone(
         Call.TRUNCATE,
         task -> {
-          OpenFile file = tree.open(onDisk(path(task, 0)), EnumSet.of(Flag.WRONLY), 0);
+          OpenFile file = tree.open(path(task, 0), EnumSet.of(Flag.WRONLY), 0);
           try {
-            file.resize(task.argument(1));
-            disk.copies.changed(file.node);
+            disk.resize(task, file, task.argument(1));
           } finally {
             file.close();
           }
@@ -118,7 +126,7 @@ final class PathCalls {
     onDone(
         Call.FSTATFS,
         task -> {
-          Description open = task.process.descriptors.get(task.intArgument(0));
+          Description open = task.process.descriptors.getAny(task.intArgument(0));
           putSpace(task, open instanceof DiskFile file ? file.node() : tree.find("/"));
         });
     registerAttributes(calls);
@@ -132,10 +140,10 @@ final class PathCalls {
           task.process.umask = task.intArgument(0) & 0777;
           return old;
         });
-    onDone(Call.CHMOD, task -> setMode(tree.find(path(task, 0)), task.intArgument(1)));
+    onDone(Call.CHMOD, task -> setMode(disk.target(task, path(task, 0)), task.intArgument(1)));
     onDone(Call.FCHMOD, task -> setMode(opened(task), task.intArgument(1)));
-    onDone(Call.FCHMODAT, task -> setMode(tree.find(pathAt(task, 0)), task.intArgument(2)));
-    onDone(Call.CHOWN, task -> setOwner(task, tree.find(path(task, 0)), 1));
+    onDone(Call.FCHMODAT, task -> setMode(nodeAt(task, 0), task.intArgument(2)));
+    onDone(Call.CHOWN, task -> setOwner(task, disk.target(task, path(task, 0)), 1));
     onDone(Call.LCHOWN, task -> setOwner(task, itself(path(task, 0)), 1));
     onDone(Call.FCHOWN, task -> setOwner(task, opened(task), 1));
     onDone(Call.FCHOWNAT, task -> setOwner(task, nodeAt(task, task.intArgument(4)), 2));
@@ -179,15 +187,10 @@ final class PathCalls {
         task, task.intArgument(index), Disk.textAt(task, task.argument(index + 1)));
   }
 
-  private static String onDisk(String path) {
-    UnsupportedCall.refuseIf(SharedFiles.contains(FileTree.normal(path)), "a change in /dev/shm");
-    return path;
-  }
-
   /** Checks the path for a new link. Only that of a new folder may end in a slash. */
   private String ofLink(String path) {
     ENOENT.failIf(path.endsWith("/") && disk.find(path, false).isEmpty());
-    return onDisk(path);
+    return path;
   }
 
   /** Follows a link at the end of a path only if a slash comes after it. */
@@ -202,23 +205,34 @@ final class PathCalls {
       UnsupportedCall.refuseIf(
           rights != 0 && behind.get() instanceof DiskFile, "the rights of a descriptor as a path");
       EACCES.failIf((rights & 1) != 0);
-    } else if (SharedFiles.contains(FileTree.normal(path) + "/")) {
-      SharedFiles.requireRights(tree.find(path), rights);
     } else {
       tree.access(path, rights);
     }
   }
 
   private static Inode opened(Task task) {
-    if (task.process.descriptors.get(task.intArgument(0)) instanceof DiskFile file) {
+    return nodeOf(task.process.descriptors.get(task.intArgument(0)));
+  }
+
+  private static Inode nodeOf(Description open) {
+    if (open instanceof DiskFile file) {
       return file.node();
     }
-    throw new UnsupportedCall("a descriptor that is no file of the disk");
+    throw new UnsupportedCall("a descriptor that is no file");
+  }
+
+  private static boolean hasEmptyPath(Task task) {
+    return task.memory.get(task.argument(1), 1)[0] == 0;
   }
 
   private Inode nodeAt(Task task, int flags) {
-    UnsupportedCall.requireFlags(flags, NO_FOLLOW | NO_AUTOMOUNT);
-    return (flags & NO_FOLLOW) == 0 ? tree.find(pathAt(task, 0)) : itself(pathAt(task, 0));
+    UnsupportedCall.requireFlags(flags, NO_FOLLOW | NO_AUTOMOUNT | EMPTY_PATH);
+    if ((flags & EMPTY_PATH) != 0 && hasEmptyPath(task)) {
+      return task.intArgument(0) == Disk.CURRENT_FOLDER
+          ? task.process.folder
+          : nodeOf(task.process.descriptors.getAny(task.intArgument(0)));
+    }
+    return (flags & NO_FOLLOW) == 0 ? disk.target(task, pathAt(task, 0)) : itself(pathAt(task, 0));
   }
 
   private long open(Task task, String path, int flags, int mode) {
@@ -252,45 +266,46 @@ final class PathCalls {
 
   private void putStatus(Task task) {
     int flags = task.intArgument(3);
-    boolean isOfDescriptor =
-        (flags & EMPTY_PATH) != 0 && task.memory.get(task.argument(1), 1)[0] == 0;
+    boolean isOfDescriptor = (flags & EMPTY_PATH) != 0 && hasEmptyPath(task);
     byte[] status;
     if (!isOfDescriptor && (flags & ~(EMPTY_PATH | NO_AUTOMOUNT)) == 0) {
       status = statusOf(task, pathAt(task, 0));
-    } else if (!isOfDescriptor) {
-      status = Status.of(nodeAt(task, flags & ~EMPTY_PATH));
-    } else if (task.intArgument(0) == Disk.CURRENT_FOLDER) {
-      status = Status.of(task.process.folder);
+    } else if (!isOfDescriptor || task.intArgument(0) == Disk.CURRENT_FOLDER) {
+      status = Status.of(nodeAt(task, flags));
     } else {
-      status = task.process.descriptors.get(task.intArgument(0)).status();
+      status = task.process.descriptors.getAny(task.intArgument(0)).status();
     }
     task.memory.put(task.argument(2), status);
   }
 
   private void remove(String path, boolean asFolder) {
     ENOTDIR.failIf(path.endsWith("/") && tree.find(path, false).kind != Inode.Kind.FOLDER);
-    if (!asFolder && SharedFiles.contains(FileTree.normal(path))) {
-      machine.sharedFiles.remove(FileTree.normal(path));
-    } else {
-      tree.remove(onDisk(path), asFolder);
-    }
+    tree.remove(path, asFolder);
   }
 
   private void rename(String source, String target, int flags) {
-    EINVAL.failIf((flags & ~NO_REPLACE) != 0); // as on a file system without the others
-    Optional<Inode> node = disk.find(onDisk(source), false).filter(one -> !one.isMounted());
+    EINVAL.failIf(flags < 0 || flags > RENAME_EXCHANGE); // as on a file system without whiteouts
+    if (flags == RENAME_EXCHANGE) {
+      tree.exchange(source, target);
+      return;
+    }
+    Optional<Inode> node = disk.find(source, false).filter(one -> !one.isMounted());
     if (node.isPresent()) {
-      EEXIST.failIf(flags == NO_REPLACE && disk.find(target, false).isPresent());
+      EEXIST.failIf(flags == RENAME_NOREPLACE && disk.find(target, false).isPresent());
       ENOTDIR.failIf(
           (source.endsWith("/") || target.endsWith("/")) && node.get().kind != Inode.Kind.FOLDER);
     }
-    tree.rename(source, onDisk(target));
+    tree.rename(source, target);
+  }
+
+  private String readLink(String path) {
+    EINVAL.failIf(path.endsWith("/") && disk.find(path).isPresent());
+    return tree.readLink(path);
   }
 
   /** Takes the index of the buffer, which its length follows. */
-  private long readLink(Task task, String path, int index) {
-    EINVAL.failIf(path.endsWith("/") && disk.find(path).isPresent());
-    byte[] target = tree.readLink(path).getBytes(StandardCharsets.UTF_8);
+  private static long putLink(Task task, String text, int index) {
+    byte[] target = text.getBytes(StandardCharsets.UTF_8);
     EINVAL.failIf(task.intArgument(index + 1) <= 0);
     int count = Math.min(target.length, task.intArgument(index + 1));
     task.memory.put(task.argument(index), Arrays.copyOf(target, count));
@@ -314,18 +329,24 @@ final class PathCalls {
   private void putSpace(Task task, Inode node) {
     long ext4 = 0xef53;
     long proc = 0x9fa0;
+    long tmpfs = 0x01021994;
     long inodes = 1 << 24;
     long block = Volume.BLOCK_BYTES;
-    long free = node.isMounted() ? 0 : machine.host.disk().freeBytes(0) / block;
+    long free =
+        node.isOnDisk()
+            ? machine.host.disk().freeBytes(0)
+            : node.isInMemory() ? machine.sharedFiles.freeBytes() : 0;
     long validFlags = 0x20 | (node.isMounted() ? 1 : 0);
     task.memory.put(
         task.argument(1),
         Struct.ofLongs(
-            (node.path() + "/").startsWith(SystemFiles.PROC + "/") ? proc : ext4,
+            (node.path() + "/").startsWith(SystemFiles.PROC + "/")
+                ? proc
+                : node.isInMemory() ? tmpfs : ext4,
             block,
-            machine.host.diskBytes() / block,
-            free,
-            free,
+            (node.isInMemory() ? SystemCalls.MEMORY_BYTES : machine.host.diskBytes()) / block,
+            free / block,
+            free / block,
             inodes,
             inodes,
             0,
@@ -339,7 +360,7 @@ final class PathCalls {
   }
 
   private void setAttributes(Inode node, UnaryOperator<Inode.Attributes> change) {
-    UnsupportedCall.refuseIf(node instanceof SharedFiles.Content, "a change in /dev/shm");
+
     EPERM.failIf(node.attributes().user() != Machine.USER);
     tree.setAttributes(node, change);
   }

@@ -1,5 +1,8 @@
 package dev.cascade.linux;
 
+import static dev.cascade.os.Errno.EBUSY;
+import static dev.cascade.os.Errno.EINVAL;
+import static dev.cascade.os.Errno.EPERM;
 import static dev.cascade.os.Errno.EPIPE;
 
 import dev.cascade.os.net.IpSocket;
@@ -12,8 +15,8 @@ import java.util.List;
 
 /** The bytes in a pipe, and its open ends. One with a name can have any number of these. */
 final class Pipe {
-  /** The capacity; see pipe(7). As in Linux's fs/pipe.c, writes need not fill their pages. */
-  private static final int PAGES_MAX = 16;
+  /** Linux's default of fs.pipe-max-size. */
+  private static final int BYTES_MAX = 1 << 20;
 
   private static final int PAGE_BYTES = 4096;
 
@@ -32,6 +35,9 @@ final class Pipe {
 
   private final Deque<Page> pages = new ArrayDeque<>();
 
+  /** The capacity; see pipe(7). As in Linux's fs/pipe.c, writes need not fill their pages. */
+  private int pagesMax = 16;
+
   boolean hasReader() {
     return ends.stream().anyMatch(PipeEnd::mayRead);
   }
@@ -41,7 +47,21 @@ final class Pipe {
   }
 
   boolean hasRoom() {
-    return pages.size() < PAGES_MAX;
+    return pages.size() < pagesMax;
+  }
+
+  int capacityBytes() {
+    return pagesMax * PAGE_BYTES;
+  }
+
+  /** Rounds up to a power of two. */
+  void resize(long bytes) {
+    EINVAL.failIf(bytes > 1L << 31);
+    EPERM.failIf(bytes > BYTES_MAX);
+    int wanted = Integer.highestOneBit(2 * Math.max((int) bytes, PAGE_BYTES) - 1) / PAGE_BYTES;
+    EBUSY.failIf(wanted < pages.size());
+    pagesMax = wanted;
+    ends.stream().filter(PipeEnd::mayWrite).forEach(PipeEnd::changed);
   }
 
   byte[] take(int length) {

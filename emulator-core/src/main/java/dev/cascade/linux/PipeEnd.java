@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One end of a pipe; see fifo(7) for those with a name. */
 final class PipeEnd extends Description {
-  private final Pipe pipe;
+  final Pipe pipe;
   private final @Nullable Inode name;
 
   /** The ends of the other kind that had come and gone before it. */

@@ -125,7 +125,7 @@ final class Polls {
   }
 
   private long poll(Task task, long deadlineNanos, Runnable atEnd) {
-    EINVAL.failIf(task.argument(1) < 0 || task.argument(1) > task.process.descriptors.limit);
+    EINVAL.failIf(task.argument(1) < 0 || task.argument(1) > task.process.limits.descriptors());
     ByteBuffer all = task.memory.getStruct(task.argument(0), task.intArgument(1) * POLLFD_BYTES);
     LongSupplier countReady =
         () -> {
@@ -154,7 +154,7 @@ final class Polls {
   private long select(Task task, int unit) {
     int count = task.intArgument(0);
     EINVAL.failIf(count < 0);
-    int bytes = (Math.min(count, task.process.descriptors.limit) + 63) / 64 * Long.BYTES;
+    int bytes = (Math.min(count, task.process.limits.descriptors()) + 63) / 64 * Long.BYTES;
     List<BitSet> wanted =
         IntStream.rangeClosed(1, OF_SETS.size())
             .mapToLong(task::argument)

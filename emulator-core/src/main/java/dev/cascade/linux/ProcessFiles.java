@@ -318,9 +318,10 @@ final class ProcessFiles {
         .mapToObj(
             resource -> {
               String[] words = RESOURCES.get(resource).split(":", -1);
+              Limits.Limit limit = process.limits.of(resource);
               List<String> limits =
-                  Arrays.stream(SystemCalls.limitsOf(process, resource))
-                      .mapToObj(one -> one < 0 ? "unlimited" : String.valueOf(one))
+                  Stream.of(limit.soft(), limit.hard())
+                      .map(one -> one < 0 ? "unlimited" : String.valueOf(one))
                       .toList();
               return row("Max " + words[0], limits.get(0), limits.get(1), words[1]);
             })

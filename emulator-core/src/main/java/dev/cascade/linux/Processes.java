@@ -1,6 +1,7 @@
 package dev.cascade.linux;
 
 import static dev.cascade.os.Errno.EACCES;
+import static dev.cascade.os.Errno.EAGAIN;
 import static dev.cascade.os.Errno.ECHILD;
 import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.EPERM;
@@ -159,6 +160,9 @@ final class Processes {
     if (isThread ? (kind & ~SHARES_SEMAPHORES) != OF_THREAD : !isOfProcess(kind)) {
       throw new UnsupportedCall("the flags 0x%x".formatted(flags));
     }
+    EAGAIN.failIf(
+        machine.tasks.size() + all().stream().filter(Group::hasEnded).count()
+            >= task.process.limits.threads());
     UnsupportedCall.refuseIf(machine.tasks.size() == TASKS_MAX, "over " + TASKS_MAX + " threads");
     UnsupportedCall.refuseIf(
         byId.size() == PROCESSES_MAX, "over " + PROCESSES_MAX + " processes and zombies");

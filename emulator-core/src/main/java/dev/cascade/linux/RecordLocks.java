@@ -44,8 +44,13 @@ final class RecordLocks {
    * @param process -1 for the lock of an open file
    */
   private record Lock(Inode file, Object owner, int process, short type, long first, long last) {
+    /** An installed file has an object for each of its names. */
+    boolean isOn(Inode node) {
+      return file.number == node.number;
+    }
+
     boolean overlaps(Lock other, int gap) {
-      return file.equals(other.file) && first - gap <= other.last && other.first - gap <= last;
+      return isOn(other.file) && first - gap <= other.last && other.first - gap <= last;
     }
 
     Lock over(long newFirst, long newLast) {
@@ -68,7 +73,7 @@ final class RecordLocks {
 
   long handle(Task task, Description open, int command) {
     if (!(open instanceof DiskFile file)) {
-      throw new UnsupportedCall("a lock on something that is no file on a disk");
+      throw new UnsupportedCall("a lock on something that is no file");
     }
     Lock wanted = read(task, file, command >= GET_OF_FILE);
     if (command == GET || command == GET_OF_FILE) {
@@ -168,7 +173,7 @@ final class RecordLocks {
   private void put(Lock wanted) {
     List<Lock> before =
         held.stream()
-            .filter(one -> one.owner.equals(wanted.owner) && one.file.equals(wanted.file))
+            .filter(one -> one.owner.equals(wanted.owner) && one.isOn(wanted.file))
             .toList();
     List<Lock> after = new ArrayList<>();
     Lock joined = wanted;
@@ -202,6 +207,6 @@ final class RecordLocks {
 
   /** A process loses its locks on a file when it closes any descriptor of that. */
   void release(Object owner, Inode file) {
-    held.removeIf(one -> one.owner.equals(owner) && one.file.equals(file));
+    held.removeIf(one -> one.owner.equals(owner) && one.isOn(file));
   }
 }

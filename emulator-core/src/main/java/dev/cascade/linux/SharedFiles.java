@@ -9,8 +9,8 @@ import dev.cascade.linux.ptrace.Call;
 import dev.cascade.linux.ptrace.Exec;
 import dev.cascade.linux.ptrace.RealMemory;
 import dev.cascade.linux.ptrace.Struct;
-import dev.cascade.os.fs.HostDisk;
 import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.Tmpfs;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The files of /dev/shm and the segments of System V. As in a container, they end with the program.
@@ -53,23 +52,23 @@ final class SharedFiles {
   private record Segment(int key, int rights, Content content, boolean isRemoved) {}
 
   private final Machine machine;
-  private final Map<String, Content> named = new TreeMap<>();
+  private final Tmpfs tmpfs;
   private final Map<Integer, Segment> segments = new TreeMap<>();
   private final Set<Content> all = new LinkedHashSet<>();
   private int nextId = 1;
 
   SharedFiles(Machine machine) {
     this.machine = machine;
+    this.tmpfs = new Tmpfs(machine.host.volume(), FOLDER, this::create);
   }
 
   /** The memory of a file or a segment. */
-  final class Content extends Inode {
+  final class Content extends Tmpfs.File {
     final RealMemory memory = new RealMemory(machine.tracer);
     private long size;
-    private int holders = 1;
 
-    private Content(String path, int mode) {
-      super(Kind.FILE, path, nextId++, mode, machine.host.wallNanos());
+    private Content(int mode) {
+      tmpfs.super(mode);
     }
 
     @Override
@@ -77,68 +76,28 @@ final class SharedFiles {
       return size;
     }
 
-    void resize(long bytes) {
-      EINVAL.failIf(bytes < 0);
-      UnsupportedCall.refuseIf(
-          bytes - size > SystemCalls.MEMORY_BYTES - all.stream().mapToLong(Content::size).sum(),
-          "over 4 GiB in shared files");
+    @Override
+    protected byte[] get(long at, int length) {
+      return memory.read(at, length);
+    }
+
+    @Override
+    protected void put(long at, byte[] data) {
+      memory.write(at, data);
+    }
+
+    @Override
+    protected void setSize(long bytes) {
+      UnsupportedCall.refuseIf(bytes - size > freeBytes(), "over 4 GiB in shared files");
       memory.resize(bytes);
       size = bytes;
     }
 
-    private void release() {
-      if (--holders == 0 && all.remove(this)) {
+    @Override
+    protected void free() {
+      if (all.remove(this)) {
         memory.close();
       }
-    }
-  }
-
-  /** An open file of /dev/shm. */
-  final class Open extends Description {
-    final Content file;
-    long position;
-
-    private Open(Content file, int flags) {
-      super(SharedFiles.this.machine, flags);
-      this.file = file;
-      file.holders++;
-    }
-
-    @Override
-    String name() {
-      return file.path() + (file.equals(named.get(file.path())) ? "" : " (deleted)");
-    }
-
-    @Override
-    byte[] status() {
-      return Status.of(file);
-    }
-
-    @Override
-    byte[] read(Task task, int length, boolean peeks) {
-      byte[] bytes =
-          file.memory.read(position, (int) Math.max(0, Math.min(length, file.size - position)));
-      position += peeks ? 0 : bytes.length;
-      return bytes;
-    }
-
-    @Override
-    boolean isStream() {
-      return true;
-    }
-
-    @Override
-    int write(Task task, byte[] bytes) {
-      position = has(APPEND) ? file.size : position;
-      file.resize(Math.max(file.size, position + bytes.length));
-      file.memory.write(position, bytes);
-      position += bytes.length;
-      return bytes.length;
-    }
-
-    @Override
-    void close() {
-      file.release();
     }
   }
 
@@ -147,7 +106,7 @@ final class SharedFiles {
     calls.on(Call.SHMAT, this::attach);
     calls.on(Call.SHMDT, this::detach);
     calls.onDone(Call.SHMCTL, this::control);
-    calls.on(Call.MEMFD_CREATE, this::openNameless);
+    calls.on(Call.MEMFD_CREATE, task -> machine.host.withDisk(() -> openNameless(task)));
   }
 
   /** Linux 4.4 knows only MFD_CLOEXEC and MFD_ALLOW_SEALING. The commands for seals are refused. */
@@ -155,75 +114,25 @@ final class SharedFiles {
     int flags = task.intArgument(1);
     EINVAL.failIf((flags & ~3) != 0 || Disk.textAt(task, task.argument(0)).length() > NAME_MAX);
     task.process.descriptors.requireRoom(1);
-    Content file = create("", RIGHTS);
-    Open open = new Open(file, Description.READ_WRITE);
-    file.release();
+    machine.disk.tree.setUmask(0);
+    Description open =
+        machine.disk.openNameless(root(), Description.READ_WRITE | Description.EXCLUSIVE, RIGHTS);
     return task.process.descriptors.add(open, (flags & 1) == 0 ? 0 : Description.CLOSE_ON_EXEC);
   }
 
-  static boolean contains(String path) {
-    return path.startsWith(FOLDER + "/");
+  Inode root() {
+    return tmpfs.root();
   }
 
-  /** Takes the bits of access(2). The program owns all these files. */
-  static void requireRights(Inode node, int rights) {
-    EACCES.failIf(((node.attributes().mode() >> 6) & rights) != rights);
+  long freeBytes() {
+    return SystemCalls.MEMORY_BYTES - all.stream().mapToLong(Content::size).sum();
   }
 
-  /** Takes the path of the folder, or of something in it. */
-  @Nullable Inode find(String path) {
-    if (!path.equals(FOLDER)) {
-      return named.get(path);
-    }
-    return new Inode(Inode.Kind.FOLDER, FOLDER, 0, 01777, HostDisk.START_NANOS) {
-      @Override
-      public long size() {
-        return 0;
-      }
-
-      @Override
-      public List<String> names() {
-        return named.keySet().stream().map(one -> one.substring(FOLDER.length() + 1)).toList();
-      }
-    };
-  }
-
-  Description open(String path, int flags, int mode) {
-    ENOENT.failIf(path.lastIndexOf('/') > FOLDER.length());
-    Content file = named.get(path);
-    boolean creates = (flags & Description.CREATE) != 0;
-    EEXIST.failIf(file != null && creates && (flags & Description.EXCLUSIVE) != 0);
-    if (file == null) {
-      ENOENT.failIf(!creates);
-      file = create(path, mode);
-      named.put(path, file);
-    } else {
-      int access = flags & Description.ACCESS;
-      boolean truncates = (flags & Description.TRUNCATE) != 0;
-      requireRights(
-          file,
-          (access == Description.WRITE_ONLY ? 0 : READ)
-              | (access == Description.READ_ONLY && !truncates ? 0 : Disk.WRITE));
-      if (truncates) {
-        file.resize(0);
-      }
-    }
-    return new Open(file, flags);
-  }
-
-  private Content create(String path, int mode) {
+  private Content create(int mode) {
     UnsupportedCall.refuseIf(all.size() == FILES_MAX, "over " + FILES_MAX + " shared files");
-    Content made = new Content(path, mode);
+    Content made = new Content(mode);
     all.add(made);
     return made;
-  }
-
-  void remove(String path) {
-    Content file = named.remove(path);
-    if (file == null) {
-      throw ENOENT.failure();
-    }
-    file.release();
   }
 
   private long attachmentsOf(int id) {
@@ -241,7 +150,7 @@ final class SharedFiles {
       Segment segment = Objects.requireNonNull(segments.get(id));
       if (segment.isRemoved && attachmentsOf(id) == 0) {
         segments.remove(id);
-        segment.content.release();
+        segment.content.free();
       }
     }
   }
@@ -260,10 +169,10 @@ final class SharedFiles {
     }
     ENOENT.failIf(key != 0 && (flags & CREATE) == 0);
     EINVAL.failIf(task.argument(1) <= 0);
-    Content content = create("", flags & RIGHTS);
-    content.resize(task.argument(1));
-    segments.put((int) content.number, new Segment(key, flags & RIGHTS, content, false));
-    return content.number;
+    Content content = create(flags & RIGHTS);
+    content.setSize(task.argument(1));
+    segments.put(nextId, new Segment(key, flags & RIGHTS, content, false));
+    return nextId++;
   }
 
   private Segment segment(int id) {
@@ -276,7 +185,8 @@ final class SharedFiles {
     UnsupportedCall.requireFlags(task.intArgument(2), ONLY_READS);
     boolean writes = task.intArgument(2) == 0;
     Content content = segment(task.intArgument(0)).content;
-    requireRights(content, writes ? READ | Disk.WRITE : READ);
+    int rights = writes ? READ | Disk.WRITE : READ;
+    EACCES.failIf(((content.attributes().mode() >> 6) & rights) != rights);
     long at = task.process.space.share(content.size, new AddressSpace.Place(content, 0));
     task.process.space.segments.put(at, task.intArgument(0));
     return new MemoryCalls.Request(
@@ -315,6 +225,7 @@ final class SharedFiles {
   }
 
   void close() {
+    tmpfs.clear();
     all.forEach(content -> content.memory.close());
     all.clear();
   }

@@ -8,6 +8,7 @@ import static dev.cascade.os.Errno.ESRCH;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Exec;
 import dev.cascade.linux.ptrace.Struct;
 import dev.cascade.os.Errno;
 import dev.cascade.os.net.IpSocket;
@@ -27,6 +28,7 @@ final class Signals {
   static final int SIGPIPE = 13;
   static final int SIGALRM = 14;
   static final int SIGCHLD = 17;
+  static final int SIGXFSZ = 25;
   static final int SIGIO = 29;
   private static final int SIGSTOP = 19;
 
@@ -341,6 +343,12 @@ final class Signals {
 
   /** A fault cannot be blocked or ignored. */
   void fault(Task task, byte[] info) {
+    if (Exec.isBeyondStack(Struct.of(info).getLong(16))
+        && task.process.limits.stackBytes() > Exec.STACK_BYTES_MAX) {
+      throw Machine.refusal(
+          "The program (%s) uses a stack of over %d MiB, which is not emulated. Maybe it recurses without end?"
+              .formatted(task.name, Exec.STACK_BYTES_MAX >> 20));
+    }
     Action action = task.process.actions[info[0]];
     if (action.isDefault() || action.ignores() || (task.mask & bit(info[0])) != 0) {
       machine.processes.end(task.process, info[0]);

@@ -125,8 +125,8 @@ final class Software implements FileTree.Mounts {
       return seen.orElse(null);
     } else if (DEVICES.contains(path)) {
       return new Device(path);
-    } else if (SharedFiles.contains(path + "/")) {
-      return machine.sharedFiles.find(path);
+    } else if (path.equals(SharedFiles.FOLDER)) {
+      return machine.sharedFiles.root();
     } else if (SystemFiles.contains(path)) {
       return system.find(path);
     } else if (Disk.STREAMS.contains(path)) {

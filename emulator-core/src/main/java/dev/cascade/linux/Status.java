@@ -13,14 +13,14 @@ final class Status {
 
   static byte[] of(Inode node) {
     Inode.Attributes attributes = node.attributes();
-    boolean isOwn = node instanceof SharedFiles.Content;
+
     return Struct.ofSize(BYTES)
-        .putLong(node.isMounted() ? 2 : 1)
+        .putLong(node.isMounted() ? 2 : node.isInMemory() ? 4 : 1)
         .putLong(numberOf(node))
         .putLong(node.linkCount())
         .putInt(node.kind.bits | attributes.mode())
-        .putInt(isOwn ? Machine.USER : attributes.user())
-        .putInt(isOwn ? Machine.USER : attributes.group())
+        .putInt(attributes.user())
+        .putInt(attributes.group())
         .position(40)
         .putLong(Software.deviceNumberOf(node))
         .putLong(node.size())
@@ -34,7 +34,7 @@ final class Status {
 
   /** Listings leave out an entry with the number 0. */
   static long numberOf(Inode node) {
-    return node.number + 1;
+    return node.serial() + 1;
   }
 
   /** Takes the bits of its kind. */

@@ -5,7 +5,6 @@ import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.EPERM;
 
 import dev.cascade.linux.ptrace.Call;
-import dev.cascade.linux.ptrace.Exec;
 import dev.cascade.linux.ptrace.Register;
 import dev.cascade.linux.ptrace.Struct;
 import java.nio.ByteBuffer;
@@ -18,13 +17,6 @@ import java.util.stream.IntStream;
 final class SystemCalls {
   /** The size of its memory; a guess at a small server. */
   static final long MEMORY_BYTES = 4L << 30;
-
-  // Resources of getrlimit(2)
-  private static final int STACK = 3;
-  private static final int CORE = 4;
-  private static final int OPEN_FILES = 7;
-  private static final int RESOURCES = 16;
-  private static final long UNLIMITED = -1;
 
   // Options of prctl(2) and arch_prctl(2)
   private static final int SET_PARENT_DEATH_SIGNAL = 1;
@@ -111,14 +103,7 @@ final class SystemCalls {
           long until = machine.nowNanos + Machine.CALL_NANOS;
           return machine.await(task, new Wait(() -> Wait.GOES_ON, until, () -> 0, () -> 0));
         });
-    calls.onDone(Call.GETRLIMIT, task -> swapLimit(task, task.intArgument(0), 0, task.argument(1)));
-    calls.onDone(Call.SETRLIMIT, task -> swapLimit(task, task.intArgument(0), task.argument(1), 0));
-    calls.onDone(
-        Call.PRLIMIT64,
-        task -> {
-          UnsupportedCall.refuseIf(task.intArgument(0) != 0, "the limits of another process");
-          swapLimit(task, task.intArgument(1), task.argument(2), task.argument(3));
-        });
+    Limits.register(calls, machine);
     calls.on(Call.PRCTL, SystemCalls::control);
     calls.onDone(Call.ARCH_PRCTL, SystemCalls::controlCpu);
   }
@@ -165,35 +150,6 @@ final class SystemCalls {
     int count = (int) Math.min(task.argument(1), RANDOM_BYTES_MAX);
     task.memory.put(task.argument(0), machine.randomBytes(count));
     return count;
-  }
-
-  /** Returns the soft and the hard one. */
-  static long[] limitsOf(Group process, int resource) {
-    return switch (resource) {
-      case STACK -> new long[] {Exec.STACK_BYTES, Exec.STACK_BYTES};
-      case CORE -> new long[] {0, UNLIMITED};
-      case OPEN_FILES -> new long[] {process.descriptors.limit, process.descriptors.hardLimit};
-      default -> new long[] {UNLIMITED, UNLIMITED};
-    };
-  }
-
-  /** A limit for cores is harmless, as none is written. */
-  private static void swapLimit(Task task, int resource, long newAt, long oldAt) {
-    EINVAL.failIf(resource < 0 || resource >= RESOURCES);
-    Descriptors descriptors = task.process.descriptors;
-    byte[] old = Struct.ofLongs(limitsOf(task.process, resource));
-    ByteBuffer given = Struct.of(newAt == 0 ? old : task.memory.get(newAt, old.length));
-    long soft = given.getLong();
-    long hard = given.getLong();
-    EINVAL.failIf(Long.compareUnsigned(soft, hard) > 0);
-    EPERM.failIf(Long.compareUnsigned(hard, Struct.of(old).getLong(Long.BYTES)) > 0);
-    if (resource == OPEN_FILES) {
-      descriptors.limit = (int) soft;
-      descriptors.hardLimit = (int) hard;
-    } else if (resource != CORE && !Arrays.equals(Struct.bytesOf(given), old)) {
-      throw new UnsupportedCall("a limit on the resource " + resource);
-    }
-    task.memory.putIfWanted(oldAt, old);
   }
 
   private static long control(Task task) {

@@ -45,7 +45,11 @@ final class SystemFiles {
     this.mounts =
         software.stream()
             .map(one -> "/dev/vdb %s ext4 ro,relatime 0 0\n".formatted(one.replace(" ", "\\040")))
-            .collect(Collectors.joining("", "/dev/vda / ext4 rw,relatime 0 0\n", ""));
+            .collect(
+                Collectors.joining(
+                    "",
+                    "/dev/vda / ext4 rw,relatime 0 0\n",
+                    "shm /dev/shm tmpfs rw,relatime 0 0\n"));
     int cores = machine.command.cores();
     texts.put(PROC + "/mounts", () -> mounts);
     texts.put(PROC + "/meminfo", () -> MEMORY);

@@ -28,6 +28,9 @@ public final class Exec {
   /** Linux's default limit. */
   public static final long STACK_BYTES = 8 << 20;
 
+  /** The room for a stack with a higher limit; MIN_GAP in Linux's arch/x86/mm/mmap.c. */
+  public static final long STACK_BYTES_MAX = 128 << 20;
+
   private static final long BINARY = 0x4000_0000_0000L;
   private static final long LOADER = 0x4100_0000_0000L;
 
@@ -104,6 +107,18 @@ public final class Exec {
     return result;
   }
 
+  /** Lets the first stack of a process reach this far, as far as there is room. */
+  public static void resizeStack(Tracee thread, long wantedBytes) {
+    long bytes = Math.min(wantedBytes, STACK_BYTES_MAX) & -Memory.PAGE_BYTES;
+    thread.require(Call.MPROTECT, TOP - STACK_BYTES_MAX, STACK_BYTES_MAX - bytes, 0);
+    thread.require(Call.MPROTECT, TOP - bytes, bytes, READ_WRITE);
+  }
+
+  /** Whether an address lies just beyond all the room for the first stack. */
+  public static boolean isBeyondStack(long address) {
+    return address < TOP - STACK_BYTES_MAX && address >= TOP - STACK_BYTES_MAX - GUARD_BYTES;
+  }
+
   static void mapScratch(Tracee thread) {
     map(thread, SCRATCH, 2 * Memory.PAGE_BYTES, READ_WRITE);
   }
@@ -124,7 +139,7 @@ public final class Exec {
     moveFiles();
     mapScratch(thread);
     thread.tracer.vdso().mapIn(thread);
-    map(thread, TOP - STACK_BYTES - GUARD_BYTES, GUARD_BYTES, 0);
+    map(thread, TOP - STACK_BYTES_MAX - GUARD_BYTES, STACK_BYTES_MAX + GUARD_BYTES, 0);
     map(thread, TOP - STACK_BYTES, STACK_BYTES, READ_WRITE);
     long hole = TOP;
     for (Mapping one : mappings) {

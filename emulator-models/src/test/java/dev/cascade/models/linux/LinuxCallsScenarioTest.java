@@ -130,6 +130,8 @@ class LinuxCallsScenarioTest {
         "sockets",
         "memory",
         "mappings",
+        "shared-memory",
+        "handles",
         "locks",
         "named-pipes"
       })
@@ -152,7 +154,7 @@ class LinuxCallsScenarioTest {
           semget       | call(64, 0, 1, 0600)
           mknod        | call(133, 'a', S_IFSOCK + 0600, 0)
           fcntl        | fcntl(file('a'), 1024, F_WRLCK)
-          setrlimit    | call(160, 1, pack('q2', 10, 10))
+          setrlimit    | call(160, 9, pack('q2', 10, 10))
           setsockopt   | setsockopt(tcp(), 1, 42, 500)
           socket       | socket(my $s, AF_INET, SOCK_RAW, 1)
           sendmsg      | my @s = pair(); call(46, fileno $s[0], pack('x32 p q x8', my $c = pack('q i2', 16, 1, 2), 16), 0)
@@ -161,7 +163,7 @@ class LinuxCallsScenarioTest {
           mmap         | call(9, 1 << 32, 1, 1, 0x11, fileno(my $f = file('a', 'x')), 0)
           mremap       | call(25, call(9, 0, 1, 3, 0x21, -1, 0), 1, 9000, 1)
           read         | my $at = call(9, 0, 8192, 3, 0x22, -1, 0); call(11, $at + 4096, 1); poke($at + 4095, 'ab')
-          mkdir        | mkdir '/dev/shm/a'
+          openat       | open my $f, '+<', '/dev/ptmx'
           ftruncate    | open my $f, '>', '/dev/shm/a'; truncate $f, 2**40
           getdents64   | mkdir 'a'; file('a/b'); chmod 0400, 'a'; names('a')
           kill         | kill STOP => $$
@@ -587,7 +589,7 @@ class LinuxCallsScenarioTest {
         """
         my ($s, $r, $w) = (tcp(), channel());
         print "$_\\n" for ok(setsockopt $s, 1, 29, 1), ok(getsockopt $s, 6, 30), ok(socket my $n, 16, SOCK_RAW, 9),
-          call(275, fileno $s, 0, fileno $w, 0, 1, 0), call(72, fileno $w, 1031, 1 << 20);
+          call(275, fileno $s, 0, fileno $w, 0, 1, 0), call(72, fileno $w, 1031, 2 << 20);
         """;
 
     assertThat(linesOf(perl(script)))
