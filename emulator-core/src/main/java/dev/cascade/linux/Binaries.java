@@ -60,7 +60,7 @@ final class Binaries {
           path,
           bytesOf(command.arguments().stream()),
           bytesOf(variables.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue())));
-      task.real.set(Register.RAX, 0);
+
     } catch (Errno.Failure | UnsupportedCall failure) {
       throw Machine.refusal(
           "The program (%s) cannot start: %s. Maybe it is not installed?"
@@ -74,7 +74,7 @@ final class Binaries {
 
   /** Handles execve(2). */
   void replace(Task task) {
-    UnsupportedCall.refuseIf(task.process.threads.size() > 1, "an exec beside other threads");
+
     run(
         task,
         Disk.textAt(task, task.argument(0)),
@@ -103,10 +103,10 @@ final class Binaries {
     }
   }
 
-  private void run(Task task, String given, List<byte[]> arguments, List<byte[]> environment) {
+  private void run(Task caller, String given, List<byte[]> arguments, List<byte[]> environment) {
     List<byte[]> all = new ArrayList<>(arguments);
     String path = given;
-    Inode file = executable(task, path);
+    Inode file = executable(caller, path);
     for (int level = 0; !headOf(file).startsWith("\177ELF"); level++) {
       Matcher line = INTERPRETER.matcher(headOf(file));
       ENOEXEC.failIf(!line.lookingAt());
@@ -115,12 +115,13 @@ final class Binaries {
       all.addAll(
           0, bytesOf(Stream.of(line.group(1), line.group(2), path).filter(one -> !one.isEmpty())));
       path = line.group(1);
-      file = executable(task, path);
+      file = executable(caller, path);
     }
     if (!(file instanceof RealFile binary)) {
       throw new UnsupportedCall("a binary on its host's own disk");
     }
     List<byte[]> variables = masked(environment);
+    Task task = machine.processes.keepOnly(caller);
     long result =
         Exec.run(
             task.real,
@@ -203,5 +204,6 @@ final class Binaries {
     task.signalStackBytes = 0;
     task.idAddress = 0;
     task.robustList = 0;
+    task.real.set(Register.RAX, 0);
   }
 }

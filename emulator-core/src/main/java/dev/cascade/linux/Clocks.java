@@ -321,35 +321,22 @@ final class Clocks {
   }
 
   private void swapAlarm(Task task, long newAt, long oldAt) {
-    UnsupportedCall.refuseIf(task.intArgument(0) != 0, "a timer of CPU time");
-    Group process = task.process;
-    byte[] old =
-        Struct.ofSize(4 * Long.BYTES)
-            .put(bytesOf(process.alarmIntervalNanos, MICROS))
-            .put(bytesOf(leftNanos(process), MICROS))
-            .array();
+    int which = task.intArgument(0);
+    EINVAL.failIf(which < 0 || which >= IntervalTimer.SIGNALS.size());
+    IntervalTimer timer = task.process.alarms.get(which);
+    byte[] old = timer.times(machine);
     if (newAt != 0) {
-      setAlarm(
-          process, nanosAt(task, newAt + 2 * Long.BYTES, MICROS), nanosAt(task, newAt, MICROS));
+      timer.set(
+          machine, nanosAt(task, newAt + 2 * Long.BYTES, MICROS), nanosAt(task, newAt, MICROS));
     }
     task.memory.putIfWanted(oldAt, old);
   }
 
   private long alarm(Task task) {
-    long left = leftNanos(task.process);
-    setAlarm(task.process, Integer.toUnsignedLong(task.intArgument(0)) * SECOND, 0);
+    IntervalTimer timer = task.process.alarms.getFirst();
+    long left = timer.leftNanos(machine);
+    timer.set(machine, Integer.toUnsignedLong(task.intArgument(0)) * SECOND, 0);
     return left == 0 ? 0 : Math.max(1, (left + SECOND / 2) / SECOND);
-  }
-
-  private long leftNanos(Group process) {
-    return process.alarmNanos == Wait.NEVER
-        ? 0
-        : Math.max(MICROS, process.alarmNanos - machine.nowNanos);
-  }
-
-  private void setAlarm(Group process, long nanos, long intervalNanos) {
-    process.alarmNanos = nanos == 0 ? Wait.NEVER : machine.nowNanos + nanos;
-    process.alarmIntervalNanos = nanos == 0 ? 0 : intervalNanos;
   }
 
   /** Sends the alarms that are due, and returns the time of the next alarm or timer. */
@@ -357,15 +344,10 @@ final class Clocks {
     long next = Wait.NEVER;
     for (Task task : machine.tasks) {
       Group process = task.process;
-      if (process.alarmNanos <= machine.nowNanos) {
-        long interval = process.alarmIntervalNanos;
-        process.alarmNanos =
-            interval == 0
-                ? Wait.NEVER
-                : machine.nowNanos + interval - (machine.nowNanos - process.alarmNanos) % interval;
-        machine.signals.send(process, Signals.info(Signals.SIGALRM, Signals.SI_KERNEL, 0, 0));
+      for (IntervalTimer alarm : process.alarms) {
+        next = Math.min(next, alarm.ring(machine));
       }
-      next = Math.min(Math.min(next, process.alarmNanos), process.timers.ring(process, machine));
+      next = Math.min(next, process.timers.ring(process, machine));
     }
     for (TimerFile timer : timers) {
       next = timer.dueNanos > machine.nowNanos ? Math.min(next, timer.dueNanos) : next;

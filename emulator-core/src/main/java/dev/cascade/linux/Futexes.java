@@ -109,8 +109,13 @@ final class Futexes {
                         : -EINTR.number)));
   }
 
-  private long leave(Task task, long result) {
+  /** Ends the wait of a thread, if it has one, as a spurious wake-up does. */
+  void leave(Task task) {
     waiters.remove(task);
+  }
+
+  private long leave(Task task, long result) {
+    leave(task);
     return result;
   }
 

@@ -17,7 +17,7 @@ final class Group {
   /** The first one stays here after its end. */
   final List<Task> threads = new ArrayList<>();
 
-  /** Whether it is the first process of a container, which has no default actions for signals. */
+  /** Whether it is PID 1 of a container, which adopts orphans and has no default actions. */
   boolean isInit;
 
   final Limits limits;
@@ -27,6 +27,9 @@ final class Group {
   /** The signals that any of its threads may take, with their siginfo. */
   final Map<Integer, byte[]> pending = new TreeMap<>();
 
+  /** The real-time signals that wait behind a pending one with their number. */
+  final List<byte[]> queued = new ArrayList<>();
+
   /** Null for the first process, and after its parent's end. */
   @Nullable Group parent;
 
@@ -35,6 +38,11 @@ final class Group {
 
   /** As wait(2) reports it. */
   int status = RUNNING;
+
+  /** The same for a stop or a continuation for which its parent has not waited; else 0. */
+  int unreportedStatus;
+
+  boolean isStopped;
 
   int parentDeathSignal;
   int umask = 022;
@@ -50,11 +58,8 @@ final class Group {
   /** Its real descriptor lasts through fork and exec. */
   MemoryCalls.@Nullable Library latestLibrary;
 
-  /** When its SIGALRM is due. */
-  long alarmNanos = Wait.NEVER;
-
-  long alarmIntervalNanos;
-
+  final List<IntervalTimer> alarms =
+      IntervalTimer.SIGNALS.stream().map(signal -> new IntervalTimer(this, signal)).toList();
   final SignalTimers timers = new SignalTimers();
 
   /** The time that its calls have taken. Computing takes none. */
@@ -109,7 +114,7 @@ final class Group {
   }
 
   int parentId() {
-    return parent == null ? 1 : parent.id;
+    return parent != null ? parent.id : isInit ? 0 : 1;
   }
 
   boolean hasEnded() {

@@ -103,10 +103,7 @@ public final class LinuxLaunch {
     }
   }
 
-  /**
-   * Lets its first process, which has yet to start, take only the signals that it handles, as PID 1
-   * does.
-   */
+  /** Makes its first process, which has yet to start, PID 1 of a container. */
   public void runAsInit() {
     machine.processes.startsInit = true;
   }

@@ -54,6 +54,7 @@ final class Machine {
   final Calls calls = new Calls();
   final Clocks clocks;
   final Signals signals;
+  final Stops stops = new Stops(this);
   final Futexes futexes;
   final Transfers transfers;
   final SharedFiles sharedFiles;
@@ -171,7 +172,9 @@ final class Machine {
           run(chosen, limitNanos);
         } else if (!hasChanged) {
           for (Task task : tasks) {
-            nextNanos = Math.min(nextNanos, Objects.requireNonNull(task.wait).deadlineNanos());
+            if (!task.process.isStopped) {
+              nextNanos = Math.min(nextNanos, Objects.requireNonNull(task.wait).deadlineNanos());
+            }
           }
           return nextNanos;
         }
@@ -201,7 +204,7 @@ final class Machine {
     int first = order.nextInt(tasks.size());
     for (int i = 0; i < tasks.size(); i++) {
       Task task = tasks.get((first + i) % tasks.size());
-      if (task.wait == null || endsWait(task, task.wait)) {
+      if (!task.process.isStopped && (task.wait == null || endsWait(task, task.wait))) {
         return task;
       }
     }
@@ -252,7 +255,7 @@ final class Machine {
     }
     for (int count = 0; count < QUANTUM && nowNanos < limitNanos && !host.isHalted(); count++) {
       signals.deliver(task);
-      if (!task.hasEnded) {
+      if (task.isRunnable()) {
         // Readings count as calls, and the last one that fits is a stop.
         long fitting = Math.min(QUANTUM - count - 1, (limitNanos - nowNanos - 1) / CALL_NANOS);
         clocks.allowReadings((int) fitting);
@@ -260,7 +263,7 @@ final class Machine {
         count += clocks.countReadings(task);
         handle(task, stop);
       }
-      if (task.hasEnded || task.wait != null || host.isFrozen()) {
+      if (!task.isRunnable() || host.isFrozen()) {
         return;
       }
     }

@@ -204,7 +204,10 @@ final class ProcessFiles {
   }
 
   private String state() {
-    return thread.hasEnded ? "Z (zombie)" : thread.wait == null ? "R (running)" : "S (sleeping)";
+    if (thread.hasEnded) {
+      return "Z (zombie)";
+    }
+    return process.isStopped ? "T (stopped)" : thread.wait == null ? "R (running)" : "S (sleeping)";
   }
 
   private long ifAlive(long value) {

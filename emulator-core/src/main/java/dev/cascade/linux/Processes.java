@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.function.ToLongFunction;
+import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The starts and ends of processes and threads, and their family tree. */
@@ -40,12 +40,11 @@ final class Processes {
   private static final long SHARES_SEMAPHORES = 0x40000;
 
   // Options of wait4(2) and waitid(2)
-  private static final int NO_HANG = 1;
-  private static final int EXITED = 4;
-  private static final int NO_REAPING = 0x1000000;
-
-  /** Those that only add stopped and continued children, which never exist. */
-  private static final int STOPPED = 0x2 | 0x8;
+  private static final int WNOHANG = 1;
+  private static final int WSTOPPED = 2;
+  private static final int WEXITED = 4;
+  private static final int WCONTINUED = 8;
+  private static final int WNOWAIT = 0x1000000;
 
   /** __WALL, which adds nothing, as all children end with SIGCHLD. */
   private static final int ALL_KINDS = 0x40000000;
@@ -53,8 +52,10 @@ final class Processes {
   private static final int SIGINFO_BYTES = 128;
   private static final int CLD_EXITED = 1;
   private static final int CLD_KILLED = 2;
+  private static final int CLD_STOPPED = 5;
+  private static final int CLD_CONTINUED = 6;
 
-  /** Leaves room below, as if a container's init had started it. */
+  /** Outside a container, it leaves room for an init that the program does not see. */
   private static final int FIRST_ID = 100;
 
   /** Real threads of one program, so that none exhausts the machine; a guess. */
@@ -134,11 +135,13 @@ final class Processes {
 
   /** Starts a command, with no input and with its output in the log. */
   void start(Command command) {
+    boolean isInit = first == null && startsInit;
+    nextId = isInit ? 1 : nextId;
     Group process = new Group(nextId, machine.disk.tree.find(Command.HOME));
-    process.group = 1; // so that it can begin a session
+    process.group = 1; // so that any but PID 1 can begin a session
     process.session = 1;
     Task task = add(process, Spawn.process(machine.tracer, FixedAnswers.ABSENT));
-    process.isInit = first == null && startsInit;
+    process.isInit = isInit;
     first = first == null ? process : first;
     process.descriptors.add(machine.disk.open(task, "/dev/null", 0, 0), 0);
     process.descriptors.add(new Output(machine, false), 0);
@@ -219,6 +222,26 @@ final class Processes {
     threads.subList(1, threads.size()).remove(task);
   }
 
+  /**
+   * Ends the other threads before an exec. Returns the first one, which takes the caller's place.
+   */
+  Task keepOnly(Task caller) {
+    List<Task> threads = caller.process.threads;
+    Task leader = threads.getFirst();
+    for (Task thread : threads) {
+      if (!thread.equals(leader) || !caller.equals(leader)) {
+        retire(thread);
+        thread.real.exit();
+      }
+    }
+    threads.subList(1, threads.size()).clear();
+    if (!leader.equals(caller)) {
+      leader.takeOver(caller);
+      machine.tasks.add(leader);
+    }
+    return leader;
+  }
+
   private void retire(Task task) {
     if (!task.hasEnded) {
       machine.futexes.release(task);
@@ -230,15 +253,18 @@ final class Processes {
 
   /** Ends a process, with a status as wait(2) reports it. */
   void end(Group process, int status) {
-    if (process.hasEnded()) {
-      return;
+    if (!process.hasEnded()) {
+      machine.stops.aroundEnd(() -> finish(process, status));
     }
+  }
+
+  private void finish(Group process, int status) {
     process.status = status;
     process.threads.forEach(this::retire);
     killReal(process);
     process.descriptors.closeAll();
     Group reaper = process.parent;
-    while (reaper != null && !reaper.adoptsOrphans) {
+    while (reaper != null && !reaper.adoptsOrphans && !reaper.isInit) {
       reaper = reaper.parent;
     }
     for (Group child : all()) {
@@ -262,7 +288,7 @@ final class Processes {
       if (action.ignores() || action.has(Signals.Action.NO_ZOMBIES)) {
         byId.remove(process.id);
       }
-      machine.signals.send(parent, infoOfEnd(process));
+      machine.signals.send(parent, infoOf(process, process.status));
     }
   }
 
@@ -282,20 +308,27 @@ final class Processes {
     machine.tasks.clear();
   }
 
-  private static byte[] infoOfEnd(Group ended) {
-    return isKilled(ended.status)
-        ? Signals.info(Signals.SIGCHLD, CLD_KILLED, ended.id, ended.status)
-        : Signals.info(Signals.SIGCHLD, CLD_EXITED, ended.id, ended.status >> Byte.SIZE);
+  /** Returns the siginfo for a status of wait(2). */
+  static byte[] infoOf(Group child, int status) {
+    if (status == Stops.CONTINUED) {
+      return Signals.info(Signals.SIGCHLD, CLD_CONTINUED, child.id, Signals.SIGCONT);
+    }
+    return switch (status & 0x7f) {
+      case 0 -> Signals.info(Signals.SIGCHLD, CLD_EXITED, child.id, status >> Byte.SIZE);
+      case Stops.STOPPED ->
+          Signals.info(Signals.SIGCHLD, CLD_STOPPED, child.id, status >> Byte.SIZE);
+      default -> Signals.info(Signals.SIGCHLD, CLD_KILLED, child.id, status);
+    };
   }
 
   private long wait4(Task task) {
-    EINVAL.failIf((task.intArgument(2) & (EXITED | NO_REAPING)) != 0);
+    EINVAL.failIf((task.intArgument(2) & (WEXITED | WNOWAIT)) != 0);
     return awaitChild(
         task,
         task.intArgument(0),
-        task.intArgument(2),
-        child -> {
-          task.memory.putIfWanted(task.argument(1), Struct.ofSize(4).putInt(child.status).array());
+        task.intArgument(2) | WEXITED,
+        (child, status) -> {
+          task.memory.putIfWanted(task.argument(1), Struct.ofSize(4).putInt(status).array());
           task.memory.putIfWanted(
               task.argument(3), Clocks.usageOf(child.cpuNanos + child.childrenCpuNanos));
           return child.id;
@@ -303,8 +336,7 @@ final class Processes {
   }
 
   private long waitId(Task task) {
-    EINVAL.failIf((task.intArgument(3) & (EXITED | STOPPED)) == 0);
-    UnsupportedCall.refuseIf((task.intArgument(3) & EXITED) == 0, "a wait for stops only");
+    EINVAL.failIf((task.intArgument(3) & (WEXITED | WSTOPPED | WCONTINUED)) == 0);
     EINVAL.failIf(task.intArgument(0) != 0 && task.intArgument(1) <= 0);
     int pid =
         switch (task.intArgument(0)) {
@@ -318,28 +350,37 @@ final class Processes {
         task,
         pid,
         task.intArgument(3),
-        child -> {
-          task.memory.putIfWanted(task.argument(2), infoOfEnd(child));
+        (child, status) -> {
+          task.memory.putIfWanted(task.argument(2), infoOf(child, status));
           return 0;
         });
   }
 
-  private long awaitChild(Task task, int pid, int options, ToLongFunction<Group> report) {
-    UnsupportedCall.requireFlags(options, NO_HANG | EXITED | NO_REAPING | STOPPED | ALL_KINDS);
+  private long awaitChild(
+      Task task, int pid, int options, ToLongBiFunction<Group, Integer> report) {
+    UnsupportedCall.requireFlags(
+        options, WNOHANG | WSTOPPED | WEXITED | WCONTINUED | WNOWAIT | ALL_KINDS);
+    boolean consumes = (options & WNOWAIT) == 0;
     LongSupplier attempt =
         () -> {
           long result = -ECHILD.number;
           for (Group child : all()) {
-            if (!task.process.equals(child.parent) || !child.isNamedBy(pid, task.process)) {
+            int change = child.unreportedStatus;
+            if (!task.process.equals(child.parent)
+                || !child.isNamedBy(pid, task.process)
+                || (child.hasEnded() && (options & WEXITED) == 0)) {
               continue;
             } else if (child.hasEnded()) {
-              if ((options & NO_REAPING) == 0) {
+              if (consumes) {
                 byId.remove(child.id);
                 task.process.childrenCpuNanos += child.cpuNanos + child.childrenCpuNanos;
               }
-              return report.applyAsLong(child);
+              return report.applyAsLong(child, child.status);
+            } else if (change != 0 && (options & (child.isStopped ? WSTOPPED : WCONTINUED)) != 0) {
+              child.unreportedStatus = consumes ? 0 : change;
+              return report.applyAsLong(child, change);
             }
-            result = (options & NO_HANG) != 0 ? 0 : Wait.GOES_ON;
+            result = (options & WNOHANG) != 0 ? 0 : Wait.GOES_ON;
           }
           return result;
         };

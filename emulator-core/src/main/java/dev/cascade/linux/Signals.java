@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Masks, handlers and pending signals. A thread takes its signals when it is about to run. */
@@ -30,28 +31,35 @@ final class Signals {
   static final int SIGCHLD = 17;
   static final int SIGXFSZ = 25;
   static final int SIGIO = 29;
-  private static final int SIGSTOP = 19;
+  static final int SIGCONT = 18;
+  static final int SIGSTOP = 19;
 
   static final long BLOCKABLE = ~(bit(SIGKILL) | bit(SIGSTOP));
 
   // The codes of siginfo
   static final int SI_USER = 0;
   static final int SI_KERNEL = 0x80;
+  private static final int SI_QUEUE = -1;
   private static final int SI_TKILL = -6;
 
-  /** SIGCHLD, SIGCONT, SIGURG and SIGWINCH. */
-  private static final long IGNORED_BY_DEFAULT = bit(SIGCHLD) | bit(18) | bit(23) | bit(28);
+  /** The last two are SIGURG and SIGWINCH. */
+  private static final long IGNORED_BY_DEFAULT = bit(SIGCHLD) | bit(SIGCONT) | bit(23) | bit(28);
 
   /** SIGSTOP, SIGTSTP, SIGTTIN and SIGTTOU. */
   private static final long STOPPING = bit(SIGSTOP) | bit(20) | bit(21) | bit(22);
 
-  private static final int FIRST_QUEUED = 32;
+  private static final int SIGRTMIN = 32;
+
+  /** Bounds the heap; a guess. */
+  private static final int QUEUED_MAX = 10_000;
+
   private static final int INFO_BYTES = 128;
 
   /** The struct sigaction of the kernel. */
   record Action(long handler, long flags, long restorer, long mask) {
     static final Action DEFAULT = new Action(0, 0, 0, 0);
     static final Action IGNORE = new Action(1, 0, 0, 0);
+    static final long SA_NOCLDSTOP = 1;
     static final long NO_ZOMBIES = 2;
     static final long ON_STACK = 0x08000000;
     static final long RESTARTS = 0x10000000;
@@ -85,9 +93,18 @@ final class Signals {
         task -> task.memory.put(task.argument(0), Struct.ofLongs(pendingOf(task) & task.mask)));
     calls.on(Call.RT_SIGRETURN, SignalFrames::pop);
     calls.onDone(Call.SIGALTSTACK, SignalFrames::swapStack);
-    calls.onDone(Call.KILL, this::kill);
-    calls.onDone(Call.TKILL, task -> killThread(task, 0));
-    calls.onDone(Call.TGKILL, task -> killThread(task, 1));
+    calls.onDone(Call.KILL, task -> kill(task, infoFrom(task, task.intArgument(1), SI_USER)));
+    calls.onDone(
+        Call.TKILL, task -> killThread(task, 0, infoFrom(task, task.intArgument(1), SI_TKILL)));
+    calls.onDone(
+        Call.TGKILL, task -> killThread(task, 1, infoFrom(task, task.intArgument(2), SI_TKILL)));
+    calls.onDone(Call.RT_TGSIGQUEUEINFO, task -> killThread(task, 1, givenInfo(task, 2)));
+    calls.onDone(
+        Call.RT_SIGQUEUEINFO,
+        task -> {
+          ESRCH.failIf(task.intArgument(0) <= 0);
+          kill(task, givenInfo(task, 1));
+        });
     calls.on(Call.PAUSE, this::pause);
     calls.on(
         Call.RT_SIGSUSPEND,
@@ -125,13 +142,22 @@ final class Signals {
           new Action(
               given.getLong(), given.getLong(), given.getLong(), given.getLong() & BLOCKABLE);
       if (isIgnored(process, signal)) {
-        process.pending.remove(signal);
-        process.threads.forEach(thread -> thread.pending.remove(signal));
+        discard(process, bit(signal));
         process.timers.dropQueued(signal);
       }
     }
     task.memory.putIfWanted(
         task.argument(2), Struct.ofLongs(old.handler, old.flags, old.restorer, old.mask));
+  }
+
+  private static void discard(Group process, long signals) {
+    discard(process.pending, process.queued, signals);
+    process.threads.forEach(thread -> discard(thread.pending, thread.queued, signals));
+  }
+
+  private static void discard(Map<Integer, byte[]> pending, List<byte[]> queued, long signals) {
+    pending.keySet().removeIf(signal -> (bit(signal) & signals) != 0);
+    queued.removeIf(info -> (bit(info[0]) & signals) != 0);
   }
 
   private static void swapMask(Task task) {
@@ -149,21 +175,19 @@ final class Signals {
     task.memory.putIfWanted(task.argument(2), Struct.ofLongs(old));
   }
 
-  private void kill(Task task) {
+  private void kill(Task task, byte[] info) {
     int pid = task.intArgument(0);
-    byte[] info = infoFrom(task, task.intArgument(1), SI_USER);
     List<Group> named =
         machine.processes.all().stream()
             .filter(one -> one.isNamedBy(pid, task.process))
-            .filter(one -> pid != -1 || !one.equals(task.process))
+            .filter(one -> pid != -1 || !(one.isInit || one.equals(task.process)))
             .toList();
-    EPERM.failIf(pid == 1); // the parent of orphans belongs to root
+    EPERM.failIf(pid == 1 && named.isEmpty()); // outside a container it belongs to root
     ESRCH.failIf(named.isEmpty());
     named.forEach(one -> send(one, info));
   }
 
-  private void killThread(Task task, int first) {
-    byte[] info = infoFrom(task, task.intArgument(first + 1), SI_TKILL);
+  private void killThread(Task task, int first, byte[] info) {
     send(
         machine.tasks.stream()
             .filter(one -> one.id == task.intArgument(first))
@@ -178,24 +202,52 @@ final class Signals {
     return info(signal, code, sender.process.id, 0);
   }
 
+  /** Takes the index of the signal, which follows its receiver and precedes its siginfo. */
+  private static byte[] givenInfo(Task sender, int index) {
+    int signal = sender.intArgument(index);
+    EINVAL.failIf(signal < 0 || signal > COUNT);
+    ByteBuffer info =
+        sender.memory.getStruct(sender.argument(index + 1), INFO_BYTES).putInt(0, signal);
+    EPERM.failIf(
+        (info.getInt(8) >= 0 || info.getInt(8) == SI_TKILL)
+            && sender.intArgument(index - 1) != sender.id);
+    return Struct.bytesOf(info);
+  }
+
   void send(Group process, byte[] info) {
-    add(process, process.pending, info);
+    add(process, process.pending, process.queued, info);
   }
 
   void send(Task thread, byte[] info) {
-    add(thread.process, thread.pending, info);
+    add(thread.process, thread.pending, thread.queued, info);
   }
 
-  private void add(Group process, Map<Integer, byte[]> pending, byte[] info) {
+  /** PID 1 ignores even SIGKILL, which only the processes of its container send in this way. */
+  private void add(Group process, Map<Integer, byte[]> pending, List<byte[]> queued, byte[] info) {
     int signal = info[0];
-    if (signal == SIGKILL) {
-      machine.processes.end(process, SIGKILL);
-    } else if (signal != 0 && !process.hasEnded()) {
-      process.signalCount++;
-      boolean isMerged = pending.putIfAbsent(signal, info) != null;
-      UnsupportedCall.refuseIf(isMerged && signal >= FIRST_QUEUED, "a queue of real-time signals");
-      machine.changed();
+    if (signal == 0 || process.hasEnded()) {
+      return;
+    } else if (signal == SIGKILL) {
+      if (!process.isInit) {
+        machine.processes.end(process, SIGKILL);
+      }
+      return;
     }
+    process.signalCount++;
+    if (pending.putIfAbsent(signal, info) != null && signal >= SIGRTMIN) {
+      UnsupportedCall.refuseIf(
+          queued.size() == QUEUED_MAX, "over " + QUEUED_MAX + " queued signals");
+      queued.add(info);
+    } else if (signal == SIGCONT) {
+      discard(process, STOPPING);
+      machine.stops.resume(process);
+    } else if ((STOPPING & bit(signal)) != 0) {
+      discard(process, bit(SIGCONT));
+      for (Task thread : process.threads) {
+        var _ = thread.hasEnded ? 0 : next(thread); // it stops before it can see a later change
+      }
+    }
+    machine.changed();
   }
 
   private long pause(Task task) {
@@ -262,6 +314,8 @@ final class Signals {
       ByteBuffer entry = Struct.ofSize(INFO_BYTES).put(0, info, 0, 12);
       if (Struct.of(info).getInt(8) == SignalTimers.SI_TIMER) { // its id, overruns and value
         entry.put(24, info, 16, 4).put(32, info, 20, 4).put(44, info, 24, 4).put(48, info, 24, 8);
+      } else if (Struct.of(info).getInt(8) == SI_QUEUE) { // the sender, its user, and the value
+        entry.put(12, info, 16, 8).put(44, info, 24, 4).put(48, info, 24, 8);
       } else { // the sender, its user, and a child's status
         entry.put(12, info, 16, 8).put(40, info, 24, 4);
       }
@@ -299,23 +353,38 @@ final class Signals {
 
   @CanIgnoreReturnValue
   private static byte[] take(Task task, int signal) {
-    byte[] info =
-        (task.pending.containsKey(signal) ? task.pending : task.process.pending).remove(signal);
+    boolean isOwn = task.pending.containsKey(signal);
+    Map<Integer, byte[]> pending = isOwn ? task.pending : task.process.pending;
+    List<byte[]> queued = isOwn ? task.queued : task.process.queued;
+    byte[] info = pending.remove(signal);
+    IntStream.range(0, queued.size())
+        .filter(i -> queued.get(i)[0] == signal)
+        .findFirst()
+        .ifPresent(i -> pending.put(signal, queued.remove(i)));
     task.process.timers.advanceQueue(task.process);
     return Objects.requireNonNull(info);
   }
 
-  /** The signal that a thread must take now, or 0. As in Linux, the first thread is preferred. */
+  /**
+   * The signal that a thread must take now, or 0. As in Linux, the first thread is preferred. One
+   * that stops its process acts here.
+   */
   int next(Task task) {
-    while (!task.pending.isEmpty() || !task.process.pending.isEmpty()) {
+    while (!task.process.isStopped && !(task.pending.isEmpty() && task.process.pending.isEmpty())) {
       Task first = task.process.threads.get(0);
       long left = first.equals(task) || first.hasEnded ? -1 : first.mask;
       int signal =
           lowest((bitsOf(task.pending) | (bitsOf(task.process.pending) & left)) & ~task.mask);
-      if (signal == 0 || !isIgnored(task.process, signal)) {
+      if (signal == 0) {
+        return 0;
+      } else if (isIgnored(task.process, signal)) {
+        take(task, signal);
+      } else if ((STOPPING & bit(signal)) != 0 && task.process.actions[signal].isDefault()) {
+        take(task, signal);
+        machine.stops.stop(task.process, signal);
+      } else {
         return signal;
       }
-      take(task, signal);
     }
     return 0;
   }
@@ -332,8 +401,7 @@ final class Signals {
       byte[] info = take(task, signal);
       if (!action.isDefault()) {
         beginHandler(task, action, info);
-      } else if ((STOPPING & bit(signal)) != 0) {
-        throw new UnsupportedCall("a signal that stops a process");
+
       } else {
         machine.processes.end(task.process, signal);
       }

@@ -141,7 +141,7 @@ final class SystemFiles {
   }
 
   private long running() {
-    return machine.tasks.stream().filter(task -> task.wait == null).count();
+    return machine.tasks.stream().filter(Task::isRunnable).count();
   }
 
   private String describeActivity() {

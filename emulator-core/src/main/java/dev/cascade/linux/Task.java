@@ -2,7 +2,9 @@ package dev.cascade.linux;
 
 import dev.cascade.linux.ptrace.Memory;
 import dev.cascade.linux.ptrace.Tracee;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +18,8 @@ final class Task {
 
   /** The signals that were sent to this thread, with their siginfo. */
   final Map<Integer, byte[]> pending = new TreeMap<>();
+
+  final List<byte[]> queued = new ArrayList<>();
 
   /** The uptime at its start. */
   final long startNanos;
@@ -65,6 +69,10 @@ final class Task {
     this.memory = real.memory;
   }
 
+  boolean isRunnable() {
+    return !hasEnded && wait == null && !process.isStopped;
+  }
+
   long argument(int index) {
     return real.argument(index);
   }
@@ -98,6 +106,19 @@ final class Task {
       held.release();
       held = null;
     }
+  }
+
+  /** Lives on in place of another thread, which makes an exec. */
+  void takeOver(Task caller) {
+    hasEnded = false;
+    mask = caller.mask;
+    ownMask = null;
+    niceness = caller.niceness;
+    avoidedCores = caller.avoidedCores;
+    pending.clear();
+    pending.putAll(caller.pending);
+    queued.clear();
+    queued.addAll(caller.queued);
   }
 
   void restoreMask() {

@@ -132,6 +132,7 @@ class LinuxCallsScenarioTest {
         "mappings",
         "shared-memory",
         "handles",
+        "jobs",
         "locks",
         "named-pipes"
       })
@@ -166,7 +167,6 @@ class LinuxCallsScenarioTest {
           openat       | open my $f, '+<', '/dev/ptmx'
           ftruncate    | open my $f, '>', '/dev/shm/a'; truncate $f, 2**40
           getdents64   | mkdir 'a'; file('a/b'); chmod 0400, 'a'; names('a')
-          kill         | kill STOP => $$
           execve       | $ENV{OPENSSL_ia32cap} = 0; exec 'true'
           """)
   void unsupportedCallEndsTheRunWithItsProgramAndNoVerdict(String call, String script) {
