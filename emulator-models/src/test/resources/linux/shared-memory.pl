@@ -2,7 +2,8 @@
 
 # Runs some code in a new folder there, which it then deletes.
 sub in_shm {
-  my ($disk, $folder) = (POSIX::getcwd(), "/dev/shm/cascade-probe-$$");
+  open my $here, '<', '.'; # the user may not search the folders above it
+  my ($disk, $folder) = ('/proc/self/fd/' . fileno $here, "/dev/shm/cascade-probe-$$");
   mkdir $folder and chdir $folder or die $!;
   my @results = eval { $_[0]->($disk) };
   my $failure = $@;

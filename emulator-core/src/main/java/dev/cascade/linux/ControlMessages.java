@@ -72,7 +72,7 @@ final class ControlMessages {
       for (ByteBuffer numbers : given(SCM_RIGHTS)) {
         EINVAL.failIf(all.size() + numbers.limit() / Integer.BYTES > RIGHTS_MAX);
         while (numbers.remaining() >= Integer.BYTES) {
-          all.add(task.process.descriptors.get(numbers.getInt()));
+          all.add(task.process.descriptors.getAny(numbers.getInt()));
         }
       }
       unix.outgoing = new Rights(all);

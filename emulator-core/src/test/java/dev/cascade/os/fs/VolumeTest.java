@@ -73,6 +73,7 @@ class VolumeTest {
         case "resize" -> open(words[1]).resize(bytes(words[2]));
         case "close" -> open(words[1]).close();
         case "rename" -> tree.rename(words[1], words[2]);
+        case "exchange" -> tree.exchange(words[1], words[2]);
         case "delete" -> tree.remove(words[1], false);
         case "fsync", "fdatasync" ->
             tree.open(words[1], EnumSet.noneOf(Flag.class), 0)
@@ -158,6 +159,7 @@ class VolumeTest {
       a replacing rename has its data | write b 0 x; rename b a; fsync / | (a=x)
       but may be lost | write b 0 x; fsync b; rename b a | (a=oo,b=x) (a=x)
       another rename has not | write b 0 x; rename b c; fsync / | (a=oo,c=) (a=oo,c=x)
+      nor has an exchange, which is atomic | write b 0 x; exchange b a | (a=oo) (a=oo,b=) (a=oo,b=x) (a=,b=oo) (a=x,b=oo)
       a rewritten file may be empty | resize a 0; write a 0 x; close a | (a=oo) (a=) (a=x)
       until the next commit | resize a 0; write a 0 x; close a; wait 5 | (a=x)
       cut data stays away | write a 1 x; resize a 1; resize a 2; fsync a | (a=o_)

@@ -292,6 +292,54 @@ class LinuxCallsScenarioTest {
     assertThat(linesOf(perl(script))).containsExactly("yes no yes no yes yes yes no yes no yes no");
   }
 
+  /** A mapping keeps the inode of its file, or else the loader would take two libraries for one. */
+  @Test
+  void newFileGetsTheInodeOfADeletedOneAsOnExt4() {
+    String script =
+        """
+        sub reuses { my $old = (stat(my $f = file('a', 'x')))[1]; $_[0]->($f); unlink 'a'; yes((stat file('a'))[1] == $old) }
+        print join(' ', reuses(sub { close shift }), reuses(sub { }),
+          reuses(sub { call(9, 0, 1, 1, 2, fileno $_[0], 0); close shift })), "\\n";
+        """;
+
+    assertThat(linesOf(perl(script))).containsExactly("yes no no");
+  }
+
+  @Test
+  void seedPicksTheOrderOfEachListing(@TempDir Path software) throws IOException {
+    for (int i = 10; i < 30; i++) {
+      Files.createFile(software.resolve("" + i));
+    }
+    Command command =
+        perl(
+            """
+            file($_), file("/dev/shm/$_") for 10 .. 29;
+            opendir(D, $_), print join(' ', grep /\\d/, readdir D), "\\n" for '.', '/dev/shm', '%s';
+            """
+                .formatted(software),
+            software.toString());
+    List<String> listings = linesOf(command);
+
+    assertThat(listings).hasSize(3).noneMatch(one -> one.startsWith("10 11 12 13"));
+    assertThat(linesOf(emulation(command, 1, null).withSeed(2)))
+        .doesNotContainAnyElementsOf(listings);
+  }
+
+  @Test
+  void filesInMemoryNeedNoDiskAndEndWithTheirProgram() {
+    String script =
+        """
+        put(my $full = file('a'), 'x' x 2**21);
+        print join(' ', ok(mkdir '/dev/shm/d'), put(file('/dev/shm/d/a'), 'x' x 2**21)), "\\n";
+        sleep;
+        """;
+    DiskSpace space = new DiskSpace(Size.parse("1Mi"), new Size(0));
+    String kill = "{at: 5s, action: crash, target: box-1/box, duration: 1s}";
+
+    assertThat(linesOf(emulation(perl(script), 1, space).with(DrawnSteps.adding(List.of(kill)))))
+        .containsExactly("ok 2097152", "ok 2097152");
+  }
+
   private List<String> outcomesAfterACrashOf(String target, int hosts) {
     String crash = "{at: 3500ms, action: crash, target: %s, duration: 1s}".formatted(target);
     Command command =
