@@ -41,3 +41,37 @@ probe reset_or_signal_ends_a_lingering => sub {
     seconds(sub { ok(close $x) });
   } 0, 1;
 };
+
+# Marks each of six exchanges that has waited for a delayed acknowledgement.
+sub stalls {
+  my ($request, $pause, $x, $y) = ($_[0], $_[1] // 0, linked());
+  join '', map {
+    my $start = now();
+    recv $y, my $b, $request->($x, $y), MSG_WAITALL;
+    my $mark = now() - $start > 0.03 ? 'S' : '.';
+    nap($pause), put($y, 'r'), get($x);
+    $mark;
+  } 1 .. 6;
+}
+sub twice { put($_[0], 'head') + put($_[0], 'body') }
+sub corked { with($_[0], IPPROTO_TCP, 3, $_[1] // 1) }
+
+probe second_small_write_waits => sub {
+  stalls(\&twice), stalls(sub { put($_[0], 'head') + put($_[0], 'x' x 5000) }), stalls(\&twice, 0.06);
+};
+probe cures_of_that_wait => sub {
+  map { stalls($_) } sub { put($_[0], 'whole') }, sub { twice(with($_[0], IPPROTO_TCP, TCP_NODELAY, 1)) },
+    sub { my $n = twice(corked($_[0])); corked($_[0], 0); $n }, sub { send($_[0], 'head', 0x8000) + put($_[0], 'body') },
+    sub { my $n = twice($_[0]); nap(0.001); with($_[1], IPPROTO_TCP, 12, 1); $n }, sub { put($_[0], 'head') + put($_[0], 'x' x 99_999) };
+};
+probe cork_keeps_bytes_for_a_while => sub {
+  my ($x, $y) = linked();
+  put(corked($x), 'a');
+  seconds(sub { get($y) }), put($x, 'b'), events($y, 1, 50), ok(shutdown $x, 1), seconds(sub { get($y) });
+};
+probe reset_loses_a_write_that_waits => sub {
+  my ($x, $y) = linked();
+  put($x, 'a'), get($y), put($y, 'b'), get($x), twice($x), ok(close lingering($x, 0));
+  nap();
+  get($y), get($y);
+};

@@ -26,6 +26,9 @@ final class InternetSocket extends Socket {
   /** The source that the present call has chosen for its datagram, if any. */
   int outgoingIp = IpPort.ANY;
 
+  /** Whether the present call has MSG_MORE. */
+  boolean hasMore;
+
   /** Whether no connect has yet reported the outcome of an earlier one. */
   private boolean isConnecting;
 
@@ -151,7 +154,7 @@ final class InternetSocket extends Socket {
       Errno.EDESTADDRREQ.failIf(udp.remote().equals(IpPort.UNBOUND));
       return sendDatagram(udp.remote(), bytes);
     }
-    return sent(tcp().write(bytes));
+    return sent(tcp().write(bytes, hasMore));
   }
 
   private int sent(int count) {

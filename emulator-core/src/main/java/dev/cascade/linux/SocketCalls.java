@@ -43,8 +43,7 @@ final class SocketCalls {
   /** MSG_CTRUNC. */
   private static final int CONTROL_CUT = 8;
 
-  /** MSG_MORE, which is a hint on a stream. */
-  private static final int MORE = 0x8000;
+  private static final int MSG_MORE = 0x8000;
 
   /** MSG_WAITFORONE. */
   private static final int WAIT_FOR_ONE = 0x10000;
@@ -52,7 +51,7 @@ final class SocketCalls {
   /** MSG_CMSG_CLOEXEC. */
   private static final int CLOSING = 0x40000000;
 
-  private static final int SEND_FLAGS = Transfers.DONT_WAIT | Transfers.NO_SIGNAL | MORE;
+  private static final int SEND_FLAGS = Transfers.DONT_WAIT | Transfers.NO_SIGNAL | MSG_MORE;
 
   private static final int RECEIVE_FLAGS =
       Transfers.DONT_WAIT | Transfers.NO_SIGNAL | Transfers.PEEK | Transfers.WAIT_ALL | CLOSING;
@@ -195,8 +194,15 @@ final class SocketCalls {
 
   private long send(Task task, Buffers buffers, byte[] address, int flags) {
     Socket socket = socketOf(task);
-    UnsupportedCall.requireFlags(flags, socket.isStream() ? SEND_FLAGS : SEND_FLAGS & ~MORE);
-    if (socket.isStream() || address.length == 0) {
+    UnsupportedCall.requireFlags(flags, socket.isStream() ? SEND_FLAGS : SEND_FLAGS & ~MSG_MORE);
+    if (socket instanceof InternetSocket tcp && (flags & MSG_MORE) != 0) {
+      tcp.hasMore = true;
+      try {
+        return machine.transfers.write(task, buffers, flags);
+      } finally {
+        tcp.hasMore = false;
+      }
+    } else if (socket.isStream() || address.length == 0) {
       return machine.transfers.write(task, buffers, flags);
     }
     byte[] bytes = buffers.gather();

@@ -68,12 +68,9 @@ final class SocketOption {
 
   private static final List<Integer> PRIORITIES = List.of(0, 2, 6, 4);
 
-  /**
-   * SO_OOBINLINE is harmless, as nobody sends urgent data. TCP_CORK is a hint, as MSG_MORE is: the
-   * bytes leave at once, and not within 200 ms.
-   */
+  /** SO_OOBINLINE is harmless, as nobody sends urgent data. */
   private static final List<Key> OWN_SWITCHES =
-      List.of(PACKET_INFO, RECEIVE_ERRORS, new Key(SOCKET, 10), new Key(TCP, 3));
+      List.of(PACKET_INFO, RECEIVE_ERRORS, new Key(SOCKET, 10));
 
   /**
    * IP_MTU_DISCOVER is harmless in the modes that let large datagrams pass, as no link is smaller.
@@ -119,6 +116,7 @@ final class SocketOption {
           Option.SO_KEEPALIVE,
           Option.SO_REUSEPORT,
           Option.IP_BIND_ADDRESS_NO_PORT,
+          Option.TCP_CORK,
           Option.TCP_NODELAY);
 
   private static final Map<Key, Option> NUMBERS = new LinkedHashMap<>();
@@ -134,6 +132,7 @@ final class SocketOption {
     NUMBERS.put(new Key(SOCKET, 15), Option.SO_REUSEPORT);
     NUMBERS.put(SO_RCVLOWAT, Option.SO_RCVLOWAT);
     NUMBERS.put(new Key(TCP, 1), Option.TCP_NODELAY);
+    NUMBERS.put(new Key(TCP, 3), Option.TCP_CORK);
     NUMBERS.put(new Key(TCP, 4), Option.TCP_KEEPIDLE);
     NUMBERS.put(new Key(TCP, 5), Option.TCP_KEEPINTERVAL);
     NUMBERS.put(new Key(TCP, 6), Option.TCP_KEEPCOUNT);

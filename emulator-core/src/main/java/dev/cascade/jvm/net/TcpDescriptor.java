@@ -57,7 +57,7 @@ final class TcpDescriptor extends SocketDescriptor<TcpSocket> {
       throw streamException(Objects.requireNonNullElse(socket.takeError(), Errno.EPIPE));
     }
     byte[] bytes = load(base, offset, Math.min(length, socket.roomBytes()));
-    int count = NetCalls.call(() -> socket.write(bytes), TcpDescriptor::streamException);
+    int count = NetCalls.call(() -> socket.write(bytes, false), TcpDescriptor::streamException);
     return count == 0 ? idle(UNAVAILABLE) : count;
   }
 

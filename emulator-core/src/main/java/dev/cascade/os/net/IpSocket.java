@@ -120,7 +120,7 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
   public final void set(Option option, int value) {
     int before = events();
     options.put(option, option.admitted(value));
-    configure();
+    apply(option);
     changed(events() & ~before);
   }
 
@@ -128,8 +128,8 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
     return get(option) != 0;
   }
 
-  /** Applies changed options. */
-  void configure() {}
+  /** Follows each setting of an option. */
+  void apply(Option option) {}
 
   boolean isListening() {
     return false;

@@ -33,6 +33,7 @@ public enum Option {
   SO_RCVLOWAT(1),
   /** In seconds. */
   TCP_DEFER_ACCEPT(0),
+  TCP_CORK(0),
   TCP_NOTSENT_LOWAT(0),
   TCP_SYNCNT(6),
   /** In milliseconds. */

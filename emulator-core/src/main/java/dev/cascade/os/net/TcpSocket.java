@@ -52,6 +52,9 @@ public final class TcpSocket extends IpSocket {
   /** Of a client's HTTP requests: those that it has not ended, plus those without a status. */
   private int httpDebts;
 
+  /** Whether its last write has announced more (MSG_MORE). */
+  private boolean expectsMore;
+
   /** Whether its last read has ended inside a message. */
   private boolean hasReadPart;
 
@@ -163,6 +166,7 @@ public final class TcpSocket extends IpSocket {
     isErrorReported = false;
     httpDebts = 0;
     hasReadPart = false;
+    expectsMore = false;
     local = new IpPort(boundIp, local.port());
     remote = IpPort.UNBOUND;
     changed(ANY_EVENT);
@@ -318,10 +322,24 @@ public final class TcpSocket extends IpSocket {
   }
 
   @Override
-  void configure() {
+  void apply(Option option) {
+    if (connection != null && option == Option.TCP_QUICKACK) {
+      connection.setQuickAck(isOn(option));
+    } else if (connection != null && option == Option.TCP_NODELAY && isOn(option)) {
+      connection.joinWrites(false, false); // it pushes corked bytes too
+    }
+    configure();
+  }
+
+  private void joinWrites() {
+    connection().joinWrites(!isOn(Option.TCP_NODELAY), isOn(Option.TCP_CORK) || expectsMore);
+  }
+
+  private void configure() {
     Socket socket = connection;
     if (socket != null) {
       sizeBuffers(socket);
+      joinWrites();
       socket.setUserTimeout(userTimeoutNanos());
       socket.limitUnsent(
           isOn(Option.TCP_NOTSENT_LOWAT)
@@ -447,19 +465,23 @@ public final class TcpSocket extends IpSocket {
     return connection == null || !connection.isConnected() ? 0 : connection.roomBytes();
   }
 
-  /** Sends the bytes for which there is room, and returns their number; 0 if it must wait. */
-  public int write(byte[] bytes) {
+  /**
+   * Sends the bytes for which there is room, and returns their number; 0 if it must wait.
+   *
+   * @param hasMore whether they wait for the next write, as under TCP_CORK (MSG_MORE)
+   */
+  public int write(byte[] bytes, boolean hasMore) {
     findConnection().ifPresent(Socket::meetLocalReset);
     throwPendingError();
     Errno.EPIPE.failIf(connection == null || connection.error() != null || connection.hasSentFin());
     int count = Math.min(bytes.length, roomBytes());
     if (count > 0) {
-      send(connection(), count == bytes.length ? bytes : Arrays.copyOf(bytes, count));
+      send(connection(), count == bytes.length ? bytes : Arrays.copyOf(bytes, count), hasMore);
     }
     return count;
   }
 
-  private void send(Socket socket, byte[] bytes) {
+  private void send(Socket socket, byte[] bytes, boolean hasMore) {
     boolean isAtRest = lastUse != Phase.SENT && httpDebts == 0 && !hasReadPart;
     noteUse(Phase.SENT);
     if (!isServer) {
@@ -484,11 +506,15 @@ public final class TcpSocket extends IpSocket {
           if (isAtRest && passage.beginsHttpRequest()) {
             passFaultsOfRequest(whole);
           }
+          expectsMore |= hasMore;
+          joinWrites();
           connection()
               .send(
                   payload,
                   process.random,
                   (count, isLast) -> count == length ? whole : label(name, count, isLast, thread));
+          expectsMore = hasMore;
+          joinWrites();
         });
   }
 

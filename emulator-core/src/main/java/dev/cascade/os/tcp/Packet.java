@@ -147,8 +147,15 @@ public sealed interface Packet extends WireMessage {
    * Confirms all segments before a number, and says whether the receiver has room for more.
    *
    * @param limit the receive window's end, in bytes from the stream's start
+   * @param isDelayed whether Linux would send it later; see {@link DelayedAck}
    */
-  record Ack(End to, long next, boolean isFull, long limit) implements Connected {}
+  record Ack(
+      End to,
+      long next,
+      boolean isFull,
+      long limit,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isDelayed)
+      implements Connected {}
 
   /** Says that the other end is gone, after it has sent the segments before a number. */
   record Rst(End to, long next) implements Connected {}

@@ -129,6 +129,13 @@ public final class Socket {
   private Timers.@Nullable Timer retransmission;
   private Timers.@Nullable Timer nextPiece;
   private Timers.@Nullable Timer finWait;
+  private Timers.@Nullable Timer release;
+  private final Nagle nagle = new Nagle();
+  private final DelayedAck delayedAck = new DelayedAck();
+
+  /** The segments before this number do not wait for further bytes. */
+  private long pushed;
+
   private @Nullable BooleanSupplier admission;
   private long deferredUntilNanos;
   private @Nullable Runnable onPortFree;
@@ -247,6 +254,22 @@ public final class Socket {
     receiveBufferBytes = receiveBytes;
   }
 
+  /** Lets small writes wait for an acknowledgement (no TCP_NODELAY), or for more (TCP_CORK). */
+  public void joinWrites(boolean usesNagle, boolean isCorked) {
+    nagle.isOn = usesNagle;
+    nagle.isCorked = isCorked;
+    resume();
+  }
+
+  /**
+   * Ends or begins the delay of acknowledgements, until the traffic changes that (TCP_QUICKACK).
+   */
+  public void setQuickAck(boolean isQuick) {
+    if (delayedAck.setQuick(isQuick, kernel.nowNanos()) && !isOver()) {
+      acknowledge();
+    }
+  }
+
   /** Counts it as full while this many bytes have yet to leave (TCP_NOTSENT_LOWAT). */
   public void limitUnsent(long bytes) {
     unsentBytesMax = bytes;
@@ -299,6 +322,7 @@ public final class Socket {
   private void sendInPieces(String bytes, RandomStream random, Labels labels) {
     int length = bytes.length();
     if (append(bytes, labels.of(length, true))) {
+      transmit(); // they may fill a packet now
       return;
     }
     boolean isCut = length > MSS_BYTES || (length > 1 && random.chance(CUT_RATIO));
@@ -396,7 +420,7 @@ public final class Socket {
     }
     if (now < delay.endNanos()) {
       kernel.after(Math.min(DELAY_POLL_NANOS, delay.endNanos() - now), () -> awaitEndOf(delay));
-    } else if (--delays == 0 && error == null) {
+    } else if (--delays == 0) {
       resume();
     }
   }
@@ -412,6 +436,8 @@ public final class Socket {
 
   /** Breaks it on the way, as a middlebox does. What has left still arrives. */
   void breakOff(boolean isSilent) {
+    pushed = written;
+    transmit();
     if (isSilent) {
       kernel.drop(end);
       return;
@@ -480,6 +506,9 @@ public final class Socket {
           (written == 0 && bytes.startsWith(TLS_HELLO)) || bytes.startsWith(HTTP2_PREFACE);
       unconfirmedBytes += bytes.length();
       writtenBytes += bytes.length();
+      if (unsent.isEmpty()) {
+        nagle.queued(kernel.nowNanos());
+      }
       unsent.add(segment(part, bytes, label));
       written++;
       transmit();
@@ -488,6 +517,9 @@ public final class Socket {
 
   /** A timeout leaves a window of one segment, so new data waits for the next retransmission. */
   private void transmit() {
+    if (error != null) {
+      return;
+    }
     while (nextPiece == null && maySend()) {
       if (sendNext().part() == Part.PIECE) {
         nextPiece =
@@ -499,6 +531,11 @@ public final class Socket {
                 });
       }
     }
+    cancel(release);
+    release =
+        awaitsBytes() && nagle.releaseNanos() != Long.MAX_VALUE
+            ? kernel.after(nagle.releaseNanos() - kernel.nowNanos(), this::resume)
+            : null;
     if (retransmission == null && !inFlight.isEmpty()) {
       armedNanos = kernel.nowNanos();
       long wait = TcpTimers.dataWaitNanos(Math.min(resent, TcpTimers.RESENDS), roundTripNanos);
@@ -509,7 +546,9 @@ public final class Socket {
   /** Transmits after a wait, which may make room. */
   private void resume() {
     boolean wasFull = isFull();
-    transmit();
+    if (!unsent.isEmpty()) {
+      transmit();
+    }
     if (wasFull && !isFull()) {
       onChange.accept(Change.ROOM);
     }
@@ -518,17 +557,34 @@ public final class Socket {
   /** One segment beyond a closed window probes it. */
   private boolean maySend() {
     return !unsent.isEmpty()
+        && !awaitsBytes()
         && delays == 0
         && inFlight.size() < WINDOW
         && resent < 2
         && (sentBytes < Math.max(peerLimit, FIRST_WINDOW_BYTES) || inFlight.isEmpty());
   }
 
+  /** Whether its unsent bytes wait for further ones. */
+  private boolean awaitsBytes() {
+    return !unsent.isEmpty()
+        && unsent.element().number() >= pushed
+        && !hasSentFin
+        && unsentBytes() < mssBytes()
+        && kernel.nowNanos() < nagle.releaseNanos();
+  }
+
   private Segment sendNext() {
     Segment next = unsent.remove();
+    pushed = next.number() < pushed ? pushed : written;
     inFlight.add(next);
     sentBytes += next.bytes().length();
-    dataSentNanos = next.bytes().isEmpty() ? dataSentNanos : kernel.nowNanos();
+    if (!next.bytes().isEmpty()) {
+      dataSentNanos = kernel.nowNanos();
+      delayedAck.sentData(dataSentNanos);
+    }
+    if (next.part() == Part.DATA && next.bytes().length() < mssBytes()) {
+      nagle.sentSmall(next.number());
+    }
     kernel.send(peer, next);
     return next;
   }
@@ -581,7 +637,9 @@ public final class Socket {
     if (isFull) {
       resent = Math.min(resent, TcpTimers.RESENDS - 1); // answered probes never time out
     }
+    nagle.confirmed(ack, kernel.nowNanos());
     if (inFlight.isEmpty() || (inFlight.element().number() >= next && !hasRoomAgain)) {
+      resume();
       return;
     }
     boolean wasFull = isFull();
@@ -629,6 +687,7 @@ public final class Socket {
     long before = expected;
     boolean wasConnected = isConnected;
     int readable = unreadBytes();
+    boolean isAckDelayed = false;
     if (segment.number() >= expected && unread.size() < receiveBufferBytes) {
       early.put(segment.number(), segment);
     }
@@ -638,10 +697,15 @@ public final class Socket {
       hasGotFin = next.part() == Part.FIN;
       hasWrittenLast &= next.bytes().isEmpty();
       unread.add(next.bytes());
+      isAckDelayed = delayedAck.delays(next, mssBytes(), kernel.nowNanos());
       dataReceivedNanos = next.bytes().isEmpty() ? dataReceivedNanos : kernel.nowNanos();
       pieceBytes = next.part() == Part.PIECE ? next.bytes().length() : 0;
     }
-    acknowledge();
+    acknowledge(isAckDelayed);
+    if (expected > before) {
+      nagle.answered();
+      resume();
+    }
     forgetIfDone();
     if (expected >= resetAt) {
       fail(Failure.RESET);
@@ -665,13 +729,21 @@ public final class Socket {
   }
 
   public void acknowledge() {
+    acknowledge(false);
+  }
+
+  private void acknowledge(boolean isDelayed) {
+    if (!isDelayed) {
+      delayedAck.acknowledged();
+    }
     kernel.send(
         peer,
         new Ack(
             end.other(),
             expected,
             unread.size() >= receiveBufferBytes,
-            readBytes + receiveBufferBytes));
+            readBytes + receiveBufferBytes,
+            isDelayed));
   }
 
   /** A reset that has overtaken data waits for that, unless it is lost. */
@@ -807,6 +879,7 @@ public final class Socket {
       disarm();
       cancel(nextPiece);
       nextPiece = null;
+      cancel(release);
       cancel(finWait);
       kernel.forget(
           end,

@@ -1,7 +1,4 @@
-/**
- * TCP over the emulated network. Slow start, fast retransmit and Nagle's algorithm are not modeled.
- * No API.
- */
+/** TCP over the emulated network. Slow start and fast retransmit are not modeled. No API. */
 @NullMarked
 package dev.cascade.os.tcp;
 

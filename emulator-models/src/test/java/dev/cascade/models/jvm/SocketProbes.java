@@ -122,6 +122,20 @@ final class SocketProbes {
     }
   }
 
+  /** A slow machine only lengthens the time. */
+  public static Object secondSmallWriteWaitsForADelayedAcknowledgement() throws Exception {
+    try (Pair pair = Pair.of(new Socket())) {
+      long start = System.nanoTime();
+      for (int round = 0; round < 5; round++) {
+        pair.client.getOutputStream().write(1);
+        pair.client.getOutputStream().write(2);
+        pair.server.getOutputStream().write(pair.server.getInputStream().readNBytes(2).length);
+        var unused = pair.read();
+      }
+      return System.nanoTime() - start > 4 * 35_000_000L; // all but the first wait some 40 ms
+    }
+  }
+
   public static Object http2PrefaceComesInOneRead() throws Exception {
     byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     int least = preface.length;

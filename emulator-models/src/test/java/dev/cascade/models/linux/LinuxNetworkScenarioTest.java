@@ -60,6 +60,10 @@ class LinuxNetworkScenarioTest {
             "deferred_accept_waits_for_data_or_its_time: 0x0 | 1 | a | ok | end | 0x0 | 1 | b",
             "close_lingers_until_all_is_confirmed: ok | 0.2 s | exit 0",
             "last_close_lingers_for_its_time_at_most: ok | 0.0 s | ok | 1.0 s | x",
-            "reset_or_signal_ends_a_lingering: ok | 0.2 s | ok | 0.2 s");
+            "reset_or_signal_ends_a_lingering: ok | 0.2 s | ok | 0.2 s",
+            "second_small_write_waits: .SSSSS | .SSSSS | ......",
+            "cures_of_that_wait: ...... | ...... | ...... | ...... | ...... | ......",
+            "cork_keeps_bytes_for_a_while: a | 0.2 s | 1 | 0x0 | ok | b | 0.0 s",
+            "reset_loses_a_write_that_waits: head | ECONNRESET");
   }
 }

@@ -1,0 +1,64 @@
+package dev.cascade.os.tcp;
+
+import dev.cascade.os.tcp.Packet.Part;
+import dev.cascade.os.tcp.Packet.Segment;
+
+/**
+ * Tells which acknowledgements Linux delays, in the hope to send them with an answer. It does so
+ * once its program has answered quickly (the mode "pingpong" of net/ipv4/tcp_input.c), and until it
+ * has waited in vain.
+ *
+ * <p>Only {@link Nagle} would notice the delay. So such an acknowledgement leaves at once with a
+ * mark, and a connection needs no timer unless its sender waits.
+ */
+final class DelayedAck {
+  /** Linux's TCP_DELACK_MIN and TCP_ATO_MIN. */
+  static final long NANOS = 40_000_000;
+
+  private boolean isPingPong;
+  private long receivedNanos = -NANOS;
+
+  /** The bytes whose acknowledgement waits. */
+  private int owedBytes;
+
+  /** Whether these hold the end of a write. */
+  private boolean owesWrite;
+
+  /** Notes a segment that arrives in order, and returns whether its acknowledgement waits. */
+  boolean delays(Segment segment, int mssBytes, long nowNanos) {
+    if (segment.bytes().isEmpty()) {
+      return false;
+    }
+    expire(nowNanos);
+    receivedNanos = nowNanos;
+    owedBytes += segment.bytes().length();
+    boolean waits = isPingPong && !owesWrite && owedBytes <= mssBytes;
+    owesWrite = segment.part() == Part.DATA;
+    return waits;
+  }
+
+  void sentData(long nowNanos) {
+    expire(nowNanos);
+    isPingPong |= nowNanos - receivedNanos < NANOS;
+    acknowledged();
+  }
+
+  void acknowledged() {
+    owedBytes = 0;
+    owesWrite = false;
+  }
+
+  /** Leaves the mode or enters it (TCP_QUICKACK); returns whether to acknowledge now. */
+  boolean setQuick(boolean isQuick, long nowNanos) {
+    expire(nowNanos);
+    isPingPong = !isQuick;
+    return isQuick && owedBytes > 0;
+  }
+
+  private void expire(long nowNanos) {
+    if (owedBytes > 0 && nowNanos - receivedNanos >= NANOS) {
+      isPingPong = false;
+      acknowledged();
+    }
+  }
+}
