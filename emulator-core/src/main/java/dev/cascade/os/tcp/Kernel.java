@@ -28,8 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /** The TCP connections of a host. They live as long as the actor that holds them. */
@@ -49,7 +47,6 @@ public final class Kernel {
   private final LongConsumer unconfirmed;
   private final Timers timers;
   private final Map<End, Socket> sockets = new LinkedHashMap<>();
-  private final Map<Integer, Consumer<Syn>> listeners = new TreeMap<>();
 
   /** The packets between the ends of pairs, which their windows bound. */
   private final Deque<Packet.Connected> paired = new ArrayDeque<>();
@@ -79,9 +76,7 @@ public final class Kernel {
       dropped(packet, DROPPED);
       return;
     }
-    if (packet instanceof Syn syn) {
-      offer(syn);
-    } else if (packet instanceof Segment segment) {
+    if (packet instanceof Segment segment) {
       find(segment.to())
           .ifPresentOrElse(
               socket -> socket.arrived(segment),
@@ -93,23 +88,8 @@ public final class Kernel {
     }
   }
 
-  /** Closes all sockets, as the exit of their process does. */
-  public void closeAll() {
-    listeners.clear();
-    List.copyOf(sockets.values()).forEach(Socket::close);
-  }
-
   Optional<Socket> find(End end) {
     return Optional.ofNullable(sockets.get(end));
-  }
-
-  private void offer(Syn syn) {
-    Consumer<Syn> listener = listeners.get(syn.to().port());
-    if (faults().meetsOutage(syn.replyTo().client().host(), self().host()) || listener == null) {
-      env.refuse(syn, "closed");
-      return;
-    }
-    listener.accept(syn);
   }
 
   /** Answers a SYN. */
@@ -159,15 +139,6 @@ public final class Kernel {
                   }
                 }));
     return open(opened.get(0), to);
-  }
-
-  /** Hands the SYNs for a free port to a listener, which may {@link #accept} them. */
-  public void listen(int port, Consumer<Syn> listener) {
-    listeners.put(port, listener);
-  }
-
-  public void unlisten(int port) {
-    listeners.remove(port);
   }
 
   void forget(End end, int unconfirmedMessages) {

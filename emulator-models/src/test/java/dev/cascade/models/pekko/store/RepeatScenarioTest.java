@@ -1,25 +1,25 @@
 package dev.cascade.models.pekko.store;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.cascade.testkit.Processes;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.actor.typed.Behavior;
-import java.util.concurrent.atomic.AtomicInteger;
-import dev.cascade.node.Outcome;
-import dev.cascade.node.Address;
-import dev.cascade.node.Env;
-import dev.cascade.node.WireMessage;
-import dev.cascade.node.WireRequest;
-import dev.cascade.node.ReplyTo;
 import static dev.cascade.testkit.EmulationAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.fault.FaultKind;
 import dev.cascade.models.pekko.TestApplication;
 import dev.cascade.models.pekko.TestCluster;
+import dev.cascade.node.Address;
+import dev.cascade.node.Env;
+import dev.cascade.node.Outcome;
+import dev.cascade.node.ReplyTo;
+import dev.cascade.node.WireMessage;
+import dev.cascade.node.WireRequest;
 import dev.cascade.run.Emulation;
+import dev.cascade.testkit.Processes;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,24 +28,28 @@ import org.junit.jupiter.api.Test;
 class RepeatScenarioTest {
   private record NextId(ReplyTo replyTo) implements WireRequest {}
 
-private record Id(String text) implements WireMessage {}
+  private record Id(String text) implements WireMessage {}
 
-/** It outlives a run. All its values have the same length, so the trace hash does not show them. */
-private final AtomicInteger lastId = new AtomicInteger(1000);
+  /**
+   * It outlives a run. All its values have the same length, so the trace hash does not show them.
+   */
+  private final AtomicInteger lastId = new AtomicInteger(1000);
 
-private Behavior<Object> ids(Env<Object> env) {
-  return Behaviors.receiveMessage(message -> {
-    env.reply(((NextId) message).replyTo(), new Id("id" + lastId.incrementAndGet()));
-    return Behaviors.same();
-  });
-}
+  private Behavior<Object> ids(Env<Object> env) {
+    return Behaviors.receiveMessage(
+        message -> {
+          env.reply(((NextId) message).replyTo(), new Id("id" + lastId.incrementAndGet()));
+          return Behaviors.same();
+        });
+  }
 
-private void search(TestApplication application, TestApplication.Driver task) {
+  private void search(TestApplication application, TestApplication.Driver task) {
     application.onStart(node -> node.every(Duration.ofSeconds(1), () -> task.accept(node)));
     assertThat(
             Emulation.of(
                 TestCluster.scenario(5, application.nodes().store("db"))
-                    .entry(PekkoStore.entry("db")).entry(Processes.process("ids", 1, this::ids))))
+                    .entry(PekkoStore.entry("db"))
+                    .entry(Processes.process("ids", 1, this::ids))))
         .under(FaultKind.pauses("db"))
         .withoutProgress()
         .holdsIn(1);
@@ -74,11 +78,15 @@ private void search(TestApplication application, TestApplication.Driver task) {
         node -> Ledger.add(node, UUID.randomUUID().toString()));
   }
 
-@Test
-void otherStoredEventsFailTheSearch() {
-  TestApplication.Driver storeId = node -> node.request(Address.of("ids-1", "ids"), NextId::new, Duration.ofSeconds(1))
-      .thenAccept(outcome -> Ledger.add(node, ((Id) ((Outcome.Reply) outcome).message()).text()));
+  @Test
+  void otherStoredEventsFailTheSearch() {
+    TestApplication.Driver storeId =
+        node ->
+            node.request(Address.of("ids-1", "ids"), NextId::new, Duration.ofSeconds(1))
+                .thenAccept(
+                    outcome -> Ledger.add(node, ((Id) ((Outcome.Reply) outcome).message()).text()));
 
-  assertThatThrownBy(() -> search(TestStore.ledgers(1, "", Ledger::new), storeId)).hasMessageContaining("does not repeat: the bytes");
-}
+    assertThatThrownBy(() -> search(TestStore.ledgers(1, "", Ledger::new), storeId))
+        .hasMessageContaining("does not repeat: the bytes");
+  }
 }
