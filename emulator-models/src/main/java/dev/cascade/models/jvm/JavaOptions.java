@@ -1,15 +1,19 @@
 package dev.cascade.models.jvm;
 
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** A program's properties and open packages, with those that {@code java} takes from variables. */
-final class JavaOptions {
+public final class JavaOptions {
+  private static final Pattern QUOTED = Pattern.compile("\"([^\"]*+)\"|'([^']*+)'");
+  private static final Pattern OPTION =
+      Pattern.compile("(?:--add-\\w++\\s++)?+(?:%s|\\S)++".formatted(QUOTED));
+
   private static final String ADD_OPENS = "--add-opens";
   private static final Pattern OPENS = Pattern.compile(ADD_OPENS + "=(.+)=ALL-UNNAMED");
   private static final Pattern PROPERTY = Pattern.compile("-D([^=]+)=?(.*)", Pattern.DOTALL);
@@ -54,12 +58,24 @@ final class JavaOptions {
     }
   }
 
+  /** The options in a variable, as written. Quotes keep spaces, and there are no escapes. */
+  public static List<String> in(String text) {
+    return OPTION.matcher(text).results().map(MatchResult::group).toList();
+  }
+
   private void read(String variable) {
-    for (Iterator<String> words = wordsOf(variable).iterator(); words.hasNext(); ) {
-      String word = words.next();
-      boolean hasTwoWords =
-          variable.equals(OF_LAUNCHER) && word.equals(ADD_OPENS) && words.hasNext();
-      apply(hasTwoWords ? word + "=" + words.next() : word, variable);
+    for (String written : in(environment.getOrDefault(variable, ""))) {
+      String unquoted = QUOTED.matcher(written).replaceAll("");
+      if (unquoted.contains("\"") || unquoted.contains("'")) {
+        throw new IllegalArgumentException(
+            "A quote in %s is not closed. Maybe add the second one?".formatted(variable));
+      }
+      String option = QUOTED.matcher(written).replaceAll("$1$2");
+      apply(
+          variable.equals(OF_LAUNCHER)
+              ? option.replaceFirst("^" + ADD_OPENS + "\\s++", ADD_OPENS + "=")
+              : option,
+          variable);
     }
   }
 
@@ -81,31 +97,5 @@ final class JavaOptions {
                       ? "a program can have no agent"
                       : "programs share one real JVM, and take only -Dkey=value and --add-opens=module/package=ALL-UNNAMED"));
     }
-  }
-
-  /** Splits at white space outside of quotes, and drops the quotes. There are no escapes. */
-  private List<String> wordsOf(String variable) {
-    String text = environment.getOrDefault(variable, "") + " ";
-    List<String> words = new ArrayList<>();
-    StringBuilder word = new StringBuilder();
-    for (int i = 0; i < text.length(); i++) {
-      char next = text.charAt(i);
-      if (next == '"' || next == '\'') {
-        int end = text.indexOf(next, i + 1);
-        if (end < 0) {
-          throw new IllegalArgumentException(
-              "A quote (%s) in %s is not closed. Maybe add the second one?"
-                  .formatted(next, variable));
-        }
-        word.append(text, i + 1, end);
-        i = end;
-      } else if (!Character.isWhitespace(next)) {
-        word.append(next);
-      } else if (!word.isEmpty()) {
-        words.add(word.toString());
-        word.setLength(0);
-      }
-    }
-    return words;
   }
 }

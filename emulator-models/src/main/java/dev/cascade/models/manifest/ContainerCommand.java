@@ -2,6 +2,7 @@ package dev.cascade.models.manifest;
 
 import static dev.cascade.models.manifest.Trees.put;
 
+import dev.cascade.models.jvm.JavaOptions;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Sequence;
@@ -9,7 +10,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,10 +24,6 @@ final class ContainerCommand {
   private static final Pattern CLASS_PATH = Pattern.compile("-cp|-classpath|--class-path");
   private static final Pattern WITH_VALUE =
       Pattern.compile("--add-(exports|modules|opens|reads)|--module-path|-p");
-
-  /** An option in a variable, in which quotes keep spaces. */
-  private static final Pattern OPTION =
-      Pattern.compile("(?:--add-\\w++\\s++)?+(?:\"[^\"]*+\"|'[^']*+'|\\S)++");
 
   private static final List<String> OPTION_VARIABLES =
       List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
@@ -128,7 +124,7 @@ final class ContainerCommand {
     if (entry == null) {
       return;
     }
-    List<String> all = OPTION.matcher(entry.text()).results().map(MatchResult::group).toList();
+    List<String> all = JavaOptions.in(entry.text());
     String kept =
         all.stream()
             .filter(option -> option.matches("(?s)[\"']?(-D|--add-opens).*"))
