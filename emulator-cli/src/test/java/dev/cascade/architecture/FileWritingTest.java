@@ -52,7 +52,6 @@ class FileWritingTest {
           Map.entry("dev.cascade.linux.ptrace.Spins", "only reads the page map of a program"),
           Map.entry("dev.cascade.jvm.disk.NativeRegion", "only reads the page map of this process"),
           Map.entry("dev.cascade.models.jvm.SelfTestProgram", "writes to an emulated disk"),
-          Map.entry("dev.cascade.models.jvm.sql.Store", "writes to an emulated disk"),
           Map.entry("dev.cascade.importer.Inputs", "a temporary copy of the standard input"),
           Map.entry(
               "dev.cascade.importer.draft.TemporaryFolder",

@@ -17,7 +17,6 @@ final class Recipes {
 
   private static final List<Need> NEEDS =
       List.of(
-          new Need(SqlProgram.class.getName(), "org.h2.Driver", "com.h2database:h2:2.3.232"),
           new Need(KAFKA, KAFKA, "org.apache.kafka:kafka_2.13:4.0.0"),
           new Need(ZOOKEEPER, ZOOKEEPER, "org.apache.zookeeper:zookeeper:3.9.4"),
           new Need(

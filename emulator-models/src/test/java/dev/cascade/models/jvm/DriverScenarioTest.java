@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.history.Register;
 import dev.cascade.history.SequentialOperation;
 import dev.cascade.run.Checks;
+import dev.cascade.run.Verdict;
 import dev.cascade.testkit.Counterexample;
 import dev.cascade.testkit.EmulationAssertions;
 import dev.cascade.testkit.FaultSearchAssert;
@@ -313,5 +314,17 @@ class DriverScenarioTest {
   void defectIsAFind(String program, String check, String reason) {
     assertThat(Programs.failureOf(() -> search(program).holdsIn(3)))
         .contains("\"" + check + "\" is violated", reason, "programs.log");
+  }
+
+  static void givesUp() {
+    Driver.inconclusive("The stand-in has no transactions.");
+  }
+
+  @Test
+  void programCanEndItsRunWithoutAVerdict() {
+    var run = Programs.emulation(Programs.of(1, DriverScenarioTest.class, "givesUp")).run();
+
+    assertThat(run.verdict()).isEqualTo(Verdict.INCONCLUSIVE);
+    assertThat(run.end().failure().message()).contains("The stand-in has no transactions.");
   }
 }
