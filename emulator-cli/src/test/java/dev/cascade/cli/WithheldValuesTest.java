@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.cli.process.Models;
 import dev.cascade.engine.check.ProgramModel;
+import dev.cascade.models.jvm.JvmProgram;
+import dev.cascade.models.manifest.Deployment;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioReader;
@@ -218,11 +220,47 @@ class WithheldValuesTest {
   }
 
   @Test
+  void printedCommandKeepsOnlySmallNumbersOfAProgram() {
+    var file = new ScenarioReader(Models.catalog()).read(scenario);
+
+    assertThat(
+            Stream.of(
+                    "configuration.word=a",
+                    "topology.job.environment.A=123456",
+                    "topology.job.environment.A=1,2,4",
+                    "duration=9s")
+                .map(file::withheld))
+        .containsExactly(
+            "configuration.word=***",
+            "topology.job.environment.A=***",
+            "topology.job.environment.A=1,2,4",
+            "duration=9s");
+  }
+
+  @Test
   void commandForStrangersScenariosReadsNoValues() throws IOException {
     Cli.Said said = new Cli(folder).keeping("audit", save().toString());
 
     assertThat(said.code()).isEqualTo(2);
     assertThat(said.err()).contains("reads no withheld values");
+  }
+
+  @Test
+  void secretsOfADeploymentInJavaAreMaskedAndWithheld() throws IOException {
+    Path manifest = project.resolve("till.yaml");
+    Files.writeString(manifest, MANIFEST.replace(base64("mArK-hook-1"), base64("mArK-java-3")));
+    Deployment till =
+        Deployment.fromManifest(manifest.toString())
+            .named("till")
+            .with("startTime: 1s")
+            .secret("keys", "spare", "mArK-java-4")
+            .image("till", JvmProgram.of("till", 1).main(WithheldValuesTest.class));
+
+    Scenario built = Scenario.named("tills").entry(till.entry()).build(Models.catalog());
+
+    assertThat(Masking.masked("GET /mArK-java-3/mArK-java-4")).isEqualTo("GET /***/***");
+    assertThat(built.merged()).contains("mArK-java-3");
+    assertUnmarked("the text", Withholding.saved(built.merged()));
   }
 
   @Test

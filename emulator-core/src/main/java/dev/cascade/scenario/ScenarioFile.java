@@ -255,8 +255,14 @@ public final class ScenarioFile {
     return texts.get(true, any -> document.text());
   }
 
-  /** Returns {@code path=value} for a saved command: without a value that a program gets. */
+  /**
+   * Returns {@code path=value} for a saved command: without a value that a program gets, except for
+   * small numbers, over which a sweep may range.
+   */
   public String withheld(String setting) {
+    if (setting.matches("[^=]*=(?!.*\\d{6})[\\d.,:]+")) {
+      return setting;
+    }
     GivenValues values = new GivenValues(given.root(), GivenValues.ALL);
     String path = setting.split("=", 2)[0];
     String keys = ".spec." + path.replaceFirst("^spec\\.", "") + ".";

@@ -63,12 +63,12 @@ final class ValueStore {
     }
     Set<String> masked = new TreeSet<>();
     values.values().forEach(value -> masked.addAll(Masking.secretsIn(value.text())));
-    Mapping content =
-        RecordWriter.mapping(
-            new TreeMap<>(Map.of(VALUES, RecordWriter.mapping(values), MASKED, masked)));
+    Map<String, Object> content = new TreeMap<>();
+    content.put(VALUES, RecordWriter.mapping(values));
+    content.put(MASKED, masked);
     Path partial = Files.createTempFile(folder, null, ".partial"); // has the mode 600
     try {
-      Files.writeString(partial, YamlWriter.write(content));
+      Files.writeString(partial, YamlWriter.write(RecordWriter.mapping(content)));
       Files.move(partial, folder.resolve(nameOf(digestOf(values))), StandardCopyOption.ATOMIC_MOVE);
     } finally {
       Files.deleteIfExists(partial);
