@@ -1,14 +1,14 @@
 package dev.cascade.architecture;
 
+import dev.cascade.models.http.HttpRequest;
 import dev.cascade.node.Model;
-import dev.cascade.node.WireMessage;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
@@ -18,270 +18,245 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.MatchResult;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists the signatures of the API that docs/extending.md declares. For a release, run this file
- * with the release's jars, JUnit, AssertJ and Awaitility on the class path, and keep the output
- * under src/test/resources/released. Generated classes count like all others.
+ * Lists the API that the manual, the examples and the starters show: each type on a line, and its
+ * members indented below it. They are matched by name, so a method is listed with all overloads.
  */
 final class ApiListing {
-  /** Begins the line of a method that users' implementations must have. */
-  static final String ABSTRACT = "abstract ";
-
-  /** The releases, oldest first. */
-  static final List<String> RELEASES =
-      List.of("b488426", "86c48bbb", "24de5bf0", "ff933897", "5932608a", "b29b13b37");
-
   private static final String ROOT = "dev.cascade.";
-  private static final Pattern OWN_TYPE = Pattern.compile("dev\\.cascade\\.[\\w.$]+");
-  private static final Pattern JDK_PACKAGE =
-      Pattern.compile("\\bjava\\.(lang|util|time)\\.(?=[A-Z])");
-  private static final Pattern NOT_API =
+
+  /** The files that users copy from. */
+  private static final List<String> SOURCES =
+      List.of(
+          "README.md", "docs", "examples", "emulator-cli/src/main/resources/dev/cascade/cli/init");
+
+  /** Pages that name internals or former API, and the output of builds. */
+  private static final Pattern NOT_MANUAL =
+      Pattern.compile("^docs/(adr/|evidence/|upgrading)|/target/");
+
+  /** The packages whose types the manual may name without an import. */
+  private static final Pattern API_PACKAGE =
       Pattern.compile(
-          "dev\\.cascade\\.(?!scenario\\.patch\\.ScenarioPatch\\b|run\\.result\\.Resource\\$Kind)"
-              + "(engine\\..*|models\\.program\\..*|(scenario|run)\\.[a-z]+\\..*|fault\\.(Injector|FaultText).*|history\\.OperationKind)");
+          "dev\\.cascade\\.(node|random|fault|history|testkit|scenario(\\.patch)?|run|jvm\\.decode"
+              + "|models\\.(http|code|jvm|linux|postgres|pekko(\\.store)?))");
 
-  private ApiListing() {}
+  /** Types that are public only for other packages of Cascade. */
+  private static final Pattern INTERNAL =
+      Pattern.compile(
+          "dev\\.cascade\\.(fault\\.(Injector|FaultText)|history\\.OperationKind"
+              + "|(engine|cluster|models\\.program|run\\.(batch|remote)|scenario\\.config)\\.).*");
 
-  public static void main(String[] arguments) throws Exception {
-    for (String name : apiTypes()) {
-      System.out.println(name);
-      signatures(load(name)).forEach(line -> System.out.println("  " + line));
-    }
+  private static final Pattern PACKAGE = Pattern.compile("\\b([a-z]\\w*\\.)+(?=[A-Z])");
+  private static final List<String> OF_ANY_TYPE =
+      List.of("equals", "hashCode", "toString", "valueOf");
+
+  private final Set<String> words;
+  private final Set<String> called;
+  private final Set<String> constructed;
+  private final Set<String> imported;
+  private final SortedMap<String, SortedSet<String>> types = new TreeMap<>();
+
+  /** Takes the names from Java code, and from the phrases that pages mark as code. */
+  ApiListing(String code) {
+    words = all("(\\w+)", code);
+    called = all("(\\w+(?=\\()|(?<=::)\\w+)", code);
+    constructed = all("new (?:\\w+\\.)*(\\w+)[<(]", code);
+    imported = all("(dev\\.cascade\\.[a-z.]+[A-Z]\\w*)", code);
   }
 
-  /** Reads what {@link #main} printed for a release: the signatures by type. */
-  static SortedMap<String, SortedSet<String>> of(String release) throws IOException {
-    List<String> lines =
-        Files.readAllLines(Path.of("src/test/resources/released", release + "-api.txt"));
-    SortedMap<String, SortedSet<String>> types = new TreeMap<>();
-    SortedSet<String> current = new TreeSet<>();
-    for (String line : lines) {
-      if (line.startsWith(" ")) {
-        current.add(line.strip());
-      } else {
-        current = new TreeSet<>();
-        types.put(line, current);
-      }
-    }
-    return types;
-  }
-
-  /** Lists a type's signatures, a line each; empty if the type is not public. */
-  static SortedSet<String> signatures(Class<?> type) {
-    SortedSet<String> lines = new TreeSet<>();
-    if (!Modifier.isPublic(type.getModifiers())) {
-      return lines;
-    }
-    lines.add(
-        (type.isInterface() ? "interface" : "class") + "<" + type.getTypeParameters().length + ">");
-    boolean isOpen = !type.isSealed() && !Modifier.isFinal(type.getModifiers()) && !type.isEnum();
-    if (isOpen) {
-      lines.add("open");
-    }
-    supertypes(type, lines);
-    for (Constructor<?> constructor : type.getConstructors()) {
-      lines.add("new" + parameters(constructor));
-    }
-    for (Field field : type.getFields()) {
-      if (isOwn(field.getDeclaringClass())) {
-        lines.add(field.getName() + ": " + field.getGenericType().getTypeName());
-      }
-    }
-    for (Method method : type.getMethods()) {
-      if (isOwn(method.getDeclaringClass()) && !isGenerated(method)) {
-        String call = method.getName() + parameters(method);
-        String scope = Modifier.isStatic(method.getModifiers()) ? "static " : "";
-        lines.add(scope + call + ": " + method.getGenericReturnType().getTypeName());
-        if (isOpen
-            && Modifier.isAbstract(method.getModifiers())
-            && method.getDefaultValue() == null) {
-          lines.add(ABSTRACT + call);
+  /** Lists what the manual of a checkout shows of the classes on the class path. */
+  static List<String> of(Path checkout) throws Exception {
+    ApiListing listing = new ApiListing(code(checkout));
+    for (Class<?> ofJar : List.of(Model.class, HttpRequest.class)) {
+      for (String name : topLevelTypesBeside(ofJar)) {
+        if (listing.words.contains(name.substring(name.lastIndexOf('.') + 1))) {
+          listing.addIfApi(load(name));
         }
       }
     }
-    return lines.stream().map(ApiListing::shortened).collect(Collectors.toCollection(TreeSet::new));
+    return listing.lines();
   }
 
-  /** The line of a constructor with these parameters. */
-  static String constructor(List<Type> parameters) {
-    return shortened(
-        parameters.stream().map(Type::getTypeName).collect(Collectors.joining(", ", "new(", ")")));
-  }
-
-  private static String shortened(String line) {
-    return JDK_PACKAGE.matcher(line).replaceAll("");
-  }
-
-  private static boolean isGenerated(Method method) {
-    return method.isSynthetic()
-        || List.of("equals", "hashCode", "toString").contains(method.getName());
-  }
-
-  private static void supertypes(Class<?> type, SortedSet<String> lines) {
-    List<Class<?>> parents = new ArrayList<>(List.of(type.getInterfaces()));
-    if (type.getSuperclass() != null) {
-      parents.add(type.getSuperclass());
-    }
-    for (Class<?> parent : parents) {
-      if (Modifier.isPublic(parent.getModifiers()) && parent != Object.class) {
-        lines.add("is " + parent.getName());
-      }
-      if (isOwn(parent)) {
-        supertypes(parent, lines);
+  /** Returns the types and members of a listing that the classes on the class path lack. */
+  static List<String> gone(List<String> listing) {
+    List<String> gone = new ArrayList<>();
+    String type = "";
+    Set<String> members = Set.of();
+    for (String line : listing) {
+      if (!line.startsWith(" ")) {
+        type = line;
+        try {
+          members = members(load(ROOT + type), _ -> true).keySet();
+        } catch (ClassNotFoundException _) {
+          members = Set.of();
+        }
+        if (members.isEmpty()) {
+          gone.add(type);
+        }
+      } else if (!members.isEmpty() && !members.contains(line.strip())) {
+        gone.add(type + ": " + line.strip());
       }
     }
+    return gone;
+  }
+
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    types.forEach(
+        (type, members) -> {
+          lines.add(type.substring(ROOT.length()));
+          members.forEach(member -> lines.add("  " + member));
+        });
+    return lines;
+  }
+
+  private void addIfApi(Class<?> type) throws ClassNotFoundException {
+    if (API_PACKAGE.matcher(type.getPackageName()).matches()
+        || imported.contains(type.getName())
+        || isSettings(type)) {
+      add(type);
+    }
+  }
+
+  /** Adds a type, its shown members, and the types in their signatures. */
+  void add(Class<?> type) throws ClassNotFoundException {
+    if (!Modifier.isPublic(type.getModifiers())
+        || INTERNAL.matcher(type.getName()).matches()
+        || types.containsKey(type.getName())) {
+      return;
+    }
+    SortedMap<String, String> shown = members(type, member -> isShown(type, member));
+    types.put(type.getName(), new TreeSet<>(shown.keySet()));
+    types.get(type.getName()).remove("");
+    for (String name : all("(dev\\.cascade\\.[\\w.$]*\\w)", String.join(" ", shown.values()))) {
+      add(load(name));
+    }
+    for (Class<?> nested : type.getDeclaredClasses()) {
+      if (words.contains(nested.getSimpleName()) && !isSettings(type)) {
+        add(nested);
+      }
+    }
+  }
+
+  private boolean isShown(Class<?> type, Member member) {
+    return switch (member) {
+      case Member _ when isSettings(type) -> false; // they are built from their keys
+      case Constructor<?> _ -> constructed.contains(type.getSimpleName()) && !isResult(type);
+      // The components of a record share their names with the keys of scenario files.
+      case Method _ when type.isRecord() -> called.contains(member.getName());
+      default -> words.contains(member.getName());
+    };
+  }
+
+  private static boolean isSettings(Class<?> type) {
+    return type.getName().matches("dev\\.cascade\\.models\\..*Config");
+  }
+
+  private static boolean isResult(Class<?> type) {
+    return type.isRecord() && type.getName().startsWith(ROOT + "run.");
+  }
+
+  /**
+   * Maps the lines of a type's members to their signatures with whole names. The empty line stands
+   * for the type itself, if it is public.
+   */
+  private static SortedMap<String, String> members(Class<?> type, Predicate<Member> isWanted) {
+    if (!Modifier.isPublic(type.getModifiers())) {
+      return new TreeMap<>();
+    }
+    Stream<String> signatures =
+        Stream.<Member[]>of(type.getConstructors(), type.getFields(), type.getMethods())
+            .flatMap(Arrays::stream)
+            .filter(member -> member.getDeclaringClass().getName().startsWith(ROOT))
+            .filter(member -> !member.isSynthetic() && !OF_ANY_TYPE.contains(member.getName()))
+            .filter(isWanted)
+            .map(ApiListing::signature);
+    return Stream.concat(Stream.of(""), signatures)
+        .collect(
+            Collectors.toMap(
+                signature -> PACKAGE.matcher(signature).replaceAll(""),
+                signature -> signature,
+                (one, other) -> one + " " + other,
+                TreeMap::new));
+  }
+
+  private static String signature(Member member) {
+    String name = (Modifier.isStatic(member.getModifiers()) ? "static " : "") + member.getName();
+    return switch (member) {
+      case Field field -> name + ": " + field.getGenericType().getTypeName();
+      case Method method ->
+          name + parameters(method) + ": " + method.getGenericReturnType().getTypeName();
+      default -> "new" + parameters((Executable) member);
+    };
   }
 
   private static String parameters(Executable executable) {
-    String checked =
-        Arrays.stream(executable.getExceptionTypes())
-            .filter(thrown -> !RuntimeException.class.isAssignableFrom(thrown))
-            .map(thrown -> " throws " + thrown.getName())
-            .collect(Collectors.joining());
     return Arrays.stream(executable.getGenericParameterTypes())
-            .map(Type::getTypeName)
-            .collect(Collectors.joining(", ", "(", executable.isVarArgs() ? "...)" : ")"))
-        + checked;
+        .map(Type::getTypeName)
+        .collect(Collectors.joining(", ", "(", executable.isVarArgs() ? "...)" : ")"));
   }
 
-  private static boolean isOwn(Class<?> type) {
-    return type.getName().startsWith(ROOT);
-  }
-
-  /** The names of the API's types in the build on the class path. */
-  static SortedSet<String> apiTypes() throws Exception {
-    SortedMap<String, Class<?>> types = new TreeMap<>();
-    for (String named :
-        List.of(
-            "scenario.Scenario",
-            "scenario.ScenarioBuilder",
-            "scenario.ScenarioReader",
-            "scenario.Settings",
-            "scenario.patch.ScenarioPatch",
-            "models.code.JavaCode",
-            "models.code.Host",
-            "models.jvm.JvmProgram",
-            "models.jvm.Driver",
-            "models.jvm.Kafka",
-            "models.jvm.MessageCheck",
-            "models.jvm.SqlServer",
-            "models.jvm.ZooKeeperEnsemble",
-            "models.linux.Etcd",
-            "models.linux.LinuxProgram",
-            "models.linux.MySql",
-            "models.linux.Redis",
-            "models.postgres.Postgres",
-            "models.manifest.Deployment",
-            "jvm.decode.Decoder",
-            "models.pekko.PekkoNodes",
-            "models.pekko.PekkoNode",
-            "models.pekko.MembershipView",
-            "models.pekko.NodeActions",
-            "models.pekko.store.PekkoStore",
-            "models.http.Content",
-            "run.result.Resource$Kind",
-            "run.Emulation",
-            "run.RunListener",
-            "run.RunOptions",
-            "run.RunResult")) {
-      try {
-        add(load(ROOT + named), types);
-      } catch (ClassNotFoundException later) {
-        System.err.println("Not in this build: " + named);
-      }
-    }
-    for (Class<?> type : List.copyOf(types.values())) {
-      for (Class<?> used : mentioned(String.join(" ", signatures(type)))) {
-        add(used, types);
-      }
-    }
-    for (String whole : List.of("node", "random", "fault", "history", "testkit")) {
-      for (Class<?> type : inPackage(whole, Model.class)) {
-        add(type, types);
-      }
-    }
-    for (Class<?> type : inPackage("models.http", load(ROOT + "models.http.HttpRequest"))) {
-      if (WireMessage.class.isAssignableFrom(type)) {
-        add(type, types);
-      }
-    }
-    settings().forEach(type -> add(type, types));
-    return new TreeSet<>(types.keySet());
-  }
-
-  /** The settings of the bundled models, and the types of their components. */
-  static List<Class<?>> settings() throws ClassNotFoundException {
-    SortedMap<String, Class<?>> settings = new TreeMap<>();
-    for (Model<?> model : ServiceLoader.load(Model.class)) {
-      if (model.getClass().getName().startsWith(ROOT + "models.")) {
-        addSettings(model.configType(), settings);
-      }
-    }
-    return List.copyOf(settings.values());
-  }
-
-  private static void add(Class<?> type, Map<String, Class<?>> types) {
-    if (Modifier.isPublic(type.getModifiers())
-        && !NOT_API.matcher(type.getName()).matches()
-        && types.put(type.getName(), type) == null) {
-      Arrays.stream(type.getDeclaredClasses()).forEach(nested -> add(nested, types));
-    }
-  }
-
-  /** Adds a settings record and the types of its components. */
-  private static void addSettings(Class<?> type, Map<String, Class<?>> types)
-      throws ClassNotFoundException {
-    if (types.put(type.getName(), type) != null) {
-      return;
-    }
-    for (RecordComponent component :
-        type.isRecord() ? type.getRecordComponents() : new RecordComponent[0]) {
-      for (Class<?> part : mentioned(component.getGenericType().getTypeName())) {
-        addSettings(part, types);
-      }
-    }
-    for (Class<?> variant : type.isSealed() ? type.getPermittedSubclasses() : new Class<?>[0]) {
-      addSettings(variant, types);
-    }
-  }
-
-  private static List<Class<?>> mentioned(String text) throws ClassNotFoundException {
-    List<Class<?>> types = new ArrayList<>();
-    for (String name : OWN_TYPE.matcher(text).results().map(MatchResult::group).toList()) {
-      types.add(load(name.replaceFirst("\\.+$", "")));
-    }
-    return types;
-  }
-
-  private static List<Class<?>> inPackage(String name, Class<?> ofSameJar)
-      throws IOException, URISyntaxException, ClassNotFoundException {
-    Path source = Path.of(ofSameJar.getProtectionDomain().getCodeSource().getLocation().toURI());
-    String folder = (ROOT + name).replace('.', '/');
-    List<Class<?>> types = new ArrayList<>();
-    try (FileSystem zip = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source);
-        Stream<Path> files =
-            Files.list(zip == null ? source.resolve(folder) : zip.getPath(folder))) {
-      for (String file : files.map(path -> path.getFileName().toString()).toList()) {
-        if (file.matches("\\w+\\.class")) {
-          types.add(load(ROOT + name + "." + file.replace(".class", "")));
+  private static String code(Path checkout) throws IOException {
+    StringBuilder code = new StringBuilder();
+    for (String source : SOURCES) {
+      try (Stream<Path> files = Files.walk(checkout.resolve(source))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          String name = checkout.relativize(file).toString().replace('\\', '/');
+          if (name.matches(".*\\.(md|java)(\\.\\w+)?") && !NOT_MANUAL.matcher(name).find()) {
+            String text = Files.readString(file);
+            code.append(name.endsWith(".md") ? codeOfPage(text) : withoutProse(text)).append('\n');
+          }
         }
       }
     }
-    return types;
+    return code.toString();
   }
 
-  static Class<?> load(String name) throws ClassNotFoundException {
+  /** Returns a page's Java listings, and its phrases in backticks. */
+  static String codeOfPage(String page) {
+    return withoutProse(String.join("\n", all("(?s)```java\n(.*?)```", page)))
+        + String.join("\n", all("`([^`\n]+)`", page.replaceAll("(?s)```.*?```", "")));
+  }
+
+  /** Returns Java code without its strings and comments. */
+  private static String withoutProse(String java) {
+    return java.replaceAll("(?s)\"\"\".*?\"\"\"|\"[^\"\n]*\"|//[^\n]*|/\\*.*?\\*/", " ") + "\n";
+  }
+
+  private static SortedSet<String> all(String regex, String text) {
+    return Pattern.compile(regex)
+        .matcher(text)
+        .results()
+        .map(match -> match.group(1))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private static List<String> topLevelTypesBeside(Class<?> type)
+      throws IOException, URISyntaxException {
+    Path source = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    try (FileSystem jar = Files.isDirectory(source) ? null : FileSystems.newFileSystem(source)) {
+      Path top = jar == null ? source : jar.getPath("/");
+      try (Stream<Path> files = Files.walk(top.resolve("dev/cascade"))) {
+        return files
+            .map(file -> top.relativize(file).toString().replaceAll("[/\\\\]", "."))
+            .filter(name -> name.matches("[\\w.]+\\.class") && !name.contains(".shaded."))
+            .map(name -> name.replaceFirst("\\.class$", ""))
+            .toList();
+      }
+    }
+  }
+
+  private static Class<?> load(String name) throws ClassNotFoundException {
     return Class.forName(name, false, ApiListing.class.getClassLoader());
   }
 }
