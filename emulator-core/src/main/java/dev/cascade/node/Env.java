@@ -40,12 +40,9 @@ public interface Env<C> {
 
   /**
    * This host's monotonic clock, for intervals: nanoseconds since the start of the run, whatever
-   * its wall clock is set to. The default, for implementations without a second clock, is {@link
-   * #nowNanos()}.
+   * its wall clock is set to.
    */
-  default long monotonicNanos() {
-    return nowNanos();
-  }
+  long monotonicNanos();
 
   /** The process's random stream for a purpose; adding a purpose does not affect other streams. */
   RandomStream random(String purpose);
@@ -57,7 +54,7 @@ public interface Env<C> {
    * @param method as a failure names it: {@code com.example.AuditLog.record}; or {@code clocks}, to
    *     spare the repeats with other origins of the JDK's clocks
    */
-  default void allow(String method) {}
+  void allow(String method);
 
   /**
    * Sends a datagram: it may be lost, duplicated, reordered, or dropped by a full mailbox, without
@@ -70,12 +67,8 @@ public interface Env<C> {
    * before one that this address sent earlier to the same address by this method, even across
    * restarts. It may be lost like a datagram, which does not hold up later ones. It always goes to
    * the mailbox, never to an {@link #inbox}.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default void sendInOrder(Address to, WireMessage message) {
-    throw notImplemented("sendInOrder");
-  }
+  void sendInOrder(Address to, WireMessage message);
 
   /**
    * Opens a connection, sends one request and waits for its response. Exactly one outcome per
@@ -112,43 +105,32 @@ public interface Env<C> {
    * @param timeout time for the answer, counted from when the connection is made
    * @param whenDone also gets whether the connection was made; if not, the outcome is {@link
    *     Outcome.Refused} or {@link Outcome.TimedOut}, and the server has not taken the request
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default void request(
+  void request(
       Purpose purpose,
       Address to,
       Function<ReplyTo, ? extends WireRequest> request,
       Duration connectTimeout,
       Duration timeout,
-      BiFunction<Outcome, Boolean, ? extends C> whenDone) {
-    throw notImplemented("request with a connectTimeout");
-  }
+      BiFunction<Outcome, Boolean, ? extends C> whenDone);
 
   /**
    * Makes an open request of this process time out now, as when a client closes its connection;
    * does nothing if it has ended.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default void giveUp(ReplyTo connection) {
-    throw notImplemented("giveUp");
-  }
+  void giveUp(ReplyTo connection);
 
   /**
    * Shows the reply to a request that has timed out to an observer, if it still comes. The observer
    * runs outside any turn, and may only call {@link #output}.
    */
-  default void observeLateReply(ReplyTo connection, Consumer<WireMessage> observer) {}
+  void observeLateReply(ReplyTo connection, Consumer<WireMessage> observer);
 
   /**
    * Limits the ports from which this process, with its parents and children, sends each {@link
    * TcpRequest}; unlimited before.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default void limitPorts(EphemeralPorts ports) {
-    throw notImplemented("limitPorts");
-  }
+  void limitPorts(EphemeralPorts ports);
 
   /**
    * Total CPU time used by this host's processes since boot, in nanoseconds, as its kernel would
@@ -171,14 +153,12 @@ public interface Env<C> {
   void serve(@Nullable ReplyTo connection);
 
   /** The cause of what this turn does next. Store it with a state whose effects come later. */
-  default Cause cause() {
-    return Cause.NONE;
-  }
+  Cause cause();
 
   /**
    * Attributes the rest of this turn to a stored {@link #cause}. Affects only a run's mechanism.
    */
-  default void resume(Cause cause) {}
+  void resume(Cause cause);
 
   /** Answers a request and closes its connection. */
   void reply(ReplyTo to, WireMessage response);
@@ -193,9 +173,7 @@ public interface Env<C> {
    * Answers a request with a RST, as a kernel does for a connection that is closed already: its
    * client sees {@link Outcome.Reset}. Counted as a drop with the given reason.
    */
-  default void reset(WireRequest request, String reason) {
-    refuse(request, reason);
-  }
+  void reset(WireRequest request, String reason);
 
   /**
    * Silently drops a request at a queue inside this process, as a full listen queue drops a SYN:
@@ -209,32 +187,26 @@ public interface Env<C> {
    * full or has room again. A request that is {@linkplain #discard discarded} less than a round
    * trip after the queue had room is then half connected, and comes again after 200 ms, not 1 s.
    */
-  default void listenQueueFull(boolean full) {}
+  void listenQueueFull(boolean full);
 
   /**
    * Sets the backlog of listen(2). While this process is frozen, the kernel makes one connection
    * more than that for it, as Linux does, and drops further SYNs. Requests on open connections are
    * limited only by the mailbox.
    */
-  default void listenBacklog(int connections) {}
+  void listenBacklog(int connections);
 
   /**
    * Closes or opens this process's port, which is open from its start. While it is closed, the
    * kernel refuses requests as if the process did not run.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default void listen(boolean open) {
-    throw notImplemented("listen");
-  }
+  void listen(boolean open);
 
   /**
    * The time, by {@link #monotonicNanos}, at which the client's time-out closes the connection of a
    * request that this process has yet to answer; {@link Long#MAX_VALUE} if it is not known.
    */
-  default long closesAtNanos(ReplyTo connection) {
-    return Long.MAX_VALUE;
-  }
+  long closesAtNanos(ReplyTo connection);
 
   /** Counts a message that a queue inside this process dropped, with the given reason. */
   void dropped(Object message, String reason);
@@ -251,40 +223,25 @@ public interface Env<C> {
   /**
    * Keeps this actor's thread busy before it takes its next message, for work whose cost is known
    * only afterwards. Any actor of the host may call it in its turn; costs add up.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default void spend(Cost cost) {
-    throw notImplemented("spend");
-  }
+  void spend(Cost cost);
 
   /**
    * The cost of small, regular work such as a heartbeat, if this actor began it now. It is free
    * while a new thread would get over 1 % of a core, and then needs no event. So it delays a
    * starved process, but adds no load to a healthy one.
    */
-  default Cost lightWork(long workNanos) {
-    return new Cost(workNanos, 0);
-  }
+  Cost lightWork(long workNanos);
 
-  /**
-   * Returns a new alarm, not yet set, that puts a message into this actor's mailbox.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
-   */
-  default Alarm alarm(C message) {
-    throw notImplemented("alarm");
-  }
+  /** Returns a new alarm, not yet set, that puts a message into this actor's mailbox. */
+  Alarm alarm(C message);
 
   /**
    * Opens the one inbox of this actor's address.
    *
    * @param canWait selects the datagrams that it may hold; must depend on the datagram alone
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default Inbox inbox(Predicate<WireMessage> canWait) {
-    throw notImplemented("inbox");
-  }
+  Inbox inbox(Predicate<WireMessage> canWait);
 
   /** Starts a child of this process, with an Env of its own; it dies with this process. */
   <D> ActorRef<D> spawn(String name, ProcessSpec<D> spec);
@@ -301,29 +258,19 @@ public interface Env<C> {
    * Keeps places for children that are started when they are first needed. They then take their
    * turns, and draw their numbers, as if they had been started now. Further children come last.
    */
-  default Reserve reserve(int places) {
-    return this::spawn;
-  }
+  Reserve reserve(int places);
 
   /**
    * The memory of this process's container: the nearest process around it with {@link
    * ProcessSpec#container}, or else the top-level process.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default Memory memory() {
-    throw notImplemented("memory");
-  }
+  Memory memory();
 
   /**
    * Ends this process's container (see {@link #memory}) with {@link Exit#CRASHED}. Its connections
    * are reset, and the rest of this turn has no effect.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default void crash() {
-    throw notImplemented("crash");
-  }
+  void crash();
 
   /** Replaces the cost function given with the spawn by one that knows the actor's state. */
   void costs(CostFunction<? super C> costs);
@@ -343,20 +290,14 @@ public interface Env<C> {
   /**
    * The same files as {@link #disk}, with writes that a crash of the host may lose until they are
    * synced.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default BufferedDisk<C> bufferedDisk(Disk.Lifetime lifetime) {
-    throw notImplemented("bufferedDisk");
-  }
+  BufferedDisk<C> bufferedDisk(Disk.Lifetime lifetime);
 
   /**
    * Extra latency of each access to this host's disk; zero unless a fault slows it. A process that
    * waits for its disk adds it to the cost of the message.
    */
-  default Duration diskLatency() {
-    return Duration.ZERO;
-  }
+  Duration diskLatency();
 
   /**
    * The effect of {@code slow} faults on a request that this process has accepted. Ask when its
@@ -364,23 +305,13 @@ public interface Env<C> {
    *
    * @see Model#takesSlowdown
    */
-  default Slowdown slowdown(WireRequest request) {
-    return Slowdown.NONE;
-  }
+  Slowdown slowdown(WireRequest request);
 
   /** The effect that was found for the request that this turn is {@link #serving}. */
-  default Slowdown slowdown() {
-    return Slowdown.NONE;
-  }
+  Slowdown slowdown();
 
-  /**
-   * The space on this host's disk, and its flushes.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
-   */
-  default DiskAccount diskAccount() {
-    throw notImplemented("diskAccount");
-  }
+  /** The space on this host's disk, and its flushes. */
+  DiskAccount diskAccount();
 
   /**
    * Records an event for the journal and for properties.
@@ -395,50 +326,38 @@ public interface Env<C> {
    * once. It replaces the process's state of the same class, or of the same sealed interface.
    * Without invariants it is not kept.
    */
-  default void publish(Object state) {}
+  void publish(Object state);
 
   /** Takes back this process's current states, as its end would. */
-  default void withdraw() {}
+  void withdraw();
 
   /**
    * Whether clients should begin no more work, so that the system comes to rest for {@link
    * Invariant#atEnd}. It is true for the last third of {@code progressWithin}: by default, in the
    * last tenth of a run.
    */
-  default boolean isEnding() {
-    return false;
-  }
+  boolean isEnding();
 
   /**
    * Records that this client begins an operation. At the end of the run, all operations are checked
    * for linearizability, and for progress if the scenario has {@code survives}.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default <R> Invocation<R> invoke(SequentialOperation<?, R> operation) {
-    throw notImplemented("invoke");
-  }
+  <R> Invocation<R> invoke(SequentialOperation<?, R> operation);
 
-  /**
-   * Records an operation that has no sequential model, and counts only for progress.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
-   */
-  default Invocation<Object> invoke(String operation) {
-    throw notImplemented("invoke");
-  }
+  /** Records an operation that has no sequential model, and counts only for progress. */
+  Invocation<Object> invoke(String operation);
 
   /** Passes a message to the real port of this process's entry; lost if there is none. */
-  default void output(RealClients.Output output) {}
+  void output(RealClients.Output output);
 
   /**
    * Names the holder of the CPU time that this actor uses from now on, and its children unless they
    * name their own.
    */
-  default void worksFor(Holder holder) {}
+  void worksFor(Holder holder);
 
   /** Tells who holds the {@link #memory}; asked only when the container is killed for it. */
-  default void memoryHolders(Supplier<Map<Holder, Long>> bytes) {}
+  void memoryHolders(Supplier<Map<Holder, Long>> bytes);
 
   /** This process's counters, gauges and histograms. */
   Metrics metrics();
@@ -446,15 +365,6 @@ public interface Env<C> {
   /**
    * Puts a wrapper around the {@link #metrics} that this process, with its parents and children,
    * asks for from now on. It sees what a program reports, whatever its model.
-   *
-   * @throws UnsupportedOperationException by default; Cascade's own hosts implement it
    */
-  default void wrapMetrics(UnaryOperator<Metrics> wrapper) {
-    throw notImplemented("wrapMetrics");
-  }
-
-  private UnsupportedOperationException notImplemented(String method) {
-    return new UnsupportedOperationException(
-        "%s does not implement Env.%s. Maybe override it?".formatted(getClass().getName(), method));
-  }
+  void wrapMetrics(UnaryOperator<Metrics> wrapper);
 }

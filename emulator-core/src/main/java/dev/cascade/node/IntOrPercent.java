@@ -83,11 +83,6 @@ public record IntOrPercent(double value, boolean isShare) {
     return isShare ? this : new IntOrPercent(value == 1 ? 1 : value / 100, true);
   }
 
-  /** Returns the value as a ratio, which ends at 100%. */
-  public Ratio toRatio() {
-    return new Ratio(Math.min(1, value));
-  }
-
   /**
    * Checks that a share is at most 100%.
    *

@@ -23,9 +23,7 @@ public interface Memory {
   long usedBytes();
 
   /** Ends the container, as for its memory limit, once it uses more than this. */
-  default void limitHeap(long bytes) {
-    throw new UnsupportedOperationException("limitHeap");
-  }
+  void limitHeap(long bytes);
 
   /**
    * Stops all actors of the container but the calling one and its children, as a garbage collector
@@ -33,12 +31,8 @@ public interface Memory {
    *
    * @param reason names the pause in metrics and events
    */
-  default void stopOthers(String reason) {
-    throw new UnsupportedOperationException("stopOthers");
-  }
+  void stopOthers(String reason);
 
   /** Ends the pause that {@link #stopOthers} began. */
-  default void resumeOthers() {
-    throw new UnsupportedOperationException("resumeOthers");
-  }
+  void resumeOthers();
 }

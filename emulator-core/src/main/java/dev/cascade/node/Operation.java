@@ -16,19 +16,13 @@ public interface Operation<C> {
   String entry();
 
   /** The service that the step's target names: {@code web} in {@code cluster/web}. */
-  default Optional<String> service() {
-    return Optional.empty();
-  }
+  Optional<String> service();
 
   /** The filters of the step's target. */
-  default Selection selection() {
-    return Selection.ALL;
-  }
+  Selection selection();
 
   /** The time of the step, as {@link Env#monotonicNanos} gives it. */
-  default long monotonicNanos() {
-    throw new UnsupportedOperationException("Only the operations of a run have a time.");
-  }
+  long monotonicNanos();
 
   /** Its configuration. */
   C config();
@@ -41,9 +35,7 @@ public interface Operation<C> {
    *
    * @param process the name of the program's process on a host
    */
-  default List<Address> programs(String process) {
-    return hosts().stream().map(host -> Address.of(host.name(), process)).toList();
-  }
+  List<Address> programs(String process);
 
   /** A stream of random numbers for this step, the same in every shard. */
   RandomStream random();

@@ -6,7 +6,6 @@ import dev.cascade.engine.MessageCounts;
 import dev.cascade.random.DurationText;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,14 +18,6 @@ public final class Figures {
   /** Formats a number with four significant digits; integers keep all digits. */
   public static String of(double value) {
     return Amounts.plain(value);
-  }
-
-  /** A share with three digits after the point at most. */
-  static String brief(double share) {
-    return new BigDecimal(share)
-        .setScale(3, RoundingMode.HALF_EVEN)
-        .stripTrailingZeros()
-        .toPlainString();
   }
 
   /** Formats a number with twelve significant digits. */

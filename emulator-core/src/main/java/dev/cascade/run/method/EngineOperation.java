@@ -81,7 +81,7 @@ final class EngineOperation<C> implements Operation<C> {
   public List<Address> programs(String process) {
     return targets.isWorkload(target)
         ? engine.running(targets.processes(target, step))
-        : Operation.super.programs(process);
+        : hosts().stream().map(host -> Address.of(host.name(), process)).toList();
   }
 
   @Override

@@ -147,20 +147,6 @@ public final class Setting {
     return get(Key.CONFIG, path, Tree.class);
   }
 
-  /** The setting under keys that are joined by dots. */
-  public Setting find(String keys) {
-    Setting found = this;
-    for (String name : keys.split("\\.", -1)) {
-      found = found.child(name);
-    }
-    return found;
-  }
-
-  /** The argument of {@code --set} that puts another value here. */
-  public String setTo(String other) {
-    return path + "=" + other;
-  }
-
   /** The setting under a key; one that is not accepted if its record has no such key. */
   public Setting get(Key key) {
     return child(key.text);
@@ -324,10 +310,6 @@ public final class Setting {
   /** Whether it is given, or has a default. */
   public boolean hasValue() {
     return value != null;
-  }
-
-  boolean isOf(Class<?>... types) {
-    return type != null && List.of(types).contains(type);
   }
 
   public boolean isAccepted() {

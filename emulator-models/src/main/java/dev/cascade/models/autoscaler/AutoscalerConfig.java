@@ -104,11 +104,6 @@ public record AutoscalerConfig(
     }
   }
 
-  /** Returns the {@link #targetUtilization} as a ratio. */
-  public Ratio averageUtilization() {
-    return targetUtilization.toRatio();
-  }
-
   /** Kubernetes' defaults. */
   public static AutoscalerConfig of(
       String target, int min, int max, ScalingMetric metric, double utilization) {

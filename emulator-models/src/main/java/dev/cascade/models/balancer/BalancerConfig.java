@@ -362,11 +362,6 @@ public record BalancerConfig(
     return BalancerConfigCopy.of(this).choiceCount(newChoiceCount).build();
   }
 
-  /** Returns a copy that compares all hosts. */
-  public BalancerConfig fullScan() {
-    return BalancerConfigCopy.of(this).givenSelectionMethod(SelectionMethod.FULL_SCAN).build();
-  }
-
   /**
    * Returns a copy with the given health check, outlier detection (null for none) and panic
    * threshold.
@@ -401,10 +396,5 @@ public record BalancerConfig(
   /** Returns a copy that resolves its target through DNS. */
   public BalancerConfig dns(Dns newDns) {
     return BalancerConfigCopy.of(this).dns(newDns).build();
-  }
-
-  /** Returns a copy with the given CPU time per request. */
-  public BalancerConfig costing(DurationDistribution newCpu) {
-    return BalancerConfigCopy.of(this).cpu(newCpu).build();
   }
 }

@@ -198,21 +198,6 @@ public record ConsumerConfig(
         .build();
   }
 
-  /** Returns a copy with the given assignment strategy. */
-  public ConsumerConfig assignor(Assignor newAssignor) {
-    return ConsumerConfigCopy.of(this).partitionAssignmentStrategy(newAssignor).build();
-  }
-
-  /** Returns a copy with the given reset policy for missing or deleted offsets. */
-  public ConsumerConfig autoOffsetReset(AutoOffsetReset newReset) {
-    return ConsumerConfigCopy.of(this).autoOffsetReset(newReset).build();
-  }
-
-  /** Returns a copy with calls. */
-  public ConsumerConfig calls(Call... newCalls) {
-    return ConsumerConfigCopy.of(this).calls(List.of(newCalls)).build();
-  }
-
   /** The kinds of work. */
   MessageEndpoints handlers() {
     return new MessageEndpoints(extras.endpoints(), cpu, hold, calls, extras.takes());
@@ -221,10 +206,5 @@ public record ConsumerConfig(
   /** The group of an entry or deployment with these settings. */
   String groupOf(String name) {
     return group == null ? name : group;
-  }
-
-  /** Returns a copy whose members keep their partitions across a restart. */
-  public ConsumerConfig withStaticMembership() {
-    return ConsumerConfigCopy.of(this).staticMembership(true).build();
   }
 }

@@ -1,7 +1,5 @@
 package dev.cascade.models.broker;
 
-import static dev.cascade.scenario.Settings.defaults;
-
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -64,9 +62,6 @@ public record Replication(
                 + " first.")
         @Nullable String zone,
     @JsonUnwrapped ReplicationExtras extras) {
-  /** Kafka's defaults with KRaft. */
-  public static final Replication KRAFT = defaults(Replication.class);
-
   public Replication {
     Durations.requirePositive("brokerSessionTimeout", brokerSessionTimeout);
     Durations.requirePositive("brokerHeartbeatInterval", brokerHeartbeatInterval);

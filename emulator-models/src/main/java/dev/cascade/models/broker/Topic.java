@@ -117,9 +117,4 @@ public record Topic(
         .minInsyncReplicas(newMinInsync)
         .build();
   }
-
-  /** Returns a copy that allows unclean leader election. */
-  public Topic unclean() {
-    return TopicCopy.of(this).uncleanLeaderElection(true).build();
-  }
 }

@@ -120,20 +120,6 @@ public record Caching(
     return CachingCopy.of(this).coalescing(newCoalescing).build();
   }
 
-  /** Returns a copy that serves stale items for the given time while refreshing them. */
-  public Caching staleWhileRevalidate(Duration newStale) {
-    return CachingCopy.of(this).staleWhileRevalidate(newStale).build();
-  }
-
-  /** Returns a copy that ejects failing servers, with the given key distribution and timeout. */
-  public Caching ejecting(ServerRing.Distribution newDistribution, Duration newTimeout) {
-    return CachingCopy.of(this)
-        .timeout(newTimeout)
-        .distribution(newDistribution)
-        .autoEjectHosts(true)
-        .build();
-  }
-
   /** How long a new item may be served, stale or not, in nanoseconds. */
   long lifeNanos(RandomStream random) {
     return lifeNanos(ttl, ttlJitter, staleWhileRevalidate, random);

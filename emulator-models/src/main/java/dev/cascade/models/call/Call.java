@@ -293,11 +293,6 @@ public record Call(
     return used;
   }
 
-  /** Time after which it closes an idle connection; null if it has no such limit. */
-  public @Nullable Duration idleTimeout() {
-    return reuse().idleTimeout();
-  }
-
   /** Returns the demand on the target, without a cache, that results from demand on the caller. */
   public Demand demandFor(Demand asked) {
     double attempts =
@@ -372,11 +367,6 @@ public record Call(
    */
   public @Nullable Duration connectTimeout() {
     return extras.connectTimeout();
-  }
-
-  /** Returns a copy with the given timeout for all attempts together. */
-  public Call totalTimeout(Duration newTotalTimeout) {
-    return CallCopy.of(this).totalTimeout(newTotalTimeout).build();
   }
 
   /** Returns a copy that checks the given cache first. */

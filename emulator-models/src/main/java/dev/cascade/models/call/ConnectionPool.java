@@ -137,26 +137,6 @@ public record ConnectionPool(
         PoolExtras.NONE);
   }
 
-  /** A pool of HTTP/1.1 connections, which stay open if there is an idle timeout. */
-  public ConnectionPool(
-      int maxConnections,
-      int maxPendingRequests,
-      @Nullable Duration pendingTimeout,
-      @Nullable String name,
-      @Nullable Duration idleTimeout) {
-    this(
-        maxConnections,
-        maxPendingRequests,
-        pendingTimeout,
-        name,
-        ConnectionReuse.idleFor(idleTimeout));
-  }
-
-  /** Time after which the client closes an idle connection; null if it has no such limit. */
-  public @Nullable Duration idleTimeout() {
-    return reuse.idleTimeout();
-  }
-
   /** Returns a copy that is shared by all calls using this name. */
   public ConnectionPool named(String newName) {
     return ConnectionPoolCopy.of(this).name(newName).build();

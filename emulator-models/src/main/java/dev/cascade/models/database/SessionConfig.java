@@ -30,9 +30,6 @@ public record SessionConfig(
         @JsonPropertyDescription(
             "Probes that end the sessions of a client whose machine is gone. If absent, Linux's, which take 2h11m15s.")
         @Nullable TcpKeepalive tcpKeepalive) {
-  /** No setting is given. */
-  public static final SessionConfig DEFAULTS = new SessionConfig(null, null, null, null);
-
   /** Default of superuser_reserved_connections in PostgreSQL 15. */
   private static final int POSTGRESQL_RESERVED = 3;
 

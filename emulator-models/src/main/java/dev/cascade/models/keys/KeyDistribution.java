@@ -81,19 +81,6 @@ public record KeyDistribution(
         .build();
   }
 
-  /**
-   * Returns a distribution in which one key gets {@code share} of the requests and the rest are
-   * uniform.
-   */
-  public static KeyDistribution hotKey(int count, double share) {
-    return withDefaults(KeyDistributionCopy.builder())
-        .count(count)
-        .distribution(Law.HOTSPOT)
-        .hotspotDataFraction(Ratio.ZERO)
-        .hotspotOpnFraction(new Ratio(share))
-        .build();
-  }
-
   /** Number of hot keys in a hotspot distribution. */
   int hot() {
     return Math.max(1, (int) Math.round(count * hotspotDataFraction.value()));

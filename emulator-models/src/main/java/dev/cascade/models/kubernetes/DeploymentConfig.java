@@ -351,14 +351,4 @@ public record DeploymentConfig(
     }
     return paths;
   }
-
-  /**
-   * Requests per second that the initial pods can serve with their requested cores; infinite if
-   * unknown, because there are no pods yet, they request no CPU or they have no server.
-   */
-  public double capacityPerSecond() {
-    return server == null || replicas == 0 || requestedCores() == 0
-        ? Double.POSITIVE_INFINITY
-        : replicas * server.capacityPerSecond(requestedCores());
-  }
 }

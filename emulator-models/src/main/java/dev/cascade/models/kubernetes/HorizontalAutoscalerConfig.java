@@ -54,9 +54,4 @@ public record HorizontalAutoscalerConfig(
           "The averageUtilization (" + targetUtilization + ") must be more than 0. Maybe 50%?");
     }
   }
-
-  /** Returns the {@link #targetUtilization} as a ratio, which ends at 100%. */
-  public Ratio averageUtilization() {
-    return targetUtilization.toRatio();
-  }
 }

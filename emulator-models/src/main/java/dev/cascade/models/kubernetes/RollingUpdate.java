@@ -6,7 +6,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.kubernetes.ClusterView.Pod;
 import dev.cascade.node.IntOrPercent;
-import dev.cascade.node.Ratio;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,18 +29,6 @@ public record RollingUpdate(
 
   public RollingUpdate {
     unavailableLimit.requireAtMostAll("maxUnavailable");
-  }
-
-  /** Returns the {@link #surgeLimit} if it is a share; a number of pods above 0 gives 100%. */
-  public Ratio maxSurge() {
-    return surgeLimit.toRatio();
-  }
-
-  /**
-   * Returns the {@link #unavailableLimit} if it is a share; a number of pods above 0 gives 100%.
-   */
-  public Ratio maxUnavailable() {
-    return unavailableLimit.toRatio();
   }
 
   /** Maximum number of pods beyond those wanted. */

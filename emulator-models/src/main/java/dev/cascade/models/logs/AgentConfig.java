@@ -119,11 +119,6 @@ public record AgentConfig(
         : (int) Math.max(1, aggregationMaxSize.bytes() / lineBytes);
   }
 
-  /** Returns a copy with records of up to this size. */
-  public AgentConfig aggregated(Size newSize) {
-    return AgentConfigCopy.of(this).aggregationMaxSize(newSize).build();
-  }
-
   /** Returns a copy with the given queue capacity, in batches. */
   public AgentConfig queue(int newQueue) {
     return AgentConfigCopy.of(this).queue(newQueue).build();

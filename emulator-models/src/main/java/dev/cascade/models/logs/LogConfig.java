@@ -116,25 +116,6 @@ public record LogConfig(
     return LogConfigCopy.of(this).normal(newNormal).build();
   }
 
-  /** Returns a copy with the given line size, lines per error and CPU time per line. */
-  public LogConfig lines(Size newSize, int newErrorLines, Duration newCpu) {
-    return LogConfigCopy.of(this)
-        .lineSize(newSize)
-        .errorLines(newErrorLines)
-        .lineCpu(newCpu)
-        .build();
-  }
-
-  /** Returns a copy that drops lines instead of blocking writers. */
-  public LogConfig neverBlocking() {
-    return LogConfigCopy.of(this).neverBlock(true).build();
-  }
-
-  /** Returns a copy with a limit for each kind of line. */
-  public LogConfig rateLimit(Rate newLimit) {
-    return LogConfigCopy.of(this).rateLimit(newLimit).build();
-  }
-
   /** Returns a copy with another file between process and agent. */
   public LogConfig file(Size newSize, WhenFull newWhenFull) {
     return LogConfigCopy.of(this).fileSize(newSize).whenFull(newWhenFull).build();

@@ -135,16 +135,6 @@ public record WorkerConfig(
         .build();
   }
 
-  /** Returns a copy with the given prefetch limit. */
-  public WorkerConfig prefetch(int newPrefetch) {
-    return WorkerConfigCopy.of(this).prefetch(newPrefetch).build();
-  }
-
-  /** Returns a copy that extends the timeout of held messages at this interval. */
-  public WorkerConfig heartbeatInterval(Duration newInterval) {
-    return WorkerConfigCopy.of(this).heartbeatInterval(newInterval).build();
-  }
-
   /** Returns a copy with calls. */
   public WorkerConfig calls(Call... newCalls) {
     return WorkerConfigCopy.of(this).calls(List.of(newCalls)).build();

@@ -230,13 +230,6 @@ public record ServerConfig(
     return extras.workers();
   }
 
-  /** Returns a copy with this number of worker processes. */
-  public ServerConfig workers(int count) {
-    return ServerConfigCopy.of(this)
-        .extras(ServerExtrasCopy.of(extras).workers(count).build())
-        .build();
-  }
-
   /** Time after which a request's worker process is killed; null if there is none. */
   public @Nullable Duration workerTimeout() {
     return extras.workerTimeout();

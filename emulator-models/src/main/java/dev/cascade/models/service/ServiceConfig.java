@@ -100,11 +100,6 @@ public record ServiceConfig(
     return with(ServerConfigCopy.of(server).concurrencyLimit(newLimit).build());
   }
 
-  /** Returns a copy with the given log settings. */
-  public ServiceConfig logs(LogConfig newLogs) {
-    return ServiceConfigCopy.of(this).logs(newLogs).build();
-  }
-
   /** Returns a copy with the given background jobs. */
   public ServiceConfig jobs(Job... newJobs) {
     return with(ServerConfigCopy.of(server).jobs(List.of(newJobs)).build());

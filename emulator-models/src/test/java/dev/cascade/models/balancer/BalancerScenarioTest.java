@@ -92,7 +92,9 @@ class BalancerScenarioTest {
   @Test
   void answersDoNotWaitBehindTheBacklogOfABusyProxy() {
     BalancerConfig busy =
-        roundRobin().costing(DurationDistribution.constant(Duration.ofMillis(20)));
+        BalancerConfigCopy.of(roundRobin())
+            .cpu(DurationDistribution.constant(Duration.ofMillis(20)))
+            .build();
     try (TestWorld world = world(busy)) {
       world.runFor(Duration.ofMinutes(1));
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.node.Address;
 import dev.cascade.random.RandomStream;
+import dev.cascade.scenario.Settings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -55,7 +56,7 @@ class PickerTest {
 
   @Test
   void aFullScanAlwaysFindsTheLeast() {
-    assertShares(shares(BalancerConfig.of("x", LbPolicy.LEAST_REQUEST).fullScan()), 1, 0, 0);
+    assertShares(shares(fullScan()), 1, 0, 0);
   }
 
   @Test
@@ -70,8 +71,7 @@ class PickerTest {
       hosts.add(new UpstreamHost(Address.of("host-" + i, "server"), null, true));
     }
     hosts.get(1).open = 1;
-    Picker picker =
-        new Picker(BalancerConfig.of("x", LbPolicy.LEAST_REQUEST).fullScan(), RandomStream.of(1));
+    Picker picker = new Picker(fullScan(), RandomStream.of(1));
     double[] shares = new double[3];
     for (int i = 0; i < DRAWS; i++) {
       shares[hosts.indexOf(Objects.requireNonNull(picker.pick(hosts)))] += 1.0 / DRAWS;
@@ -93,5 +93,10 @@ class PickerTest {
     assertThat(six.subList(0, 3)).containsExactlyInAnyOrderElementsOf(hosts);
     assertThat(six.subList(3, 6)).isEqualTo(six.subList(0, 3));
     assertThat(picker.pick(List.of())).isNull();
+  }
+
+  private static BalancerConfig fullScan() {
+    return Settings.of(
+        BalancerConfig.class, "{target: x, lbPolicy: least-request, selectionMethod: full-scan}");
   }
 }

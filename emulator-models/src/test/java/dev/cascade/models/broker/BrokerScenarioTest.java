@@ -211,7 +211,7 @@ class BrokerScenarioTest {
             1,
             Topic.of("orders", 4),
             1,
-            isStatic ? consumers.withStaticMembership() : consumers,
+            ConsumerConfigCopy.of(consumers).staticMembership(isStatic).build(),
             2,
             producers(50))) {
       world.runFor(MINUTE);
@@ -292,7 +292,13 @@ class BrokerScenarioTest {
     Address billing = Address.of("billing-1", ConsumerModel.PROCESS);
     LoadConfig load = producers(20).arrivals(Arrivals.CONSTANT);
     try (TestWorld world =
-        world(1, topic, 1, consumers(millis(10)).autoOffsetReset(reset), 1, load)) {
+        world(
+            1,
+            topic,
+            1,
+            ConsumerConfigCopy.of(consumers(millis(10))).autoOffsetReset(reset).build(),
+            1,
+            load)) {
       world.runFor(MINUTE);
       world.engine().crashProcess(billing);
       world.runFor(Duration.ofMinutes(6));
@@ -309,7 +315,8 @@ class BrokerScenarioTest {
   /** A new group skips records published before it joined; they do not count as lag. */
   @Test
   void aNewGroupBeginsAtTheLatestRecord() {
-    ConsumerConfig latest = consumers(millis(1)).autoOffsetReset(AutoOffsetReset.LATEST);
+    ConsumerConfig latest =
+        ConsumerConfigCopy.of(consumers(millis(1))).autoOffsetReset(AutoOffsetReset.LATEST).build();
     try (TestWorld world = world(1, Topic.of("orders", 4), 2, latest, 2, producers(50))) {
       world.runFor(MINUTE);
 

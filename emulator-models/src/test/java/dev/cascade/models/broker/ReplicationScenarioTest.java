@@ -226,7 +226,8 @@ class ReplicationScenarioTest {
   void anUncleanElectionCostsWhatTheOldReplicaDoesNotHave() {
     Topic topic = Topic.of("orders", 1).replicas(2, Acks.ALL, 1);
     for (boolean unclean : new boolean[] {false, true}) {
-      try (TestWorld world = world(1, unclean ? topic.unclean() : topic, producers(50))) {
+      try (TestWorld world =
+          world(1, TopicCopy.of(topic).uncleanLeaderElection(unclean).build(), producers(50))) {
         world.runFor(MINUTE);
         world.engine().crashProcess(broker(2));
         world.runFor(MINUTE);

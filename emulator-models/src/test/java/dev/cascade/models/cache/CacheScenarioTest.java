@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.engine.Entry;
 import dev.cascade.models.call.Caching;
+import dev.cascade.models.call.CachingCopy;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.call.Coalescing;
 import dev.cascade.models.keys.KeyDistribution;
@@ -227,7 +228,8 @@ class CacheScenarioTest {
   @Slow
   @Test
   void aStaleItemIsGivenOutWhileOneFetchesItAnew() {
-    try (TestWorld world = stampede(ttl(10).staleWhileRevalidate(Duration.ofSeconds(5)), 4)) {
+    try (TestWorld world =
+        stampede(CachingCopy.of(ttl(10)).staleWhileRevalidate(Duration.ofSeconds(5)).build(), 4)) {
       world.runFor(Duration.ofSeconds(5)); // the first miss has no stale item to serve
       long before = fetched(world);
       long missed = gets(world, "miss");
@@ -271,7 +273,11 @@ class CacheScenarioTest {
     try (TestWorld world =
         aside(
             1,
-            Caching.of("cache", null).ejecting(distribution, Duration.ofMillis(100)),
+            CachingCopy.of(Caching.of("cache", null))
+                .timeout(Duration.ofMillis(100))
+                .distribution(distribution)
+                .autoEjectHosts(true)
+                .build(),
             room(2000),
             5,
             0,

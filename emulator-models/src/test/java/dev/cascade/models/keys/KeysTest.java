@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import dev.cascade.node.Ratio;
 import dev.cascade.random.RandomStream;
+import dev.cascade.scenario.Settings;
 import org.junit.jupiter.api.Test;
 
 /** How often which key is drawn. */
@@ -43,7 +44,11 @@ class KeysTest {
 
   @Test
   void aHotKeyHasItsShareAndTheOthersTheRest() {
-    assertThat(shares(KeyDistribution.hotKey(4, 0.7)))
+    assertThat(
+            shares(
+                Settings.of(
+                    KeyDistribution.class,
+                    "{count: 4, distribution: hotspot, hotspotDataFraction: 0%, hotspotOpnFraction: 70%}")))
         .containsExactly(new double[] {0.7, 0.1, 0.1, 0.1}, within(DEVIATIONS));
   }
 

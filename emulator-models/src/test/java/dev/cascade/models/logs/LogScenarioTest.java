@@ -99,7 +99,7 @@ class LogScenarioTest {
 
   @Test
   void anAppenderThatNeverBlocksDropsErrorsToo() {
-    try (TestWorld world = flood(LOGS.neverBlocking(), Level.ERROR)) {
+    try (TestWorld world = flood(LogConfigCopy.of(LOGS).neverBlock(true).build(), Level.ERROR)) {
       world.runFor(MINUTE);
 
       assertThat(turns(world)).isEqualTo(TURNS);
@@ -125,7 +125,8 @@ class LogScenarioTest {
 
   @Test
   void aRateLimitLetsSoManyLinesOfAKindThrough() {
-    try (TestWorld world = flood(LOGS.rateLimit(new Rate(100)), Level.ERROR)) {
+    try (TestWorld world =
+        flood(LogConfigCopy.of(LOGS).rateLimit(new Rate(100)).build(), Level.ERROR)) {
       world.runFor(MINUTE);
 
       assertThat(turns(world)).isEqualTo(TURNS);

@@ -60,7 +60,9 @@ class PublishQueueTest {
   /** 256 lines of 200 B fit into 50 KiB. */
   @Test
   void aggregationPutsLinesOfOneKindIntoOneRecord() {
-    LineBatch batch = new LineBatch(AgentConfig.DEFAULT.aggregated(new Size(51_200)));
+    LineBatch batch =
+        new LineBatch(
+            AgentConfigCopy.of(AgentConfig.DEFAULT).aggregationMaxSize(new Size(51_200)).build());
     LineKind small = new LineKind("shop", "went", Level.INFO, 200);
     batch.add(new Lines(small, 300, 1));
     batch.add(new Lines(small, 300, 2));

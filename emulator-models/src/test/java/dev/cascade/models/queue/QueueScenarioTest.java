@@ -108,7 +108,9 @@ class QueueScenarioTest {
   @Test
   void aHeartbeatKeepsALongJobFromRunningTwice() {
     WorkerConfig workers =
-        WorkerConfig.of("jobs", 300, seconds(45)).heartbeatInterval(Duration.ofSeconds(4));
+        WorkerConfigCopy.of(WorkerConfig.of("jobs", 300, seconds(45)))
+            .heartbeatInterval(Duration.ofSeconds(4))
+            .build();
     try (TestWorld world = world(1, queue(Protocol.SQS), workers, 1, aMinuteOf(1))) {
       world.runFor(MINUTE.multipliedBy(3));
 
@@ -200,7 +202,10 @@ class QueueScenarioTest {
   @CsvSource({"10, 20, 10", "300, 300, 2"}) // the second always waits for more messages
   void rabbitMqClosesTheConnectionOfALateWorker(int threads, int prefetch, int minutes) {
     QueueConfig queue = queue(Protocol.RABBITMQ).maxReceives(3, null);
-    WorkerConfig workers = WorkerConfig.of("jobs", threads, seconds(15)).prefetch(prefetch);
+    WorkerConfig workers =
+        WorkerConfigCopy.of(WorkerConfig.of("jobs", threads, seconds(15)))
+            .prefetch(prefetch)
+            .build();
     try (TestWorld world = world(1, queue, workers, 1, aMinuteOf(1))) {
       world.runFor(MINUTE.multipliedBy(minutes));
 

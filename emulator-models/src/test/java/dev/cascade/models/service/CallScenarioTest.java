@@ -267,8 +267,8 @@ class CallScenarioTest {
 
     assertAttempts(patient, "504 15", 1);
     assertAttempts(hasty, "504 15", 4); // at 0, 4, 8 and 12 s
-    assertAttempts(hasty.totalTimeout(Duration.ofSeconds(10)), "504 10", 3);
-    assertAttempts(hasty.totalTimeout(MINUTE), "504 40", 10);
+    assertAttempts(CallCopy.of(hasty).totalTimeout(Duration.ofSeconds(10)).build(), "504 10", 3);
+    assertAttempts(CallCopy.of(hasty).totalTimeout(MINUTE).build(), "504 40", 10);
 
     Call hedged =
         Call.of("back", "/", Call.DEFAULT_TIMEOUT).hedging(new Hedging(3, Duration.ofSeconds(10)));
