@@ -1919,6 +1919,23 @@ deployments: []
 #     wait for its startupProbe, and it gets its SIGTERM after they have ended. (true or false)
 #     endsLast: false
 
+#     Volumes in the container of that program. (a list, each a mapping)
+#     mounts: []
+
+#       Absolute path of the folder or file in the container. (a text; required)
+#       path:
+
+#       Name of an emptyDir, and any subPath after a slash. The pod's containers share it, and it
+#       outlasts their restarts. If absent, the mount has the program's files at this path. (a text)
+#       emptyDir:
+
+#       Whether each change fails with EROFS, as in a ConfigMap. (true or false)
+#       readOnly: false
+
+#       Rights of the program's files in octal, by their absolute paths, as {/bin/start: "755"}.
+#       Others have 644. (a mapping by name, each a text)
+#       modes: {}
+
 #   Work of the program before it listens. Without it, the program listens at once. (a mapping)
 #   startup:
 
@@ -2735,6 +2752,10 @@ deployments: []
 #   Whether real programs that look up its service get the addresses of the ready pods, as with
 #   clusterIP: None. (true or false)
 #   headless: false
+
+#   Volumes in the container of its real program. (a list, each a mapping)
+#   mounts: []
+#     Items have the keys of the first `mounts` above.
 
 # Intervals and limits of the control plane. (a mapping)
 control: {}

@@ -6,8 +6,10 @@ import dev.cascade.node.Placement;
 import dev.cascade.node.internal.PodRoute;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The engine's part in running real programs in pods; no API. */
 public final class PodControl {
@@ -52,6 +54,13 @@ public final class PodControl {
     if (!((LowLevel) env).isHalted()) {
       hostOf(env).pods().start(pod, deployment, kernels);
     }
+  }
+
+  /** Returns the files that the containers of the caller's pod share; the first call makes them. */
+  public static <T> T filesOf(Env<?> env, Class<T> type, Supplier<T> empty) {
+    PodKernels.Pod pod = Objects.requireNonNull(hostOf(env).pods().of(env.self().process()));
+    pod.files = Objects.requireNonNullElseGet(pod.files, empty);
+    return type.cast(pod.files);
   }
 
   /** Ends a pod's kernel, once that has closed the connections of its killed containers. */

@@ -114,6 +114,12 @@ final class Disk {
    * looks again whenever another has run, so it misses no munmap.
    */
   void unlockUnmapped(Inode node) {
+    var unused =
+        machine.host.withDisk(
+            () -> {
+              machine.host.volume().claim(node);
+              return 0;
+            });
     if (closedHolders.stream().anyMatch(one -> one.node().number == node.number)) {
       List<DiskFile> unmapped = new ArrayList<>(closedHolders);
       for (Group process : machine.processes.all()) {

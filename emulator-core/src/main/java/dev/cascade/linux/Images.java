@@ -8,7 +8,6 @@ import dev.cascade.os.Errno;
 import dev.cascade.os.fs.FileTree;
 import dev.cascade.os.fs.HostDisk;
 import dev.cascade.os.fs.Image;
-import dev.cascade.os.fs.Inode;
 import dev.cascade.os.fs.OpenFile;
 import dev.cascade.os.fs.OpenFile.Flag;
 import dev.cascade.os.fs.Volume;
@@ -166,19 +165,7 @@ public final class Images {
   }
 
   private static FileTree treeOf(Volume volume) {
-    FileTree.Mounts none =
-        new FileTree.Mounts() {
-          @Override
-          public boolean covers(String path) {
-            return false;
-          }
-
-          @Override
-          public @Nullable Inode find(String path) {
-            return null;
-          }
-        };
-    return new FileTree(volume, FileTree.INSTALLER, none, Machine.USER);
+    return new FileTree(volume, FileTree.INSTALLER, FileTree.Mounts.NONE, Machine.USER);
   }
 
   /** The user owns all, so that a program can put its files anywhere. */

@@ -96,7 +96,9 @@ public final class FileChannelHooks {
   @Hook(at = INSTEAD, of = "sun/nio/ch/FileKey.create")
   public static Object key(FileDescriptor descriptor) throws IOException {
     Object key = UNSAFE.allocateInstance(Internals.type("sun/nio/ch/FileKey"));
-    UnixCalls.setLong(key, "st_ino", FileHandle.of(descriptor).file.node.serial());
+    Inode node = FileHandle.of(descriptor).file.node;
+    ProcessFiles.callIo(ProcessFiles.done(files -> files.disk.volume.claim(node)));
+    UnixCalls.setLong(key, "st_ino", node.serial());
     return key;
   }
 

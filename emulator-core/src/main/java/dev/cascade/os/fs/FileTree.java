@@ -76,6 +76,20 @@ public final class FileTree {
 
   /** The read-only files and the devices that cover some paths, which are absolute and normal. */
   public interface Mounts {
+    /** Covers nothing. */
+    Mounts NONE =
+        new Mounts() {
+          @Override
+          public boolean covers(String path) {
+            return false;
+          }
+
+          @Override
+          public @Nullable Inode find(String path) {
+            return null;
+          }
+        };
+
     boolean covers(String path);
 
     @Nullable Inode find(String path);
@@ -129,6 +143,7 @@ public final class FileTree {
   final Volume volume;
   final Host host;
   private final Mounts mounts;
+  private final MountTable points;
   private final int user;
 
   /** The deleted folders that {@link #pathTo} has named last, by their stand-ins for a name. */
@@ -149,6 +164,7 @@ public final class FileTree {
     this.volume = volume;
     this.host = host;
     this.mounts = mounts;
+    this.points = volume.mountTable;
   }
 
   /** Sets who learns of each path that a call names, and whether it exists by then. */
@@ -162,7 +178,9 @@ public final class FileTree {
   }
 
   private void requireRights(Inode node, int rights) {
-    int mode = node.attributes.mode() >> (node.attributes.user() == user ? 6 : 0);
+    // The images of a pod are taken to have one user.
+    boolean isOwner = node.attributes.user() == user || !volume.equals(volume.of(node));
+    int mode = node.attributes.mode() >> (isOwner ? 6 : 0);
     EACCES.failIf(user != 0 && (mode & rights) != rights);
   }
 
@@ -184,6 +202,8 @@ public final class FileTree {
    * one call with two paths.
    */
   public String pathTo(Inode folder) {
+    points.enter();
+    points.attach();
     if (folder.linkCount() > 0) {
       return folder.path();
     }
@@ -196,7 +216,7 @@ public final class FileTree {
     return "/" + name;
   }
 
-  private static List<String> namesIn(String path) {
+  static List<String> namesIn(String path) {
     return Stream.of(path.split("/", -1)).filter(name -> !name.isEmpty()).toList();
   }
 
@@ -205,7 +225,12 @@ public final class FileTree {
     ENAMETOOLONG.failIf(path.getBytes(StandardCharsets.UTF_8).length > PATH_BYTES_MAX);
     boolean exists = false;
     try {
+      points.enter();
       Place place = place(path, followsLast, 0);
+      if (place.node instanceof Inode.Endpoint
+          || (place.node instanceof RegularFile file && file.mirror != null)) {
+        volume.claim(place.node);
+      }
       exists = place.node != null;
       return place;
     } finally {
@@ -217,7 +242,7 @@ public final class FileTree {
     ELOOP.failIf(followed > LINKS_MAX);
     if (!mounts.isWalked()) {
       String normal = normal(path);
-      if (mounts.covers(normal)) {
+      if (isOutside(normal)) {
         return mounted(normal);
       }
     }
@@ -247,7 +272,7 @@ public final class FileTree {
         return mounted(from.path() + "/" + name);
       }
       String path = normal(from.path() + "/" + name);
-      return mounts.covers(path) ? mounted(path) : place(path + "/.", true, 0);
+      return isOutside(path) ? mounted(path) : place(path + "/.", true, 0);
     }
     requireRights(folder, EXECUTE);
     return switch (name) {
@@ -258,15 +283,48 @@ public final class FileTree {
               : new Place(folder, name, folder.parent == null ? folder : folder.parent);
       default -> {
         ENOENT.failIf(folder.parent != null && folder.links == 0);
-        yield mounts.isWalked() && folder.isOnDisk() && mounts.covers(folder.pathOf(name))
+        MountTable.Point point = points.isEmpty() ? null : points.at(folder.pathOf(name));
+        if (point != null) {
+          point.parent = folder;
+        } else if (!volume.equals(volume.of(folder))
+            && folder.entries.get(name) instanceof Folder inner) {
+          inner.parent = folder; // it may also be mounted as a subPath
+          inner.name = name;
+        }
+        yield point != null
+                || (mounts.isWalked() && folder.isOnDisk() && isOutside(folder.pathOf(name)))
             ? mounted(folder.pathOf(name))
             : new Place(folder, name, folder.entries.getOrDefault(name, deleted.get(name)));
       }
     };
   }
 
+  /** A container's mount points cover the real files too. */
+  private boolean isOutside(String path) {
+    return mounts.covers(path) && points.covering(path) == null;
+  }
+
   private Place mounted(String path) {
-    return new Place(null, path, mounts.find(path));
+    MountTable.Point point = points.at(path);
+    if (point != null) {
+      point.attach();
+      return new Place(point.parent, point.name, point.node);
+    }
+    Inode found = mounts.find(path);
+    return new Place(null, path, found == null ? points.folderAbove(path) : found);
+  }
+
+  private MountTable.@Nullable Point pointOf(@Nullable Inode node) {
+    return node == null || points.isEmpty() ? null : points.covering(node.path());
+  }
+
+  private void requireWritable(@Nullable Inode node) {
+    MountTable.Point point = pointOf(node);
+    EROFS.failIf(point != null && point.isReadOnly);
+  }
+
+  private boolean isMountPoint(Place place) {
+    return place.node != null && !points.isEmpty() && points.at(place.path()) != null;
   }
 
   public Inode find(String path) {
@@ -291,6 +349,7 @@ public final class FileTree {
   public void access(String path, int bits) {
     Inode node = find(path);
     EROFS.failIf((bits & 2) != 0 && node.isMounted() && !node.takesWrites());
+    requireWritable((bits & WRITE) != 0 ? node : null);
     EACCES.failIf(
         (bits & 1) != 0 && node.kind != Inode.Kind.FOLDER && (node.attributes.mode() & 0111) == 0);
     requireRights(node, bits);
@@ -317,6 +376,9 @@ public final class FileTree {
     if (OpenFile.writes(flags)) {
       EISDIR.failIf(node.kind == Inode.Kind.FOLDER);
       EROFS.failIf(node.isMounted() && node.kind == Inode.Kind.FILE && !node.takesWrites());
+    }
+    if ((OpenFile.writes(flags) || flags.contains(Flag.TRUNC)) && node instanceof RegularFile) {
+      requireWritable(node);
     }
     requireRights(
         node, (OpenFile.writes(flags) ? WRITE : 0) | (flags.contains(Flag.WRONLY) ? 0 : READ));
@@ -349,6 +411,7 @@ public final class FileTree {
     if (!(where instanceof Folder folder)) {
       throw EROFS.failure();
     }
+    requireWritable(folder);
     requireRights(folder, WRITE | EXECUTE);
     Inode made = newFile(folder, mode);
     made.giveTo(user);
@@ -356,13 +419,13 @@ public final class FileTree {
     made.name = "#" + made.serial;
     made.isLinkable = !flags.contains(Flag.EXCL);
     OpenFile open = new OpenFile(this, made, flags);
-    volume.count(made);
+    volume.of(made).count(made);
     return open;
   }
 
   private Inode newFile(Folder folder, int mode) {
     return folder.tmpfs == null
-        ? new RegularFile(volume, mode & ~umask)
+        ? new RegularFile(volume.of(folder), mode & ~umask)
         : folder.tmpfs.files.apply(mode & ~umask);
   }
 
@@ -370,7 +433,7 @@ public final class FileTree {
     Place place = place(path, false);
     ENOSPC.failIf(
         place.node == null && place.tmpfs() == null && host.freeBytes(BLOCK_BYTES) < BLOCK_BYTES);
-    create(place, _ -> new Folder(volume, mode & ~umask));
+    create(place, folder -> new Folder(volume.of(folder), mode & ~umask));
   }
 
   /** Creates a folder and its parents, as far as they are missing. */
@@ -386,28 +449,35 @@ public final class FileTree {
 
   public void symbolicLink(String target, String path) {
     ENOENT.failIf(target.isEmpty());
-    create(place(path, false), _ -> new Inode.Link(volume, target));
+    create(place(path, false), folder -> new Inode.Link(volume.of(folder), target));
   }
 
   /** Creates a named pipe. */
   public void makePipe(String path, int mode) {
-    create(place(path, false), _ -> new Inode.Endpoint(Inode.Kind.PIPE, volume, mode & ~umask));
+    create(
+        place(path, false),
+        folder -> new Inode.Endpoint(Inode.Kind.PIPE, volume.of(folder), mode & ~umask));
   }
 
   /** Creates the name of a Unix socket. */
   public Inode makeSocket(String path) {
     return create(
-        place(path, false), _ -> new Inode.Endpoint(Inode.Kind.SOCKET, volume, 0777 & ~umask));
+        place(path, false),
+        folder -> new Inode.Endpoint(Inode.Kind.SOCKET, volume.of(folder), 0777 & ~umask));
   }
 
   @CanIgnoreReturnValue
   private Inode create(Place place, Function<Folder, Inode> maker) {
     EEXIST.failIf(place.node != null);
+    requireWritable(place.folder);
     requireRights(place.writable(), WRITE);
     Inode made = maker.apply(place.writable());
     made.tmpfs = place.tmpfs();
     made.giveTo(user);
     change(place.path(), made, () -> bind(place, made));
+    if (made instanceof Inode.Endpoint) {
+      volume.claim(made);
+    }
     return made;
   }
 
@@ -427,6 +497,8 @@ public final class FileTree {
     EEXIST.failIf(place.node != null);
     EROFS.failIf(place.folder == null);
     place.checkName();
+    requireWritable(place.folder);
+    EXDEV.failIf(!Objects.equals(pointOf(node), pointOf(place.folder)));
     EXDEV.failIf(node.isMounted() || !Objects.equals(node.tmpfs, place.tmpfs()));
     EPERM.failIf(node.kind == Inode.Kind.FOLDER);
     ENOENT.failIf(node.links == 0 && !node.isLinkable);
@@ -440,6 +512,8 @@ public final class FileTree {
     Place place = place(path, false);
     EINVAL.failIf(asFolder && place.name.equals("."));
     EROFS.failIf(place.folder == null && (place.node != null || mounts.isWalked()));
+    requireWritable(place.folder);
+    EBUSY.failIf(isMountPoint(place) && asFolder == (place.node instanceof Folder));
     requireRemovable(place.existing(), asFolder);
     requireRights(place.writable(), WRITE);
     change(place.path(), place.existing(), () -> bind(place, null));
@@ -497,7 +571,7 @@ public final class FileTree {
           replaced.users++; // it has no name for a moment
           Runnable undoOther = bind(other, moved);
           Runnable undoOne = bind(one, replaced);
-          volume.release(replaced);
+          volume.of(replaced).release(replaced);
           replaced.changedNanos = volume.wallNanos;
           return () -> {
             undoOne.run();
@@ -509,12 +583,16 @@ public final class FileTree {
   private void requireOneFileSystem(Place from, Place to) {
     EXDEV.failIf(mounts.isWalked() && (from.folder == null) != (to.folder == null));
     EXDEV.failIf(!Objects.equals(from.tmpfs(), to.tmpfs()));
+    EXDEV.failIf(!Objects.equals(pointOf(from.folder), pointOf(to.folder)));
     EBUSY.failIf(from.isDots() || to.isDots());
+    requireWritable(from.folder);
+    EBUSY.failIf(isMountPoint(from) || isMountPoint(to));
     EROFS.failIf(from.folder == null);
   }
 
   public void setAttributes(Inode node, UnaryOperator<Inode.Attributes> change) {
     EROFS.failIf(node.isMounted());
+    requireWritable(node);
     Inode.Attributes before = node.attributes;
     change(
         node.path(),
@@ -537,8 +615,8 @@ public final class FileTree {
         () -> {
           Runnable undo = change.get();
           node.changedNanos = volume.wallNanos;
-          node.lastChange = volume.nextNumber();
-          volume.log(path, () -> {}, undo);
+          node.lastChange = volume.of(node).nextNumber();
+          volume.of(node).log(path, () -> {}, undo);
         });
   }
 
@@ -546,7 +624,7 @@ public final class FileTree {
   private Runnable bind(Place place, @Nullable Inode node) {
     Folder folder = place.writable();
     folder.modified(volume.wallNanos);
-    folder.put(place.name, node, volume);
-    return () -> folder.put(place.name, place.node, volume);
+    folder.put(place.name, node, volume.of(folder));
+    return () -> folder.put(place.name, place.node, volume.of(folder));
   }
 }

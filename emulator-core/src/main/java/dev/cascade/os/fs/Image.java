@@ -33,8 +33,9 @@ public final class Image {
         });
   }
 
-  private static Inode copyOf(Inode original, Volume volume) {
+  static Inode copyOf(Inode original, Volume volume) {
     if (original instanceof RegularFile file) {
+      file.load();
       RegularFile copy = new RegularFile(volume, 0);
       copy.share(file.cached);
       return copy;

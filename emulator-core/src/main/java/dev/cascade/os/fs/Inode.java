@@ -83,8 +83,15 @@ public abstract class Inode {
 
   long countedMemoryBytes;
 
+  /** Its file system; null for a mounted file. */
+  @Nullable Volume home;
+
+  /** The container that has locked or mapped it, or uses it as a socket or pipe. */
+  @Nullable String claimant;
+
   Inode(Kind kind, Volume volume, int mode) {
     this(kind, "/", volume.nextNumber(), mode, volume.wallNanos);
+    this.home = volume;
   }
 
   /** Creates a file that is mounted at a path. */

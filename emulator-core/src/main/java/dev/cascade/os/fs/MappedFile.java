@@ -8,11 +8,12 @@ public final class MappedFile {
   /** Fills the memory. The file must be a regular one of the volume, and not be mapped yet. */
   public MappedFile(Volume volume, Inode node, Region region) {
     RegularFile file = (RegularFile) node;
-    this.volume = volume;
-    this.mirror = new Mirror(volume, file, region);
+    volume.claim(file);
+    this.volume = volume.of(file);
+    this.mirror = new Mirror(this.volume, file, region);
     file.mirror = mirror;
     file.keepsSerial = true;
-    volume.mapped.add(file);
+    this.volume.mapped.add(file);
     mirror.add(0, region.bytes, false);
   }
 

@@ -75,14 +75,18 @@ public final class Mappings {
 
   private Mapping share(RegularFile file, long at, long length, boolean mayStore) {
     require(at + length <= END_MAX, file, "the mapping ends beyond 4 GiB");
+    volume.claim(file);
     Mirror mirror = file.mirror;
     if (mirror == null) {
       file.load();
       mirror =
-          new Mirror(volume, file, reserve(file, Math.min(END_MAX, file.size() + RESERVED_BYTES)));
+          new Mirror(
+              volume.of(file),
+              file,
+              reserve(file, Math.min(END_MAX, file.size() + RESERVED_BYTES)));
       file.mirror = mirror;
       file.users++;
-      volume.mapped.add(file);
+      volume.of(file).mapped.add(file);
     }
     require(
         at + length <= mirror.region.bytes, file, "it has grown by over 1 GiB while it was mapped");
@@ -128,8 +132,8 @@ public final class Mappings {
 
   /** Returns the file beyond whose last page an access would reach; null if there is none. */
   public @Nullable String fileEndingBefore(long address, long bytes) {
-    if (seenTruncations != volume.truncations) {
-      seenTruncations = volume.truncations;
+    if (seenTruncations != volume.allTruncations()) {
+      seenTruncations = volume.allTruncations();
       truncated.clear();
       for (Mapping one : all) {
         noteIfTruncated(one);
@@ -154,7 +158,8 @@ public final class Mappings {
     for (Mapping one : all) {
       long at = address - one.region.address;
       if (one.mirror != null && at >= 0 && at < one.region.bytes) {
-        return Optional.of(volume.beginSync(one.mirror.file, at, at + length, false));
+        return Optional.of(
+            volume.of(one.mirror.file).beginSync(one.mirror.file, at, at + length, false));
       }
     }
     return Optional.empty();
@@ -177,9 +182,9 @@ public final class Mappings {
       return;
     } else {
       if (mirror.equals(mirror.file.mirror)) { // else the host has crashed
-        volume.detachMirror(mirror.file);
+        volume.of(mirror.file).detachMirror(mirror.file);
       }
-      volume.release(mirror.file);
+      volume.of(mirror.file).release(mirror.file);
     }
     retired.addLast(mapping.region);
     if (retired.size() > RETIRED_MAX) {

@@ -121,7 +121,7 @@ public final class OpenFile {
     long start = startOfWrite(at, count);
     return !node.isOnDisk()
         ? Optional.empty()
-        : Optional.of(tree.volume.beginSync(node, start, start + count, has(Flag.SYNC)));
+        : Optional.of(tree.volume.of(node).beginSync(node, start, start + count, has(Flag.SYNC)));
   }
 
   /** Begins an fsync, or an fdatasync; empty outside the disk. */
@@ -129,7 +129,7 @@ public final class OpenFile {
     EINVAL.failIf(node.kind == Inode.Kind.DEVICE);
     return !node.isOnDisk()
         ? Optional.empty()
-        : Optional.of(tree.volume.beginSync(node, 0, Long.MAX_VALUE, withAttributes));
+        : Optional.of(tree.volume.of(node).beginSync(node, 0, Long.MAX_VALUE, withAttributes));
   }
 
   public void resize(long size) {
@@ -140,6 +140,6 @@ public final class OpenFile {
 
   public void close() {
     node.closed();
-    tree.volume.release(node);
+    tree.volume.of(node).release(node);
   }
 }

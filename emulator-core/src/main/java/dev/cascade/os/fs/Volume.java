@@ -2,6 +2,7 @@ package dev.cascade.os.fs;
 
 import dev.cascade.engine.host.FileTable.LostWrites;
 import dev.cascade.engine.host.HostFiles;
+import dev.cascade.os.Errno;
 import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ public final class Volume implements HostFiles {
   public record Sync(String path, Runnable finish) {}
 
   final Journal journal = new Journal();
+  final MountTable mountTable = new MountTable(this);
   final Inode.Folder root;
   final Set<RegularFile> mapped = new LinkedHashSet<>();
   long wallNanos;
@@ -73,6 +75,11 @@ public final class Volume implements HostFiles {
 
   /** Creates one with only the root folder. */
   public Volume(long wallNanos, long hashSeed) {
+    this(wallNanos, hashSeed, 0);
+  }
+
+  Volume(long wallNanos, long hashSeed, long firstNumber) {
+    this.numbers = firstNumber;
     this.hashSeed = hashSeed;
     this.wallNanos = wallNanos;
     this.root = new Inode.Folder(this, 0755);
@@ -106,6 +113,41 @@ public final class Volume implements HostFiles {
           .forEach(this::writeBack);
       freedBytes = 0;
     }
+    advanceShared();
+  }
+
+  void advanceShared() {
+    Volume shared = mountTable.sharedVolume();
+    if (shared != null) {
+      mountTable.enter();
+      shared.advance(nowNanos, wallNanos);
+    }
+  }
+
+  /** Returns the file system of a file that a process of this one can reach. */
+  Volume of(Inode node) {
+    return node.home == null ? this : node.home;
+  }
+
+  /** Grows with each truncation of a file that its processes can reach. */
+  long allTruncations() {
+    Volume shared = mountTable.sharedVolume();
+    return truncations + (shared == null ? 0 : shared.truncations);
+  }
+
+  /**
+   * Reserves a file of an emptyDir for this container, before a lock, a mapping, or a use as socket
+   * or pipe. If another has reserved it, this refuses the run, and fails.
+   */
+  public void claim(Inode node) {
+    if (node.claimant == null && !equals(of(node))) {
+      node.claimant = mountTable.container;
+    } else if (node.claimant != null && !node.claimant.equals(mountTable.container)) {
+      refuse(
+          "Two containers (%s and %s) share a lock, mapping, socket or pipe (%s), which is not emulated. Maybe let them talk over localhost, or run both in one container?"
+              .formatted(node.claimant, mountTable.container, node.path()));
+      throw Errno.EIO.failure();
+    }
   }
 
   private void advance(long newNanos) {
@@ -123,7 +165,7 @@ public final class Volume implements HostFiles {
   }
 
   public long usedBytes() {
-    return Math.max(0, blocks) * BLOCK_BYTES;
+    return Math.max(0, blocks) * BLOCK_BYTES + mountTable.sharedBytes();
   }
 
   /** Adds files that take none of the space which the scenario gives to the program. */
@@ -135,7 +177,8 @@ public final class Volume implements HostFiles {
 
   /** The reason why the emulation cannot go on; null if it can. */
   public @Nullable String refusal() {
-    return refusal;
+    Volume shared = mountTable.sharedVolume();
+    return refusal == null && shared != null ? shared.refusal : refusal;
   }
 
   public void refuse(String reason) {

@@ -2,9 +2,11 @@ package dev.cascade.models.kubernetes;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.models.program.MountConfig;
 import dev.cascade.node.Durations;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -36,13 +38,16 @@ record DeploymentExtras(
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Whether real programs that look up its service get the addresses of the ready pods, as with clusterIP: None.")
-        boolean headless) {
+        boolean headless,
+    @JsonPropertyDescription("Volumes in the container of its real program.")
+        List<MountConfig> mounts) {
   DeploymentExtras {
     if (readyAfter != null) {
       Durations.requirePositive("readyAfter", readyAfter);
     }
     DeploymentChecks.notNegative("startTime", startTime);
     checkTarget(targetPort);
+    mounts = List.copyOf(mounts);
     ports = Collections.unmodifiableMap(new TreeMap<>(ports));
     for (Map.Entry<String, Integer> port : ports.entrySet()) {
       if (!port.getKey().matches("[1-9][0-9]{0,4}")) {

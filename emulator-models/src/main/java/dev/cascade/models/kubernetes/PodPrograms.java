@@ -120,6 +120,7 @@ final class PodPrograms {
                     Math.min(settings.cpuLimitCores(), node.config().cores())), // as a JVM counts
             settings.startTime(),
             pod.version() > 0,
+            sidecar == null ? pod.template().extras().mounts() : sidecar.extras().mounts(),
             onBoot);
     return settings
         .real()

@@ -49,6 +49,10 @@ final class RealProgramChecks {
         "The startTime of (%s) is for a real program. Maybe startup: {cpu: 10s}?",
         name);
     refuseIf(
+        !extras.mounts().isEmpty(),
+        "The program of (%s) is a model, which has no files. Maybe leave out the mounts?",
+        name);
+    refuseIf(
         extras.headless()
             || !extras.ports().isEmpty()
             || extras.targetPort() != null

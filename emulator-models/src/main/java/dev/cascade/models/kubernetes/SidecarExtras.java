@@ -3,12 +3,14 @@ package dev.cascade.models.kubernetes;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.program.Containerized;
+import dev.cascade.models.program.MountConfig;
 import dev.cascade.models.sidecar.MeshProxy;
 import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.node.WorkloadConfig;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,10 +45,13 @@ record SidecarExtras(
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Whether it is a native sidecar, an init container with restartPolicy: Always. Later containers wait for its startupProbe, and it gets its SIGTERM after they have ended.")
-        boolean endsLast) {
+        boolean endsLast,
+    @JsonPropertyDescription("Volumes in the container of that program.")
+        List<MountConfig> mounts) {
   SidecarExtras {
     DeploymentChecks.notNegative("startTime", startTime);
     DeploymentChecks.notNegative("preStop", preStop);
+    mounts = List.copyOf(mounts);
     if (config != null) {
       model = config.model().name();
       if (!(config.model() instanceof Containerized) || proxy != null) {
@@ -56,11 +61,12 @@ record SidecarExtras(
       }
       config.checkPods(1);
     } else if (endsLast
+        || !mounts.isEmpty()
         || !preStop.isZero()
         || Stream.of(startTime, readiness, liveness, startupProbe, preStopRequest)
             .anyMatch(Objects::nonNull)) {
       throw new IllegalArgumentException(
-          "Only a sidecar with a real program has probes, a preStop hook, a startTime or endsLast. Maybe model: jvm or linux, with its config?");
+          "Only a sidecar with a real program has probes, a preStop hook, a startTime, mounts or endsLast. Maybe model: jvm or linux, with its config?");
     }
   }
 }

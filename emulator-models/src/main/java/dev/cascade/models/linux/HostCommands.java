@@ -57,7 +57,15 @@ public record HostCommands(
 
   /** The path of the first process's program, as its host sees it. */
   String program() {
-    return config.script() != null ? SHELL : installed.locate(filled(config.command().get(0)));
+    return config.script() != null || startsOwnFile()
+        ? SHELL
+        : installed.locate(filled(config.command().get(0)));
+  }
+
+  /** Whether the command is one of its files, such as a ConfigMap's script. */
+  private boolean startsOwnFile() {
+    String first = config.command().getFirst();
+    return first.startsWith("/") && config.files().containsKey(first);
   }
 
   /** Takes variables beside those of the settings. */
@@ -66,7 +74,11 @@ public record HostCommands(
       return command(List.of(SHELL, "-c", filled(config.script())), variables);
     }
     List<String> arguments = new ArrayList<>(config.command().stream().map(this::filled).toList());
-    arguments.set(0, program());
+    if (startsOwnFile()) {
+      arguments.addAll(0, List.of(SHELL, "-c", "exec \"$0\" \"$@\""));
+    } else {
+      arguments.set(0, program());
+    }
     return command(arguments, variables);
   }
 

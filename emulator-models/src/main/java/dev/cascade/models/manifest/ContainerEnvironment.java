@@ -26,6 +26,7 @@ final class ContainerEnvironment {
   /** Stands for bytes that are no UTF-8. */
   private static final char UNDECODED = '\uFFFD';
 
+  final VolumeMounts volumes;
   private final Reading reading;
   private final Mapping ownVariables;
   private final Mapping ownFiles;
@@ -34,6 +35,7 @@ final class ContainerEnvironment {
 
   ContainerEnvironment(Reading reading, Node container, Mapping config) {
     this.reading = reading;
+    this.volumes = new VolumeMounts(reading);
     this.ownVariables = Trees.below(config, "environment");
     this.ownFiles = Trees.below(config, "files");
     container.items("envFrom").forEach(this::addVariables);
@@ -211,16 +213,23 @@ final class ContainerEnvironment {
   }
 
   private void mount(Node mount) {
-    String folder = mount.text("mountPath").replaceFirst("/$", "");
+    String folder = ("/" + mount.text("mountPath")).replaceAll("/+", "/").replaceFirst("/$", "");
     String part = mount.text("subPath").replaceFirst("/$", "");
     List<DataSource> sources =
         DataSource.ofMount(mount, reading).stream()
             .filter(one -> one.reference().exists())
             .toList();
-    if (sources.isEmpty() || mount.get("subPathExpr").exists()) {
+    Node volume = volumes.find(mount);
+    if ((sources.isEmpty() && !VolumeMounts.isEmptyDir(volume))
+        || mount.get("subPathExpr").exists()
+        || folder.matches("(/dev/shm)?")) {
       reading.omissions.add("the volume at " + folder, mount);
       return;
+    } else if (sources.isEmpty()) {
+      volumes.addEmptyDir(mount, folder, part);
+      return;
     }
+    Map<String, Node> modes = new LinkedHashMap<>();
     for (DataSource source : sources) {
       reading
           .manifest
@@ -229,10 +238,12 @@ final class ContainerEnvironment {
           .filter(binary -> !binary.entries().isEmpty())
           .ifPresent(binary -> reading.omissions.add("binaryData", binary));
       Map<String, String> keysByPath = new LinkedHashMap<>();
-      source
-          .reference()
-          .items("items")
-          .forEach(item -> keysByPath.put(item.text("path"), item.text("key")));
+      Map<String, Node> ownModes = new LinkedHashMap<>();
+      Node usual = source.reference().get("defaultMode").or(volume.get("projected", "defaultMode"));
+      for (Node item : source.reference().items("items")) {
+        keysByPath.put(item.text("path"), item.text("key"));
+        ownModes.put(item.text("path"), item.get("mode").or(usual));
+      }
       if (keysByPath.isEmpty() && part.isEmpty()) {
         all(source).keySet().forEach(key -> keysByPath.put(key, key));
       } else if (keysByPath.isEmpty()) {
@@ -241,13 +252,15 @@ final class ContainerEnvironment {
       keysByPath.forEach(
           (path, key) -> {
             if (part.isEmpty() || (path + "/").startsWith(part + "/")) {
-              addFile(
-                  folder + (part.isEmpty() ? "/" : "") + path.substring(part.length()),
-                  source,
-                  key);
+              String file = folder + (part.isEmpty() ? "/" : "") + path.substring(part.length());
+              addFile(file, source, key);
+              if (files.containsKey(file) || ownFiles.text(file) != null) {
+                modes.put(file, ownModes.getOrDefault(path, usual));
+              }
             }
           });
     }
+    volumes.addFiles(mount, folder, modes);
   }
 
   private void addFile(String path, DataSource source, String key) {

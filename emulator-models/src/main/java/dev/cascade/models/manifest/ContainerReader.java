@@ -76,6 +76,7 @@ final class ContainerReader {
               program.keyLocation("config"),
               model.equals("jvm") ? command.ofJvm() : command.ofLinux());
     }
+    keys = environment.volumes.addTo(keys);
     stopSignal(container.get("lifecycle", "stopSignal"), model);
     resources();
     probe("readiness", "readinessProbe");

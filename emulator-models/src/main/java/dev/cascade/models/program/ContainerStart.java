@@ -1,6 +1,7 @@
 package dev.cascade.models.program;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,6 +22,7 @@ public record ContainerStart(
     int cores,
     Duration startTime,
     boolean isUpgraded,
+    List<MountConfig> mounts,
     Consumer<Boolean> onBoot) {
   /** Tells the pods of a run's beginning from later ones. */
   public enum Age {

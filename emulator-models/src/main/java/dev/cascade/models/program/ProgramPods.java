@@ -10,6 +10,9 @@ import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.internal.PodRoute;
+import dev.cascade.os.fs.ContainerMounts;
+import dev.cascade.os.fs.EmptyDirs;
+import dev.cascade.os.fs.HostDisk;
 import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.net.Ipv4;
 import java.util.List;
@@ -64,6 +67,21 @@ public final class ProgramPods {
         new PodRoute(Address.of(env.host().name(), process), pod, addressOf(ports.cluster(), pod)),
         deployment,
         network -> bridges.create(network, ports));
+  }
+
+  /**
+   * Mounts the volumes of the caller's container, whose program has its files and has yet to run.
+   *
+   * @throws IllegalArgumentException if a path does not fit those files
+   */
+  static void mount(Env<?> env, ContainerStart start) {
+    if (!start.mounts().isEmpty()) {
+      new ContainerMounts(
+              PodControl.filesOf(env, EmptyDirs.class, EmptyDirs::new),
+              start.program(),
+              start.mounts().stream().map(MountConfig::forFiles).toList())
+          .installOn(new HostDisk(env).volume);
+    }
   }
 
   /** Takes a pod's address away, after its containers have ended. */

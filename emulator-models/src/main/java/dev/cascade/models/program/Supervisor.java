@@ -341,6 +341,7 @@ public final class Supervisor {
       life.started(env.monotonicNanos());
       reports.started(guest.name(), guest.isUpgraded());
       guest.launch();
+      mountVolumes();
       awaitSign();
       if (config.sign() == null && !rules.hasOwnReadiness()) {
         catchUpWithoutSign();
@@ -351,6 +352,18 @@ public final class Supervisor {
       ((LowLevel) env).storage().erase(); // a fault may have cut an earlier one short
       down("Its set-up has not ended.");
       guest.launchSetUp();
+      mountVolumes();
+    }
+  }
+
+  /** A guest has its files after a launch, and runs in a later turn. */
+  private void mountVolumes() {
+    if (container != null) {
+      try {
+        ProgramPods.mount(env, container);
+      } catch (IllegalArgumentException wrong) {
+        throw refusal(String.valueOf(wrong.getMessage()));
+      }
     }
   }
 

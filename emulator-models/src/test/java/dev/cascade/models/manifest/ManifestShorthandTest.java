@@ -138,6 +138,25 @@ class ManifestShorthandTest {
     assertThat(problems.all()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"0755, 755", "0o440, 440", "420, 644", "0, 0", "755,"})
+  void aModeIsOctalOnlyWithALeadingZero(String written, @Nullable String octal) throws IOException {
+    Node read =
+        read(
+            web.replace(
+                "configMap: {name: web}",
+                "configMap: {name: web, defaultMode: %s}".formatted(written)),
+            "");
+
+    if (octal == null) {
+      assertThat(problems.errors().toString()).contains("leading 0");
+    } else {
+      assertThat(line(read, "mounts"))
+          .isEqualTo(
+              "[{modes: {/config/THREADS: %s}, path: /config, readOnly: true}]".formatted(octal));
+    }
+  }
+
   @Test
   void ordinaryKeysOverrideTheFile() throws IOException {
     Node read =

@@ -1,0 +1,34 @@
+package dev.cascade.os.fs;
+
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The volumes that one container of a pod mounts.
+ *
+ * @param container its name, which its restarts keep
+ */
+public record ContainerMounts(EmptyDirs shared, String container, List<Mount> mounts) {
+  /**
+   * One mount.
+   *
+   * @param emptyDir a volume's name, and any subPath after a slash; null for the container's own
+   *     files at this path
+   * @param modes the rights of such files, by their paths
+   */
+  public record Mount(
+      String path, @Nullable String emptyDir, boolean isReadOnly, Map<String, Integer> modes) {}
+
+  /**
+   * Mounts them over the files of a new container.
+   *
+   * @throws IllegalArgumentException if a path leads through a file
+   */
+  public void installOn(Volume own) {
+    if (own.mountTable.isEmpty()) { // else a set-up has had them
+      own.withoutCharge(() -> own.mountTable.install(this));
+      own.sync();
+    }
+  }
+}

@@ -1,0 +1,165 @@
+package dev.cascade.os.fs;
+
+import dev.cascade.os.Errno;
+import dev.cascade.os.fs.ContainerMounts.Mount;
+import dev.cascade.os.fs.Inode.Folder;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The mount points of a container; a host has none. A file knows only one folder as its parent, so
+ * each call first attaches the mounted ones where its own container has them.
+ */
+final class MountTable {
+  /** A folder or file that covers a path. */
+  static final class Point {
+    final Inode node;
+    final String name;
+    final boolean isReadOnly;
+    Folder parent;
+    private final @Nullable Folder home;
+    private final String homeName;
+
+    private Point(Inode covered, Inode node, boolean isReadOnly) {
+      this.node = node;
+      this.name = covered.name;
+      this.isReadOnly = isReadOnly;
+      this.parent = Objects.requireNonNull(covered.parent);
+      this.home = node.parent;
+      this.homeName = node.name;
+    }
+
+    void attach() {
+      node.parent = parent;
+      node.name = name;
+    }
+  }
+
+  String container = "";
+  private final Volume own;
+  private final Map<String, Point> points = new TreeMap<>();
+
+  /** The folders above the points, for paths at which installed software has none. */
+  private final Map<String, Folder> above = new TreeMap<>();
+
+  private @Nullable EmptyDirs shared;
+
+  MountTable(Volume own) {
+    this.own = own;
+  }
+
+  void install(ContainerMounts given) {
+    int user = own.root.attributes.user(); // that of the program
+    EmptyDirs pod = given.shared();
+    shared = pod;
+    container = given.container();
+    own.advanceShared();
+    FileTree tree = new FileTree(own, FileTree.INSTALLER, FileTree.Mounts.NONE, user);
+    Map<String, Point> found = new TreeMap<>();
+    Map<Inode, Inode> covers = new LinkedHashMap<>();
+    for (Mount mount : given.mounts()) {
+      try {
+        tree.makeFolders(mount.path());
+        mount
+            .modes()
+            .forEach(
+                (path, mode) -> tree.setAttributes(tree.find(path), old -> old.withMode(mode)));
+        Inode covered = tree.find(mount.path());
+        Inode node = mount.emptyDir() == null ? covered : pod.find(mount.emptyDir(), user);
+        covers.put(covered, node);
+        found.put(covered.path(), new Point(covered, node, mount.isReadOnly()));
+        for (Folder up = covered.parent; up != null; up = up.parent) {
+          above.put(up.path(), up);
+        }
+      } catch (Errno.Failure failure) {
+        throw new IllegalArgumentException(
+            "The volume at (%s) cannot be mounted: %s. Maybe its path or one of its modes names no file of the container?"
+                .formatted(mount.path(), failure.errno.text),
+            failure);
+      }
+    }
+    if (pod.started.add(container)) {
+      pod.volume.withoutCharge(
+          () -> covers.forEach((covered, node) -> fill(pod.volume, covered, node, covers)));
+    }
+    points.putAll(found);
+    attach();
+  }
+
+  /**
+   * Copies the files that the user gave the container into an emptyDir, as an init container would.
+   * A further mount leaves only its empty mount point there.
+   */
+  private static void fill(Volume pod, Inode source, Inode target, Map<Inode, Inode> covers) {
+    if (source instanceof Folder from && target instanceof Folder to && !from.equals(to)) {
+      from.entries.forEach(
+          (name, original) -> {
+            boolean isPoint = covers.containsKey(original);
+            if (!to.entries.containsKey(name)) {
+              Inode copy =
+                  isPoint && original instanceof RegularFile
+                      ? new RegularFile(pod, 0)
+                      : Image.copyOf(original, pod);
+              copy.attributes = original.attributes;
+              to.put(name, copy, pod);
+            }
+            if (!isPoint) {
+              fill(pod, original, Objects.requireNonNull(to.entries.get(name)), covers);
+            }
+          });
+    }
+  }
+
+  /** Precedes each use of a path. */
+  void enter() {
+    if (shared != null) {
+      shared.enter(this);
+    }
+  }
+
+  void attach() {
+    points.values().forEach(Point::attach);
+  }
+
+  void detach() {
+    for (Point point : points.values()) {
+      point.node.parent = point.home;
+      point.node.name = point.homeName;
+    }
+  }
+
+  boolean isEmpty() {
+    return points.isEmpty();
+  }
+
+  @Nullable Point at(String path) {
+    return points.get(path);
+  }
+
+  @Nullable Folder folderAbove(String path) {
+    return above.get(path);
+  }
+
+  /** Returns the innermost point at or above a path. */
+  @Nullable Point covering(String path) {
+    for (int end = path.length(); end > 0 && !isEmpty(); end = path.lastIndexOf('/', end - 1)) {
+      Point point = points.get(path.substring(0, end));
+      if (point != null) {
+        return point;
+      }
+    }
+    return null;
+  }
+
+  /** The pod's file system; null on a host, and in a container without mounts. */
+  @Nullable Volume sharedVolume() {
+    return shared == null ? null : shared.volume;
+  }
+
+  long sharedBytes() {
+    return shared == null ? 0 : shared.bytesOf(container);
+  }
+}

@@ -1,0 +1,82 @@
+package dev.cascade.models.manifest;
+
+import static dev.cascade.models.manifest.Trees.put;
+
+import dev.cascade.scenario.config.Tree;
+import dev.cascade.scenario.config.Tree.Mapping;
+import dev.cascade.scenario.config.Tree.Sequence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Writes the volumeMounts of a container as its key {@code mounts}. */
+final class VolumeMounts {
+  private final Reading reading;
+  private final List<Tree> mounts = new ArrayList<>();
+
+  VolumeMounts(Reading reading) {
+    this.reading = reading;
+  }
+
+  /** Returns the volume that a mount names; it may not exist. */
+  Node find(Node mount) {
+    return reading.pod().items("spec", "volumes").stream()
+        .filter(volume -> volume.text("name").equals(mount.text("name")))
+        .findFirst()
+        .orElse(new Node(null, mount.location()));
+  }
+
+  /** A volume without a source is one too. */
+  static boolean isEmptyDir(Node volume) {
+    return volume.exists() && Set.of("name", "emptyDir").containsAll(volume.entries().keySet());
+  }
+
+  void addEmptyDir(Node mount, String path, String subPath) {
+    Node limit = find(mount).get("emptyDir", "sizeLimit");
+    if (limit.exists()) {
+      reading.omissions.add("sizeLimit", limit);
+    }
+    String name = mount.text("name") + (subPath.isEmpty() ? "" : "/" + subPath);
+    add(
+        put(Trees.empty(mount), "emptyDir", name, mount),
+        path,
+        mount.get("readOnly").is("true"),
+        mount);
+  }
+
+  /** Adds a ConfigMap or Secret, which a kubelet always mounts read-only. */
+  void addFiles(Node mount, String path, Map<String, Node> modes) {
+    Mapping stated = Trees.empty(mount);
+    for (Map.Entry<String, Node> file : modes.entrySet()) {
+      Node mode = file.getValue();
+      stated = mode.exists() ? put(stated, file.getKey(), octal(mode), mode) : stated;
+    }
+    Mapping keys = Trees.empty(mount);
+    add(stated.entries().isEmpty() ? keys : put(keys, "modes", stated, mount), path, true, mount);
+  }
+
+  private void add(Mapping keys, String path, boolean isReadOnly, Node mount) {
+    mounts.add(put(put(keys, "path", path, mount), "readOnly", isReadOnly, mount));
+  }
+
+  /** For kubectl, as in YAML 1.1, a number with a leading zero is octal. */
+  private String octal(Node mode) {
+    String text = mode.text();
+    if (text.matches("0o?[0-7]{1,3}")) {
+      return text.replaceFirst("0o?", "");
+    } else if (!text.matches("0|[1-9][0-9]{0,2}") || Integer.parseInt(text) > 0777) {
+      reading.refuse(
+          mode, "The mode (%s) must be from 0 to 0777. Maybe it lacks its leading 0?", text);
+      return "0";
+    }
+    return Integer.toOctalString(Integer.parseInt(text));
+  }
+
+  Mapping addTo(Mapping container) {
+    return mounts.isEmpty()
+        ? container
+        : container.with(
+            "mounts", container.location(), new Sequence(container.location(), mounts));
+  }
+}

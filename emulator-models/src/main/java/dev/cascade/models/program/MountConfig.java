@@ -1,0 +1,52 @@
+package dev.cascade.models.program;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.os.fs.ContainerMounts;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** A volume in the container of a real program. No API. */
+public record MountConfig(
+    @JsonPropertyDescription("Absolute path of the folder or file in the container.") String path,
+    @JsonPropertyDescription(
+            "Name of an emptyDir, and any subPath after a slash. The pod's containers share it, and it outlasts their restarts. If absent, the mount has the program's files at this path.")
+        @Nullable String emptyDir,
+    @JsonProperty(defaultValue = "false")
+        @JsonPropertyDescription("Whether each change fails with EROFS, as in a ConfigMap.")
+        boolean readOnly,
+    @JsonPropertyDescription(
+            "Rights of the program's files in octal, by their absolute paths, as {/bin/start: \"755\"}. Others have 644.")
+        Map<String, String> modes) {
+  public MountConfig {
+    modes = Collections.unmodifiableMap(new TreeMap<>(modes));
+    if (!path.matches("/+[^/].*") || hasDots(path)) {
+      throw new IllegalArgumentException(
+          "The path of a mount (%s) must lead below /, without dots. Maybe /cache?"
+              .formatted(path));
+    }
+    if (emptyDir != null && (!emptyDir.matches("[^/].*") || hasDots(emptyDir))) {
+      throw new IllegalArgumentException(
+          "The emptyDir (%s) must be a name, and any subPath without dots. Maybe cache, or cache/logs?"
+              .formatted(emptyDir));
+    }
+    for (String mode : modes.values()) {
+      if (!mode.matches("0?[0-7]{1,3}")) {
+        throw new IllegalArgumentException(
+            "The mode (%s) must be an octal number up to 777. Maybe \"755\"?".formatted(mode));
+      }
+    }
+  }
+
+  private static boolean hasDots(String path) {
+    return path.matches("(.*/)?\\.\\.?(/.*)?");
+  }
+
+  ContainerMounts.Mount forFiles() {
+    Map<String, Integer> numbers = new TreeMap<>();
+    modes.forEach((file, mode) -> numbers.put(file, Integer.parseInt(mode, 8)));
+    return new ContainerMounts.Mount(path, emptyDir, readOnly, numbers);
+  }
+}
