@@ -45,10 +45,16 @@ public final class MySql {
       innodb_flush_method=fsync
       """;
 
-  /** Only the set-up can reach its server. MariaDB prints a page of advice after an error. */
+  /**
+   * Only the set-up can reach its server. MariaDB prints a page of advice after an error. The time
+   * zones are those that the official images load. The initialization takes them, so that the next
+   * server can have one as its default.
+   */
   private static final String SET_UP =
       """
-      %s >/tmp/set-up/log 2>&1 || { grep -m 8 ERROR /tmp/set-up/log || cat /tmp/set-up/log; exit 1; }
+      { echo 'use mysql;'; %s /usr/share/zoneinfo; } >/tmp/set-up/zones 2>/tmp/set-up/log && grep -q UTC /tmp/set-up/zones ||
+        { cat /tmp/set-up/log; echo 'The time zones cannot be read. Maybe run: sudo apt-get install tzdata'; exit 1; }
+      { %s; } >/tmp/set-up/log 2>&1 || { grep -m 8 ERROR /tmp/set-up/log || cat /tmp/set-up/log; exit 1; }
       %s %s --skip-networking --socket=/tmp/set-up/socket &
       until [ -S /tmp/set-up/socket ]; do kill -0 $!; sleep 1; done
       sql() { %s --no-defaults -uroot -S /tmp/set-up/socket --default-character-set=utf8mb4 "$@"; }
@@ -62,7 +68,9 @@ public final class MySql {
     MARIADB(
         "mariadbd",
         "mariadb",
-        "mariadb-install-db %s --auth-root-authentication-method=normal --skip-test-db --skip-name-resolve",
+        "mariadb-tzinfo-to-sql",
+        "mariadb-install-db %1$s --auth-root-authentication-method=normal --skip-test-db --skip-name-resolve"
+            + " && mariadbd %1$s --bootstrap --skip-log-bin </tmp/set-up/zones",
         """
         innodb_log_file_size=32M
         aria_pagecache_buffer_size=4M
@@ -72,7 +80,8 @@ public final class MySql {
     MYSQL(
         "mysqld",
         "mysql",
-        "mysqld %s --initialize-insecure",
+        "mysql_tzinfo_to_sql",
+        "mysqld %s --initialize-insecure --init-file=/tmp/set-up/zones",
         """
         innodb_redo_log_capacity=32M
         innodb_log_writer_threads=OFF
@@ -85,13 +94,16 @@ public final class MySql {
 
     final String server;
     final String client;
+    final String zoneReader;
     final String initialization;
     final String settings;
 
-    Product(String server, String client, String initialization, String settings) {
+    Product(
+        String server, String client, String zoneReader, String initialization, String settings) {
       this.server = server;
       this.client = client;
-      this.initialization = initialization.formatted(OPTIONS);
+      this.zoneReader = zoneReader;
+      this.initialization = initialization.formatted(OPTIONS + " --default-time-zone=SYSTEM");
       this.settings = settings;
     }
 
@@ -177,6 +189,7 @@ public final class MySql {
                     .formatted(name))
             .setUp(
                 SET_UP.formatted(
+                    product.zoneReader,
                     product.initialization,
                     product.server,
                     OPTIONS,

@@ -5,6 +5,7 @@ import static dev.cascade.fault.FaultKind.kills;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.engine.CannotEmulateException;
+import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.linux.MySql;
 import dev.cascade.models.postgres.Clients;
 import dev.cascade.run.Emulation;
@@ -89,6 +90,29 @@ class MySqlIT {
     assertThat(answersOf(session))
         .containsExactly(
             "db 2026-01-01", "{host} grüßt ZOË", "done 0", "0", "3", "error 1062", "1", "1", "1");
+  }
+
+  @Test
+  void knowsTimeZonesByTheirNamesAlsoAsItsDefault() {
+    var db = DB.setting("default_time_zone", "Asia/Tokyo").entry();
+    String script =
+        """
+        $(command -v mysql || command -v mariadb) -h db-1 -uroot -N -e "
+          select hour(convert_tz('2026-01-15 12:00', 'UTC', 'America/New_York'));
+          select hour(convert_tz('2026-07-15 12:00', 'UTC', 'America/New_York'));
+          select hour(now()); set time_zone = 'UTC'; select hour(now())" | sed 's/^/> /'
+        """;
+    LinuxProgram app =
+        LinuxProgram.of("app", 1).software(db.config().software().getFirst()).script(script);
+
+    assertThat(
+            answersOf(
+                Emulation.of(
+                    Scenario.named("zones")
+                        .duration(Duration.ofSeconds(10))
+                        .entry(db)
+                        .entry(app.entry()))))
+        .containsExactly("7", "8", "9", "0");
   }
 
   @Test
