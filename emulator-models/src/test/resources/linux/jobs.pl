@@ -46,6 +46,16 @@ probe stop_interrupts_only_some_waits => sub {
   } sub { call(232, call(291, 0), my $events = 'x' x 12, 1, 5000) }, sub { take(10, 5) },
     sub { setsockopt $s, SOL_SOCKET, SO_RCVTIMEO, pack 'q2', 5, 0; get($s) }, sub { events($s, 1, 200) };
 };
+probe stopped_process_takes_no_wake_up => sub {
+  my $word = call(9, 0, 4, 3, 0x21, -1, 0);
+  my ($stopped, $other) = map {
+    my $child = child(sub { call(202, $word, 0, 0, 0) });
+    nap(0.005) until state_of($child) eq 'S';
+    $child;
+  } 1, 2;
+  kill STOP => $stopped;
+  change($stopped, 2), call(202, $word, 1, 1), status($other), kill(KILL => $stopped);
+};
 probe stop_from_a_terminal => sub {
   $SIG{TSTP} = 'DEFAULT';
   my ($attended, $orphaned) = map { my $leave = $_; child(sub { $leave->(); kill TSTP => $$ }) } sub { setpgrp }, \&POSIX::setsid;

@@ -292,6 +292,16 @@ class LinuxCallsScenarioTest {
     assertThat(linesOf(perl(script))).containsExactly("yes no yes no yes yes yes no yes no yes no");
   }
 
+  /** The code pushes without end. A crash would be wrong, as the limit allows more. */
+  @Test
+  void stackBeyondItsRoomIsRefused() {
+    String script = "call(160, 3, pack 'q2', -1, -1); (code('50 ebfd'))[1]->()";
+    RunFailure failure = emulation(perl(script), 1, null).run().end().failure();
+
+    assertThat(CannotEmulateException.caused(failure)).isTrue();
+    assertThat(Objects.requireNonNull(failure).message()).contains("a stack of over 128 MiB");
+  }
+
   /** A mapping keeps the inode of its file, or else the loader would take two libraries for one. */
   @Test
   void newFileGetsTheInodeOfADeletedOneAsOnExt4() {
