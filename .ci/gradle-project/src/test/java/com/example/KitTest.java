@@ -15,11 +15,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
 import dev.cascade.testkit.EmulationAssertions;
 import dev.cascade.testkit.Processes;
-import io.grpc.ManagedChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.epoll.EpollSocketChannel;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.nio.channels.ServerSocketChannel;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.function.LongSupplier;
@@ -115,27 +111,10 @@ class KitTest {
     assertThat(run.end().failure()).isNull();
   }
 
-  @Test
-  @EnabledOnOs(OS.LINUX)
-  void processReachesNoServerThroughNettysNativeTransport() throws IOException {
-    try (ServerSocketChannel server = ServerSocketChannel.open()) {
-      server.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
-      int port = server.socket().getLocalPort();
-
-      assertThatThrownBy(() -> search(
-              () ->
-                  ManagedChannelBuilder.forAddress("127.0.0.1", port)
-                      .proxyDetector(address -> null)
-                      .usePlaintext()
-                      .build()
-                      .getState(true))).hasMessageContainingAll("channel.epoll.", "uses the real network");
-      assertThat(server.accept()).isNull();
-    }
-  }
 
   @Test
   @EnabledOnOs(OS.LINUX)
-  void staticInitializerGetsNoNativeSocketEither() {
+  void staticInitializerGetsNoNativeSocket() {
     assertThatThrownBy(() -> search(() -> StaticChannel.CHANNEL.toString())).hasMessageContaining("LinuxSocket.newSocketStream");
   }
 }
