@@ -117,7 +117,7 @@ public final class Conversation {
       direction.leftBytes -= taken;
       found.name =
           found.name.followedBy(
-              direction.leftBytes == 0 ? direction.current : direction.current.part());
+              direction.leftBytes == 0 ? direction.current.ending(1) : direction.current.part());
       if (isFromClient) {
         followRequest(found);
       } else {

@@ -8,8 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param type the same for all messages of a kind; empty if that is unknown
  * @param isDecoded whether a decoder has named a program's bytes
+ * @param ends the number of decoded messages that end in these bytes
  */
-public record Label(String type, String text, Caption.Role role, boolean isDecoded) {
+public record Label(String type, String text, Caption.Role role, boolean isDecoded, int ends) {
   public static final Label NONE = new Label("", "data", Caption.Role.DRAWN);
 
   /** The type of bytes that do not complete a message. */
@@ -19,12 +20,12 @@ public record Label(String type, String text, Caption.Role role, boolean isDecod
   private static final int TEXT_MAX = 120;
 
   public Label(String type, String text, Caption.Role role) {
-    this(type, text, role, false);
+    this(type, text, role, false, 0);
   }
 
   /** Returns a decoder's name as one short line. */
   public static Label decoded(String type, String text, Caption.Role role) {
-    return new Label(line(type), line(text), role, true);
+    return new Label(line(type), line(text), role, true, 0);
   }
 
   private static String line(String text) {
@@ -41,7 +42,7 @@ public record Label(String type, String text, Caption.Role role, boolean isDecod
   /** Labels the bytes before a decoded message's last ones, so that it is counted once. */
   public Label part() {
     if (type.equals(PART)) {
-      return this;
+      return ending(0);
     }
     boolean isShown = role == Caption.Role.DRAWN || role == Caption.Role.ROUTINE;
     return decoded(PART, "part of " + text, isShown ? Caption.Role.ROUTINE : Caption.Role.HIDDEN);
@@ -54,6 +55,15 @@ public record Label(String type, String text, Caption.Role role, boolean isDecod
 
   /** Labels messages that travel together: by the most visible ones, and the last one's type. */
   public Label followedBy(Label next) {
+    return nameWith(next).ending(ends + next.ends);
+  }
+
+  /** Returns the same name for bytes in which so many messages end. */
+  public Label ending(int messages) {
+    return messages == ends ? this : new Label(type, text, role, isDecoded, messages);
+  }
+
+  private Label nameWith(Label next) {
     if (role != next.role) {
       return role.compareTo(next.role) < 0 ? this : next;
     } else if (!next.isDecoded || next.type.equals(PART)) {

@@ -126,8 +126,7 @@ public sealed interface Packet extends WireMessage {
 
     @Override
     public long bytesHash() {
-      // Pekko's own bytes may vary: its gossip lists five or more members by identity hashes.
-      return frame.isDecoded() || frame.role() == Caption.Role.DRAWN ? Hash64.of(bytes) : 0;
+      return Hash64.of(bytes);
     }
 
     @Override

@@ -13,7 +13,6 @@ import dev.cascade.os.tcp.Packet.Rst;
 import dev.cascade.os.tcp.Packet.Segment;
 import dev.cascade.random.Hash64;
 import dev.cascade.random.RandomStream;
-import java.net.ConnectException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -82,20 +81,10 @@ public final class Socket {
 
   /** The reasons for which a connection breaks. */
   public enum Failure {
-    REFUSED("Connection refused"),
-    RESET("Connection reset"),
-    TIMED_OUT("Connection timed out"),
-    CLOSED("Socket closed");
-
-    private final String message;
-
-    Failure(String message) {
-      this.message = message;
-    }
-
-    public String message() {
-      return message;
-    }
+    REFUSED,
+    RESET,
+    TIMED_OUT,
+    CLOSED
   }
 
   /** The reasons for which it calls its listener. */
@@ -282,14 +271,6 @@ public final class Socket {
 
   long userTimeoutNanos() {
     return userTimeoutNanos;
-  }
-
-  /** Whether its connect has succeeded; throws if it has failed. */
-  public boolean finishConnect() throws ConnectException {
-    if (error != null && !isConnected) {
-      throw new ConnectException((error == Failure.RESET ? Failure.REFUSED : error).message());
-    }
-    return isConnected;
   }
 
   /** Sends an application's write, which the seed may cut, or join to the one before. */
@@ -883,10 +864,9 @@ public final class Socket {
       cancel(finWait);
       kernel.forget(
           end,
-          (int)
-              Stream.concat(inFlight.stream(), unsent.stream())
-                  .filter(one -> one.part() == Part.DATA)
-                  .count());
+          Stream.concat(inFlight.stream(), unsent.stream())
+              .mapToInt(one -> one.frame().ends())
+              .sum());
       freePortIfDone();
       onChange.accept(Change.STATE);
     }

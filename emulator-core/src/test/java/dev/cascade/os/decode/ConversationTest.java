@@ -402,7 +402,7 @@ class ConversationTest {
             new Conversation(List.of())
                 .next(Writes.bytesOf("GET " + target + " HTTP/1.1||"), true)
                 .name())
-        .isEqualTo(Label.decoded("GET " + type, "GET " + text, Caption.Role.DRAWN));
+        .isEqualTo(Label.decoded("GET " + type, "GET " + text, Caption.Role.DRAWN).ending(1));
   }
 
   @ParameterizedTest

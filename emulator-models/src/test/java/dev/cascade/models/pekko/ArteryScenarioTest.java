@@ -219,4 +219,24 @@ class ArteryScenarioTest {
 
     assertThat(received()).startsWith("0", "1", "2").endsWith("28", "29").doesNotHaveDuplicates();
   }
+
+  private double unconfirmed(int messages) {
+    int bytes = 200_000; // Pekko's write buffer has 128 KiB
+    return total(
+        pair(
+                "pekko.remote.watch-failure-detector.heartbeat-interval = 1h",
+                other ->
+                    IntStream.range(0, messages).forEach(i -> other.tell(new byte[bytes], null)))
+            .at(ofMillis(4900), "cut", cut("duration: 1s"))
+            .at(
+                ofMillis(5500),
+                "crash",
+                Settings.of(Fault.Crash.class, "{target: node-2, duration: 1s}")),
+        "pekko_unconfirmed_total");
+  }
+
+  @Test
+  void countsEachUnconfirmedMessageOnce() {
+    assertThat(unconfirmed(5)).as("with the handshake that Artery repeats").isEqualTo(5 + 1);
+  }
 }
