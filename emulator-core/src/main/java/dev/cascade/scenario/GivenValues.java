@@ -99,7 +99,7 @@ final class GivenValues {
     return settings.matcher(leaf.path).find() || configured.stream().anyMatch(leaf.path::contains);
   }
 
-  /** Masks the values that a scenario has from the real environment, but none of its names. */
+  /** Masks the values that a scenario has from the real environment, and its tokens in URLs. */
   static void noteSecrets(Mapping document) {
     GivenValues given = new GivenValues(document, ALL);
     if (!given.hasPrograms) {
@@ -121,6 +121,7 @@ final class GivenValues {
                 ? texts.contains(value)
                 : texts.stream().anyMatch(text -> text.contains(value)));
     Masking.exempt(names);
+    texts.stream().filter(text -> !names.contains(text)).forEach(Masking::hideInUrls);
   }
 
   static List<Leaf> leavesOf(Tree tree, String path) {

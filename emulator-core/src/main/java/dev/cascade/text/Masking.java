@@ -64,7 +64,20 @@ public final class Masking {
   private static final Set<String> NAMES =
       new ConcurrentSkipListSet<>(Set.of(folded(new File("").getAbsolutePath())));
 
+  /** Values that are masked only as a whole segment of a URL's path. */
+  private static final Set<String> SEGMENTS = new ConcurrentSkipListSet<>();
+
+  private static final Pattern URL = Pattern.compile("(?:\\b[A-Z]{3,7} |https?:/)/\\S*+");
+  private static final Pattern SEGMENT = Pattern.compile("(?<=/)[\\w.~+=-]++");
+
   private Masking() {}
+
+  /** Masks a value that may be a token in URLs alone. Names in lower case are no tokens. */
+  public static void hideInUrls(String value) {
+    if (value.length() >= WORD_LENGTH_MIN && value.matches("(?=.*[A-Z\\d])[\\w.~+=-]++")) {
+      SEGMENTS.add(value);
+    }
+  }
 
   /** Masks a value from now on, unless it is so short that it would garble other text. */
   public static void hide(String secret) {
@@ -162,13 +175,18 @@ public final class Masking {
 
   /** Returns a text without secrets, also those that an ellipsis has cut. */
   public static String masked(String text) {
-    if (SECRETS.isEmpty()) {
+    if (SECRETS.isEmpty() && SEGMENTS.isEmpty()) {
       return text;
     }
     String folded = folded(text);
     BitSet hidden = new BitSet();
     matchesIn(folded).forEach(one -> hidden.set(one.start, one.start + one.spelling.length()));
     ELLIPSIS.matcher(text).results().forEach(cut -> markAround(cut, folded, hidden));
+    URL.matcher(text)
+        .results()
+        .flatMap(url -> SEGMENT.matcher(text).region(url.start(), url.end()).results())
+        .filter(segment -> SEGMENTS.contains(segment.group()))
+        .forEach(segment -> hidden.set(segment.start(), segment.end()));
     StringBuilder shown = new StringBuilder();
     int at = 0;
     for (int start = hidden.nextSetBit(0); start >= 0; start = hidden.nextSetBit(at)) {

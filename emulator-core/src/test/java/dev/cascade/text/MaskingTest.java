@@ -91,6 +91,15 @@ class MaskingTest {
   }
 
   @Test
+  void otherValueOfAProgramIsMaskedOnlyInAUrl() {
+    Masking.hideInUrls("Medlar-77");
+    Masking.hideInUrls("order-events");
+
+    assertThat(Masking.masked("POST /order-events/Medlar-77 writes /data/Medlar-77"))
+        .isEqualTo("POST /order-events/*** writes /data/Medlar-77");
+  }
+
+  @Test
   void labelsStillDiffer() {
     Masking.hide("damson-one-1");
     Masking.hide("damson-two-2");

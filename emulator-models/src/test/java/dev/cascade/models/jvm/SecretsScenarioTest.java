@@ -35,6 +35,7 @@ class SecretsScenarioTest extends StoryLaunches {
             Files.writeString(Path.of("/tmp/note" + CLEAR_SCREEN), "sent");
             call("ledger/" + System.getenv("HOOK") + "?a");
             call("ledger/" + "long/".repeat(20) + System.getenv("HOOK") + "?a");
+            call("ledger/logins/" + System.getProperty("db.login") + "?a");
             return System.getenv("HOOK");
           });
     }
@@ -52,7 +53,7 @@ class SecretsScenarioTest extends StoryLaunches {
               JvmProgram.of("shop", 1)
                   .main(Notifier.class, "marked-argument")
                   .environment("HOOK", System.getenv("MARKED_TOKEN"))
-                  .property("db.login", "marked-property")
+                  .property("db.login", "marked-property-1")
                   .file("/etc/key", "marked-file")
                   .waitingForPort(80)
                   .entry());
