@@ -66,4 +66,24 @@ class LinuxNetworkScenarioTest {
             "cork_keeps_bytes_for_a_while: a | 0.2 s | 1 | 0x0 | ok | b | 0.0 s",
             "reset_loses_a_write_that_waits: head | ECONNRESET");
   }
+
+  @Test
+  void resetOfAnotherHostTakesARoundTrip() {
+    String script =
+        """
+        my $s = tcp();
+        if ((POSIX::uname())[1] eq 'box-2') {
+          bind $s, pack_sockaddr_in(7000, INADDR_ANY);
+          listen $s, 1;
+          close accepted($s);
+          sleep;
+        }
+        sleep 2;
+        connect $s, pack_sockaddr_in(7000, scalar gethostbyname 'box-2');
+        print "$_\\n" for get($s), put($s, 'a'), put($s, 'b'), events($s, 0, 100), put($s, 'c'), ok(shutdown $s, 2);
+        sleep;
+        """;
+
+    assertThat(linesOf(script, 2)).containsExactly("end", "1", "1", "0x18", "EPIPE", "ENOTCONN");
+  }
 }
