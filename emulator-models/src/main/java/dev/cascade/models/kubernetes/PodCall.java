@@ -3,8 +3,8 @@ package dev.cascade.models.kubernetes;
 import dev.cascade.models.http.Headers;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.program.Redirect;
 import dev.cascade.node.ReplyTo;
-import java.net.URI;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,9 +27,6 @@ record PodCall(
 
   /** The statuses that Go's client follows (redirectBehavior in net/http/client.go). */
   private static final List<Integer> REDIRECTS = List.of(301, 302, 303, 307, 308);
-
-  /** Characters that Go accepts in a URL, and Java does not. */
-  private static final Pattern UNESCAPED = Pattern.compile("[ \"<>\\\\^`{|}]");
 
   /**
    * Returns the first request of a probe or a hook.
@@ -82,28 +78,14 @@ record PodCall(
     if (location == null) {
       return Optional.empty();
     }
-    URI given = uriOf(location);
-    URI next = uriOf("http://%s:%d%s".formatted(ip, port, path)).resolve(given);
-    if (!Objects.equals(ip, next.getHost())) {
+    Redirect next = Redirect.of("http://%s:%d%s".formatted(ip, port, path), location);
+    if (next == null || !next.host().equals(ip)) {
       return Optional.empty();
     }
     Map<String, String> kept = new TreeMap<>(headers);
-    if (given.isAbsolute()) {
+    if (next.isAbsolute()) {
       kept.remove(Headers.HOST);
     }
-    boolean needsTls = next.getScheme().equalsIgnoreCase("https");
-    return Optional.of(
-        new PodCall(
-            ip,
-            next.getPort() >= 0 ? next.getPort() : needsTls ? 443 : 80,
-            (next.getRawPath().isEmpty() ? "/" : next.getRawPath())
-                + (next.getRawQuery() == null ? "" : "?" + next.getRawQuery()),
-            kept,
-            needsTls));
-  }
-
-  private static URI uriOf(String text) {
-    return URI.create(
-        UNESCAPED.matcher(text).replaceAll(one -> "%%%02X".formatted((int) one.group().charAt(0))));
+    return Optional.of(new PodCall(ip, next.port(), next.path(), kept, next.isTls()));
   }
 }

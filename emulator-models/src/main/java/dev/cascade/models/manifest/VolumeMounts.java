@@ -8,7 +8,6 @@ import dev.cascade.scenario.config.Tree.Sequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Writes the volumeMounts of a container as its key {@code mounts}. */
 final class VolumeMounts {
@@ -29,7 +28,7 @@ final class VolumeMounts {
 
   /** A volume without a source is one too. */
   static boolean isEmptyDir(Node volume) {
-    return volume.exists() && Set.of("name", "emptyDir").containsAll(volume.entries().keySet());
+    return volume.exists() && List.of("name", "emptyDir").containsAll(volume.entries().keySet());
   }
 
   void addEmptyDir(Node mount, String path, String subPath) {
