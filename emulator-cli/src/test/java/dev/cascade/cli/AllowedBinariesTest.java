@@ -41,8 +41,7 @@ class AllowedBinariesTest {
     cli = new Cli(folder);
     installation = Files.createDirectories(folder.resolve("pg")).toRealPath();
     Path bin = Files.createDirectory(installation.resolve("bin"));
-    for (String name :
-        List.of("postgres", "initdb", "pg_ctl", "psql", "pg_basebackup", "pg_resetwal")) {
+    for (String name : List.of("postgres", "initdb", "pg_ctl", "psql", "pg_basebackup")) {
       Path script =
           Files.writeString(bin.resolve(name), "#!/bin/sh\necho " + STARTED + "\nexit 1\n");
       assertThat(script.toFile().setExecutable(true)).isTrue();

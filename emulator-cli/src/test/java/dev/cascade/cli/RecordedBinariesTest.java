@@ -66,7 +66,6 @@ class RecordedBinariesTest {
     script(bin.resolve("pg_ctl"), "");
     script(bin.resolve("psql"), "");
     script(bin.resolve("pg_basebackup"), "");
-    script(bin.resolve("pg_resetwal"), "");
     return script(bin.resolve("postgres"), SERVER + "sleep 99");
   }
 
