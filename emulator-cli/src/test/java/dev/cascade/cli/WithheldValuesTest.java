@@ -264,6 +264,26 @@ class WithheldValuesTest {
   }
 
   @Test
+  void checkoutSuppliesTheManifestThatATestHasRead() throws IOException {
+    Path manifest = Path.of("target/till.yaml");
+    Files.writeString(manifest, MANIFEST.replace("mArK-$(HOOK)", "mArK-url"));
+    Deployment till =
+        Deployment.fromManifest(manifest.toString())
+            .named("till")
+            .with("startTime: 1s")
+            .image("till", JvmProgram.of("till", 1).main(WithheldValuesTest.class));
+    String saved =
+        Withholding.saved(
+            Scenario.named("tills").entry(till.entry()).build(Models.catalog()).merged());
+
+    System.setProperty(STORE, project.resolve("of-another-machine").toString());
+
+    assertUnmarked("the text", saved);
+    assertThat(Withholding.restored(new ScenarioSource("saved", saved)))
+        .contains("mArK-hook-1", "mArK-url");
+  }
+
+  @Test
   void eachKindOfProgramHasItsValuesWithheld() {
     assertUnmarked("the text", Withholding.saved(OTHER_PROGRAMS));
   }

@@ -1,5 +1,7 @@
 package dev.cascade.scenario;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.Substitution;
@@ -12,12 +14,14 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -26,12 +30,18 @@ import java.util.stream.Stream;
  * @param file relative to the checkout
  * @param at the document's index in that file, then keys, and the names or indexes of list items
  * @param escaped whether the scenario has it with its dollar signs escaped, as those of a manifest
+ * @param decoded whether the scenario has what it means in Base64, as of a Secret's data
  */
 record ValueSource(
-    String file, List<String> at, @JsonProperty(defaultValue = "false") boolean escaped) {
+    String file,
+    List<String> at,
+    @JsonProperty(defaultValue = "false") boolean escaped,
+    @JsonProperty(defaultValue = "false") boolean decoded) {
 
   /** The values of some files. */
   static final class Index {
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/]++={0,2}");
+
     private record Found(ValueSource source, Scalar value) {}
 
     private final Map<ValueSource, Scalar> bySource =
@@ -69,12 +79,23 @@ record ValueSource(
           }
         }
         case Scalar value -> {
-          add(new ValueSource(file.replace(File.separatorChar, '/'), at, false), value);
-          if (Substitution.escaped(value) instanceof Scalar escaped
-              && !escaped.text().equals(value.text())) {
-            add(new ValueSource(file.replace(File.separatorChar, '/'), at, true), escaped);
+          add(file, at, value, false);
+          if (at.contains("data")
+              && BASE64.matcher(value.text()).matches()
+              && value.text().length() % 4 == 0) {
+            String text = new String(Base64.getDecoder().decode(value.text()), UTF_8);
+            add(file, at, Scalar.of(value.location(), text, Tree.Kind.TEXT), true);
           }
         }
+      }
+    }
+
+    private void add(String file, List<String> at, Scalar value, boolean decoded) {
+      String name = file.replace(File.separatorChar, '/');
+      add(new ValueSource(name, at, false, decoded), value);
+      if (Substitution.escaped(value) instanceof Scalar escaped
+          && !escaped.text().equals(value.text())) {
+        add(new ValueSource(name, at, true, decoded), escaped);
       }
     }
 

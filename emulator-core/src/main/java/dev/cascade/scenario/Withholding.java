@@ -24,7 +24,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,7 +50,15 @@ public final class Withholding {
   /** Names in an error. */
   private static final int NAMES_MAX = 5;
 
+  /** The files that this JVM's tests have read into builders, whose settings keep no places. */
+  private static final Set<Path> READ_BY_CODE = new ConcurrentSkipListSet<>();
+
   private Withholding() {}
+
+  /** Lets a file serve as the source of equal values in scenarios that are built in Java. */
+  public static void noteSource(Path file) {
+    READ_BY_CODE.add(file.toAbsolutePath().normalize());
+  }
 
   /**
    * The places of a file's withheld values.
@@ -122,9 +132,10 @@ public final class Withholding {
     var index =
         new ValueSource.Index(
             checkout,
-            files.stream()
-                .filter(one -> one.startsWith(checkout))
-                .map(one -> checkout.relativize(one).toString()));
+            (files.isEmpty() ? READ_BY_CODE : files)
+                .stream()
+                    .filter(one -> one.startsWith(checkout))
+                    .map(one -> checkout.relativize(one).toString()));
     Map<String, Scalar> values = new TreeMap<>();
     Map<String, ValueSource> sources = new LinkedHashMap<>();
     withheld.forEach(

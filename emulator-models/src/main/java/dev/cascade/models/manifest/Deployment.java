@@ -13,6 +13,7 @@ import dev.cascade.scenario.Location;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.Withholding;
 import dev.cascade.scenario.config.Problems;
 import dev.cascade.scenario.config.RecordBinder;
 import dev.cascade.scenario.config.RecordWriter;
@@ -65,8 +66,12 @@ public final class Deployment {
     Problems problems = new Problems();
     List<Tree> objects = new ArrayList<>();
     Stream.concat(Stream.of(file), Stream.of(more))
-        .map(path -> ScenarioSource.file(Path.of(path)))
-        .forEach(source -> objects.addAll(Manifest.objectsOf(source, problems)));
+        .map(Path::of)
+        .forEach(
+            path -> {
+              objects.addAll(Manifest.objectsOf(ScenarioSource.file(path), problems));
+              Withholding.noteSource(path);
+            });
     problems.throwIfAny();
     return new Deployment(
         Tree.emptyMapping(HERE).with(ManifestKeys.MANIFEST, HERE, new Sequence(HERE, objects)));
