@@ -1,6 +1,7 @@
 package dev.cascade.linux;
 
 import dev.cascade.linux.ptrace.Call;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
@@ -15,7 +16,7 @@ final class Stops {
 
   /** A stop ends these with EINTR, even without a handler. */
   private static final Set<Call> INTERRUPTED =
-      Set.of(Call.EPOLL_WAIT, Call.EPOLL_PWAIT, Call.RT_SIGTIMEDWAIT);
+      EnumSet.of(Call.EPOLL_WAIT, Call.EPOLL_PWAIT, Call.RT_SIGTIMEDWAIT);
 
   private final Machine machine;
 
