@@ -69,6 +69,15 @@ probe cork_keeps_bytes_for_a_while => sub {
   put(corked($x), 'a');
   seconds(sub { get($y) }), put($x, 'b'), events($y, 1, 50), ok(shutdown $x, 1), seconds(sub { get($y) });
 };
+probe quick_acknowledgements_run_out_until_a_pause => sub {
+  map {
+    my ($x, $y) = linked();
+    put($x, 'a'), get($y) for 1 .. 20;
+    nap($_), twice($x), close lingering($x, 0);
+    nap();
+    get($y);
+  } 0.001, 0.3;
+};
 probe reset_loses_a_write_that_waits => sub {
   my ($x, $y) = linked();
   put($x, 'a'), get($y), put($y, 'b'), get($x), twice($x), ok(close lingering($x, 0));

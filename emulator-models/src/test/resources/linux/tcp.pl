@@ -32,6 +32,14 @@ probe first_write_to_an_aborted_peer_fails => sub {
   my ($x, $y) = linked();
   put($y, 'bye'), ok(close lingering($y, 0)), put($x, 'a'), put($x, 'b'), get($x), get($x);
 };
+probe reset_keeps_the_writes_to_a_quiet_peer => sub {
+  my ($x, $y) = linked();
+  put($x, 'head'), put($x, 'body'), ok(close lingering($x, 0)), get(settled($y)), get($y);
+};
+probe early_answer_survives_a_close_with_unread_bytes => sub {
+  my ($x, $y) = linked();
+  put($x, 'request'), put(readable($y), 'head'), put($y, 'body'), ok(close $y), get(settled($x)), get($x);
+};
 probe shutdown_ends_a_connect => sub {
   my ($s, $l) = stuck(tcp());
   info($s, 'C'), ok(shutdown $s, 1), events($s), get($s), get($s), events($s), ok(connect $s, getsockname(my $other = listener())),

@@ -15,6 +15,12 @@ final class DelayedAck {
   /** Linux's TCP_DELACK_MIN and TCP_ATO_MIN. */
   static final long NANOS = 40_000_000;
 
+  /** Linux acknowledges so many segments at once, at the start and after a pause of TCP_RTO_MIN. */
+  private static final int TCP_MAX_QUICKACKS = 16;
+
+  private static final long IDLE_NANOS = 200_000_000;
+
+  private int quickAcks = TCP_MAX_QUICKACKS;
   private boolean isPingPong;
   private long receivedNanos = -NANOS;
 
@@ -30,11 +36,19 @@ final class DelayedAck {
       return false;
     }
     expire(nowNanos);
+    quickAcks =
+        Math.max(0, (nowNanos - receivedNanos > IDLE_NANOS ? TCP_MAX_QUICKACKS : quickAcks) - 1);
     receivedNanos = nowNanos;
     owedBytes += segment.bytes().length();
     boolean waits = isPingPong && !owesWrite && owedBytes <= mssBytes;
     owesWrite = segment.part() == Part.DATA;
     return waits;
+  }
+
+  /** Whether Linux would acknowledge a small segment now, without waiting for a read. */
+  boolean isQuick(long nowNanos) {
+    expire(nowNanos);
+    return !isPingPong && (quickAcks > 0 || nowNanos - receivedNanos > IDLE_NANOS);
   }
 
   void sentData(long nowNanos) {

@@ -563,11 +563,16 @@ public final class Socket {
       dataSentNanos = kernel.nowNanos();
       delayedAck.sentData(dataSentNanos);
     }
-    if (next.part() == Part.DATA && next.bytes().length() < mssBytes()) {
+    if (next.part() == Part.DATA && next.bytes().length() < mssBytes() && !isAcknowledgedAtOnce()) {
       nagle.sentSmall(next.number());
     }
     kernel.send(peer, next);
     return next;
+  }
+
+  /** On a real loopback, an acknowledgement that is not delayed arrives within the write. */
+  private boolean isAcknowledgedAtOnce() {
+    return localPeer != null && localPeer.delayedAck.isQuick(kernel.nowNanos());
   }
 
   private void retransmit() {

@@ -64,6 +64,7 @@ class LinuxNetworkScenarioTest {
             "second_small_write_waits: .SSSSS | .SSSSS | ......",
             "cures_of_that_wait: ...... | ...... | ...... | ...... | ...... | ......",
             "cork_keeps_bytes_for_a_while: a | 0.2 s | 1 | 0x0 | ok | b | 0.0 s",
+            "quick_acknowledgements_run_out_until_a_pause: head | headbody",
             "reset_loses_a_write_that_waits: head | ECONNRESET");
   }
 
