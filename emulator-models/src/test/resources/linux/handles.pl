@@ -22,6 +22,10 @@ probe path_of_a_link_or_folder => sub {
   size($link), call(267, $link, '', $text, 9), $text, call(260, $link, '', -1, -1, 0x1000),
     call(217, $folder, my $list = 'x' x 99, 99), call(81, $link), call(81, $folder), readlink 'l';
 };
+probe path_cannot_be_polled => sub {
+  my $entries = pack '(i s s)2', map { path('.'), $_, 0 } 5, 0;
+  call(7, $entries, 2, 0), unpack '(x6 s)2', $entries;
+};
 probe path_keeps_a_lock => sub {
   my $lock = pack 's s x4 q q i x4', F_WRLCK, 0, 0, 0, 0;
   fcntl my $f = file('a'), F_SETLK, $lock;

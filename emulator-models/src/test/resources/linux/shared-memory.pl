@@ -61,7 +61,7 @@ probe offsets_of_a_memfd => sub {
   my ($f, $bytes) = (memfd(), '......');
   put($f, 'abc'), call(18, fileno $f, 'yz', 2, 4), call(17, fileno $f, $bytes, 6, 1), $bytes,
     0 + sysseek($f, 0, 1), call(285, fileno $f, 0, 0, 9), -s $f, ok(truncate $f, 2), call(74, fileno $f),
-    text('/proc/self/fd/' . fileno $f), (stat $f)[2, 3];
+    text('/proc/self/fd/' . fileno $f), readlink('/proc/self/fd/' . fileno $f), (stat $f)[2, 3];
 };
 probe growth_of_a_mapping => sub {
   truncate my $f = memfd(), 8192;

@@ -27,7 +27,7 @@ final class Polls {
 
   /** The events that make a descriptor ready in each of the three sets of select(2). */
   private static final List<Integer> OF_SETS =
-      List.of(IpSocket.IN | ALWAYS, IpSocket.OUT | IpSocket.ERROR, 0);
+      List.of(IpSocket.IN | ALWAYS | INVALID, IpSocket.OUT | IpSocket.ERROR | INVALID, INVALID);
 
   private final Machine machine;
 
@@ -75,7 +75,7 @@ final class Polls {
   }
 
   static int eventsOf(Description open, Task task) {
-    return withOlderNames(open.events(task));
+    return open.has(Disk.O_PATH) ? INVALID : withOlderNames(open.events(task));
   }
 
   /** Adds the older names of two events. */
@@ -133,8 +133,8 @@ final class Polls {
           for (int at = 0; at < all.limit(); at += POLLFD_BYTES) {
             Description open = task.process.descriptors.find(all.getInt(at));
             int missing = all.getInt(at) < 0 ? 0 : INVALID;
-            int events =
-                open == null ? missing : eventsOf(open, task) & (all.getShort(at + 4) | ALWAYS);
+            int wanted = all.getShort(at + 4) | ALWAYS | INVALID;
+            int events = open == null ? missing : eventsOf(open, task) & wanted;
             all.putShort(at + 6, (short) events);
             ready += events == 0 ? 0 : 1;
           }
@@ -185,7 +185,8 @@ final class Polls {
     BitSet ready = new BitSet();
     wanted.get(set).stream()
         .filter(
-            number -> (task.process.descriptors.get(number).events(task) & OF_SETS.get(set)) != 0)
+            number ->
+                (eventsOf(task.process.descriptors.getAny(number), task) & OF_SETS.get(set)) != 0)
         .forEach(ready::set);
     return ready;
   }

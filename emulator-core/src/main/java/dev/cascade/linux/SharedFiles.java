@@ -112,11 +112,13 @@ final class SharedFiles {
   /** Linux 4.4 knows only MFD_CLOEXEC and MFD_ALLOW_SEALING. The commands for seals are refused. */
   private long openNameless(Task task) {
     int flags = task.intArgument(1);
-    EINVAL.failIf((flags & ~3) != 0 || Disk.textAt(task, task.argument(0)).length() > NAME_MAX);
+    String name = Disk.textAt(task, task.argument(0));
+    EINVAL.failIf((flags & ~3) != 0 || name.length() > NAME_MAX);
     task.process.descriptors.requireRoom(1);
     machine.disk.tree.setUmask(0);
     Description open =
         machine.disk.openNameless(root(), Description.READ_WRITE | Description.EXCLUSIVE, RIGHTS);
+    ((Content) ((DiskFile) open).node()).showAs("/memfd:" + name);
     return task.process.descriptors.add(open, (flags & 1) == 0 ? 0 : Description.CLOSE_ON_EXEC);
   }
 

@@ -34,6 +34,12 @@ public final class Tmpfs {
       return count;
     }
 
+    /** Gives a file without a name the path that /proc shows for it. */
+    public final void showAs(String path) {
+      parent = null;
+      name = path;
+    }
+
     final void write(long at, byte[] data) {
       resize(Math.max(size(), at + data.length));
       put(at, data);
