@@ -120,7 +120,7 @@ final class DeploymentReader {
                     pod.get("terminationGracePeriodSeconds")));
     strategy();
     List<Tree> sidecars = containers();
-    keys = new ServiceReader(reading, own, keys).read(services);
+    keys = new ServiceReader(reading, own, keys, sidecars).read(services);
     autoscaler();
     budget();
     reading.omissions.addUnread(reading.deployment);

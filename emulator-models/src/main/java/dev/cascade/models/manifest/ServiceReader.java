@@ -2,11 +2,12 @@ package dev.cascade.models.manifest;
 
 import static dev.cascade.models.manifest.Trees.put;
 
+import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Writes the Services of a Deployment as its keys, and warns of one that misses its program. */
 final class ServiceReader {
@@ -17,14 +18,20 @@ final class ServiceReader {
   /** The port at which the program takes the requests of models; 0 if it takes none. */
   private final int httpPort;
 
+  /** The containers that run beside the program. */
+  private final List<Node> sidecars;
+
   private Mapping keys;
 
   /** Creates a reader, given the user's keys and those of the containers. */
-  ServiceReader(Reading reading, Mapping own, Mapping keys) {
+  ServiceReader(Reading reading, Mapping own, Mapping keys, List<Tree> sidecars) {
     this.reading = reading;
     this.own = own;
     this.name = Manifest.name(reading.deployment);
     this.httpPort = Node.of(keys).get("config", "httpPort").count(0);
+    List<String> names = sidecars.stream().map(sidecar -> Node.of(sidecar).text("name")).toList();
+    this.sidecars =
+        reading.running().stream().filter(one -> names.contains(one.text("name"))).toList();
     this.keys = keys;
   }
 
@@ -46,7 +53,8 @@ final class ServiceReader {
     selecting.forEach(service -> add(service, others));
     if (isSelected && httpPort > 0 && own.get("targetPort") == null) {
       List<Node> virtual = selecting.stream().filter(one -> !isHeadless(one)).toList();
-      followPorts(named.filter(virtual::contains).map(List::of).orElse(virtual));
+      portOfLoads(named.filter(virtual::contains).map(List::of).orElse(virtual), selecting)
+          .ifPresent(this::follow);
     }
     return keys;
   }
@@ -86,20 +94,48 @@ final class ServiceReader {
             .formatted(Manifest.name(service), name, reading.wording.keys("selected: true")));
   }
 
-  /** Loads name no port, and so take the one that leads to the program, or else that for HTTP. */
-  private void followPorts(List<Node> services) {
+  /**
+   * Loads name no port. They take the one that leads to the program, unless that for HTTP leads
+   * nowhere. Empty if they reach the program.
+   */
+  private Optional<Node> portOfLoads(List<Node> services, List<Node> selecting) {
     List<Node> ports = services.stream().flatMap(one -> tcpPorts(one).stream()).toList();
-    if (ports.isEmpty() || ports.stream().anyMatch(port -> targetOf(port) == httpPort)) {
-      return;
+    List<Node> forHttp = ports.stream().filter(ServiceReader::isForHttp).toList();
+    if (forHttp.stream().anyMatch(this::leadsToProgram)) {
+      return Optional.empty();
+    } else if (ports.stream().anyMatch(this::leadsToProgram)) {
+      return forHttp.stream().filter(port -> !isTargetIn(reading.running(), port)).findFirst();
     }
-    Node port =
-        ports.stream()
-            .min(
-                Comparator.comparing(
-                    one -> !one.text("name").equals("http") && !one.text("port").equals("80")))
-            .orElseThrow();
+    // Beside a Service for the program, another may be one for metrics.
+    boolean isServed =
+        selecting.stream().flatMap(one -> tcpPorts(one).stream()).anyMatch(this::leadsToProgram);
+    return Stream.concat(
+            forHttp.stream(), ports.stream().filter(port -> !isServed || !hasOwnPurpose(port)))
+        .findFirst();
+  }
+
+  private boolean hasOwnPurpose(Node port) {
+    return port.get("port").count(0) != httpPort && isTargetIn(reading.running(), port);
+  }
+
+  private static boolean isForHttp(Node port) {
+    return port.text("name").equals("http") || port.text("port").equals("80");
+  }
+
+  private boolean leadsToProgram(Node port) {
+    return targetOf(port) == httpPort;
+  }
+
+  private boolean isTargetIn(List<Node> containers, Node port) {
+    return containers.stream()
+        .flatMap(container -> container.items("ports").stream())
+        .anyMatch(declared -> reading.portNumber(declared) == targetOf(port));
+  }
+
+  /** An unknown name has its own warning, and a sidecar may be the program's proxy. */
+  private void follow(Node port) {
     set("targetPort", targetOf(port), port);
-    if (targetOf(port) > 0) { // else its name has a warning
+    if (targetOf(port) > 0 && !isTargetIn(sidecars, port)) {
       reading.problems.notice(
           port.location(),
           "The Service leads requests to the port (%s), but the httpPort of (%s) is %d. Maybe mend its targetPort, or %s to bypass it?"

@@ -112,6 +112,7 @@ class ManifestShorthandTest {
           web    | web | {port: 80, targetPort: http}               |                   |
           web    | web | {port: 9000}, {port: 80, targetPort: 8080} |                   |
           web    | web | {port: 9000}, {port: 80}                   | targetPort: 80    | targetPort: 8080
+          web    | web | {port: 8080}, {port: 80}                   | targetPort: 80    | targetPort: 8080
           public | web | {port: 80, targetPort: 81}                 | targetPort: 81    | ports: {80: 8080}
           web    | db  | {port: 80, targetPort: http}               | selected: false   | selected: true
           public | db  | {port: 80, targetPort: http}               | selected: false   | selected: true
@@ -155,6 +156,52 @@ class ManifestShorthandTest {
           .isEqualTo(
               "[{modes: {/config/THREADS: %s}, path: /config, readOnly: true}]".formatted(octal));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          clusterIP: None, ports: [{port: 8080}]  | {port: 9090}                   |                  |      | 0
+          ports: [{port: 9090}]                   | {port: 80, targetPort: http}   |                  |      | 0
+          clusterIP: None, ports: [{port: 8080}]  | {port: 9091}                   |                  | 9091 | 1
+          ports: [{port: 8080, targetPort: 9090}] | {port: 8081, targetPort: http} |                  | 9090 | 1
+          ports: [{port: 80, targetPort: 9090}]   | {port: 8080}                   |                  | 9090 | 1
+          ports: [{port: 80, targetPort: proxy}]  | {port: 9090}                   |                  | 8000 | 0
+          ports: [{port: 80, targetPort: proxy}]  | {port: 9090}                   | without: [proxy] | 8000 | 1
+          """)
+  void aServiceForMetricsOrToASidecarIsNoMistake(
+      String named, String other, @Nullable String keys, @Nullable String target, int warnings)
+      throws IOException {
+    String manifest =
+        """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: web}
+        spec:
+          template:
+            metadata: {labels: {app: web}}
+            spec:
+              containers:
+                - name: web
+                  image: registry:5000/shop/web
+                  ports: [{name: http, containerPort: 8080}, {containerPort: 9090}]
+                - name: proxy
+                  image: registry:5000/shop/web
+                  ports: [{name: proxy, containerPort: 8000}]
+        ---
+        {apiVersion: v1, kind: Service, metadata: {name: web}, spec: {selector: {app: web}, %s}}
+        ---
+        {apiVersion: v1, kind: Service, metadata: {name: other}, spec: {selector: {app: web}, ports: [%s]}}
+        """
+            .formatted(named, other);
+
+    Node read = read(manifest, "config: {httpPort: 8080}" + (keys == null ? "" : ", " + keys));
+
+    assertThat(read.text("targetPort")).isEqualTo(target == null ? "" : target);
+    assertThat(problems.errors()).isEmpty();
+    assertThat(problems.notices()).hasSize(warnings);
   }
 
   @Test
