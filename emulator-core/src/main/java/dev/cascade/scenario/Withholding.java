@@ -9,6 +9,7 @@ import dev.cascade.scenario.config.Relocation;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Scalar;
+import dev.cascade.scenario.config.YamlParser;
 import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.text.Masking;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -93,6 +95,18 @@ public final class Withholding {
   /** The same for a text that the user has asked to see. It lacks only the secrets. */
   public static String printed(String scenario) {
     return without(GivenValues.OF_SECRETS, scenario, HERE);
+  }
+
+  /** Returns what a report shows of a setting, given its path and its value in YAML. */
+  public static BinaryOperator<String> shownIn(ScenarioDocument scenario) {
+    GivenValues given = new GivenValues(scenario.root(), GivenValues.ALL);
+    return (path, value) -> {
+      Tree tree = YamlParser.parse(new ScenarioSource(path, value), new Problems());
+      boolean isGiven =
+          tree != null
+              && GivenValues.leavesOf(tree, ".spec." + path + ".").stream().anyMatch(given::has);
+      return isGiven ? Masking.MASK : value;
+    };
   }
 
   private static String without(Pattern settings, String text, Path file) {

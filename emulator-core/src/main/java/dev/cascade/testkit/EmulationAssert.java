@@ -21,6 +21,7 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.result.AuditReport;
 import dev.cascade.study.audit.result.Finding;
+import dev.cascade.text.Masking;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -167,6 +168,7 @@ public final class EmulationAssert extends AbstractAssert<EmulationAssert, Emula
       throw new AssertionError(
           report.regressions().stream()
               .map(EmulationAssert::words)
+              .map(Masking::shown)
               .collect(
                   Collectors.joining(
                       "\n\n", "Findings are new or worse than in the baseline:\n\n", "")));

@@ -10,6 +10,7 @@ import dev.cascade.scenario.Withholding;
 import dev.cascade.study.audit.result.AuditReport;
 import dev.cascade.study.audit.result.Finding;
 import dev.cascade.study.audit.result.Remedy;
+import dev.cascade.text.Masking;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -76,7 +77,7 @@ public record AuditFolder(Path path, AuditReport report) {
     return files
         .add(path.resolve(JSON), RunJson.text(json()))
         .add(path.resolve(PAGE), AuditPage.of(this))
-        .add(path.resolve(MARKDOWN), AuditMarkdown.of(report))
+        .add(path.resolve(MARKDOWN), Masking.masked(AuditMarkdown.of(report)))
         .add(path.resolve(SARIF), AuditSarif.of(this))
         .add(path.resolve(JunitXml.FILE), AuditJunit.of(this));
   }
@@ -85,6 +86,7 @@ public record AuditFolder(Path path, AuditReport report) {
   public ObjectNode json() {
     ObjectNode json = RunJson.MAPPER.valueToTree(report);
     List<ChaosMesh> experiments = ChaosMesh.of(report);
+    json.put(SYSTEM, Withholding.saved(report.systemText(), path));
     json.put("folder", path.toString());
     json.put("page", path.resolve(PAGE).toString());
     json.put("markdown", path.resolve(MARKDOWN).toString());

@@ -115,6 +115,13 @@ class AuditFolderTest {
   }
 
   @Test
+  void baselineInTheJsonHasNoValueOfAProgram() throws IOException {
+    audit.systemText = "spec: {topology: [{model: jvm, config: {environment: {KEY: hazel}}}]}";
+
+    assertThat(written("audit.json")).contains("$(withheld:KEY)").doesNotContain("hazel");
+  }
+
+  @Test
   void firstChartHasTheTriggerOfTheText() throws IOException {
     Trigger brief = new Trigger("crash", "db", null, Map.of(), 20);
     audit.findings = List.of(FindingCopy.of(finding("db", null)).faults(List.of(brief)).build());

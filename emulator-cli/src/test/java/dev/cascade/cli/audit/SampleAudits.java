@@ -37,7 +37,7 @@ final class SampleAudits {
       "</script></details>\"><img src=x onerror=\"window.hostile=1\">\n# [a](b) ``` *c* @all \u0007";
 
   String name = "shop";
-  String systemText = "";
+  String systemText = "kind: Scenario\n";
   @Nullable String inconclusive;
   boolean hasBaseline;
   List<Flow> flows = List.of(HOME, CART);
@@ -129,7 +129,7 @@ final class SampleAudits {
         List.of(part + " stands still"),
         guesses,
         guesses,
-        "",
+        "kind: Scenario\n",
         List.of(remedy),
         "",
         change);

@@ -12,6 +12,7 @@ import dev.cascade.study.audit.result.FindingCopy;
 import dev.cascade.study.audit.result.Remedy;
 import dev.cascade.study.audit.result.RemedyCopy;
 import dev.cascade.study.audit.system.Change;
+import dev.cascade.text.Masking;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -188,9 +189,12 @@ public final class ChallengeRun {
         new Change(
             (own.isEmpty() ? causes : own)
                 .stream().map(Difference::reversal).collect(Collectors.joining(", and ")));
-    own.forEach(
-        one ->
-            back.values().put(one.setting().path, one.before().isEmpty() ? "null" : one.before()));
+    own.stream()
+        .filter(one -> !one.before().equals(Masking.MASK))
+        .forEach(
+            one ->
+                back.values()
+                    .put(one.setting().path, one.before().isEmpty() ? "null" : one.before()));
     Remedy remedy =
         new Remedy(
             List.of(back.words()),

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key its keys within the part, without the names of items; those of calls begin with call
  * @param callee the label of the part that its call or route asks; null unless it belongs to one
- * @param before the old value in the syntax of a file; empty if there was none
+ * @param before the old value in the syntax of a file; empty if there was none, and a mask for a
+ *     value of a real program
  */
 public record Difference(
     Part part, String key, @Nullable String callee, Setting setting, String before, String after) {

@@ -4,6 +4,7 @@ import dev.cascade.node.Meaning;
 import dev.cascade.node.Profile;
 import dev.cascade.scenario.GuessedValue;
 import dev.cascade.scenario.Provenance;
+import dev.cascade.scenario.Withholding;
 import dev.cascade.scenario.graph.Key;
 import dev.cascade.scenario.graph.Setting;
 import dev.cascade.study.audit.experiment.AuditedSystem;
@@ -18,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,10 +40,14 @@ public final class Differences {
 
   private final Set<String> guessedBefore;
   private final Set<String> guessedNow;
+  private final BinaryOperator<String> shownBefore;
+  private final BinaryOperator<String> shownNow;
 
   public Differences(AuditedSystem old, AuditedSystem now) {
     guessedBefore = declared(old).keySet();
     guessedNow = declared(now).keySet();
+    shownBefore = Withholding.shownIn(old.document());
+    shownNow = Withholding.shownIn(now.document());
     Map<String, Part> before = parts(old);
     Map<String, Part> after = parts(now);
     note(only(after, before, now), "New, and so without a baseline: %s.");
@@ -145,7 +151,9 @@ public final class Differences {
       } else if (!after.keyNames().isEmpty() && (areBoth || OPENED.contains(after.meaning()))) {
         keys(key + ".", callee, before, after);
       } else if (!isSame(before, after) && (isStated(before) || isStated(after))) {
-        add(new Difference(now, key, callee, after, before.written(), after.written()));
+        String earlier = shownBefore.apply(before.path, before.written());
+        String later = shownNow.apply(after.path, after.written());
+        add(new Difference(now, key, callee, after, earlier, later));
       }
     }
 
