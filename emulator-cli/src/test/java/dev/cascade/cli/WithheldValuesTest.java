@@ -8,12 +8,16 @@ import dev.cascade.cli.process.Models;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.manifest.Deployment;
+import dev.cascade.run.Emulation;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.Withholding;
 import dev.cascade.scenario.config.RecordShape;
+import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.study.audit.Audit;
 import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.io.InputStream;
@@ -47,7 +51,7 @@ class WithheldValuesTest {
       ---
       kind: Secret
       metadata: {name: of-mailer}
-      stringData: {pin: mArK1}
+      stringData: {pin: mArK1, a: violated, b: requests, c: completed, d: latencies}
       ---
       kind: ConfigMap
       metadata: {name: options}
@@ -106,7 +110,7 @@ class WithheldValuesTest {
         method:
           - {name: cut, at: 3s, action: pause, target: api, duration: 3s}
         properties:
-          - name: quick
+          - name: low-latencies
             always: quantile(0.95, 'http_client_request_duration_seconds', '2s') < 0.5
         mitigations:
           - {name: by-set, set: {topology.job.environment.LOGIN: mArK-set, configuration.word: mArK-other}}
@@ -284,6 +288,29 @@ class WithheldValuesTest {
   }
 
   @Test
+  void secretThatIsAWordOfANameGarblesNothing() {
+    read(scenario);
+    String names = "low-latencies http_client_requests_total";
+
+    assertThat(RunJson.text(List.of(names, "violated", "completed"))).doesNotContain(Masking.MASK);
+  }
+
+  @Test
+  void gateNamesAChangedValueOfAProgramWithoutShowingIt() {
+    var file = new ScenarioReader(Models.catalog()).read(scenario);
+    Emulation old = Emulation.of(file, List.of(), 1);
+    Emulation changed =
+        old.with(
+            ScenarioPatch.EMPTY
+                .set("topology.job.environment.TOKEN", "mArK-new")
+                .set("topology.api.threads", 2)
+                .set("configuration.given", "mArK-given-8"));
+
+    assertThat(Audit.of(changed).against(old).differences())
+        .containsExactlyInAnyOrder("environment of job: *** → ***", "threads of api: 1 → 2");
+  }
+
+  @Test
   void eachKindOfProgramHasItsValuesWithheld() {
     assertUnmarked("the text", Withholding.saved(OTHER_PROGRAMS));
   }
@@ -336,7 +363,7 @@ class WithheldValuesTest {
     Path small = cli.runs().resolve("small.yaml");
 
     Cli.Said run = cli.keeping("run", scenario.toString(), typed, "--no-causes", "-v");
-    Cli.Said why = cli.call("why", latest, "quick", "-o", "yaml");
+    Cli.Said why = cli.call("why", latest, "low-latencies", "-o", "yaml");
     Cli.Said replay = cli.call("replay", latest);
     Cli.Said shrink = cli.call("shrink", latest, "--shrink-runs=3", small.toString());
     Cli.Said again = cli.keeping("run", small.toString(), "--no-causes", "--no-why", "-o", "json");

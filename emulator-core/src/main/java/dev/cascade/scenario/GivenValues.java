@@ -35,7 +35,7 @@ final class GivenValues {
       Pattern.compile("(jvm|linux|postgres|pekko)(-(?!store$).*)?|\\$.*");
 
   private static final Pattern NAME =
-      Pattern.compile("\\.(metadata|spec\\.(topology|load))\\.(.*\\.)?(name|model)\\.");
+      Pattern.compile("\\.(metadata|spec\\.\\w+)\\.(.*\\.)?(name|model)\\.");
   private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^()\\s]+)\\)");
 
   /**
@@ -102,9 +102,6 @@ final class GivenValues {
   /** Masks the values that a scenario has from the real environment, and its tokens in URLs. */
   static void noteSecrets(Mapping document) {
     GivenValues given = new GivenValues(document, ALL);
-    if (!given.hasPrograms) {
-      return;
-    }
     List<String> texts = new ArrayList<>();
     List<String> names = new ArrayList<>();
     for (Leaf leaf : given.leaves) {
@@ -114,14 +111,20 @@ final class GivenValues {
         names.add(leaf.value.text());
       }
     }
+    Masking.exempt(names); // also without programs, as an earlier scenario may have had some
+    if (!given.hasPrograms) {
+      return;
+    }
     // A short word may be a part of a script or of a class's name by chance.
     Masking.hideVariables(
         value ->
             value.matches("\\pL{1,15}")
                 ? texts.contains(value)
                 : texts.stream().anyMatch(text -> text.contains(value)));
-    Masking.exempt(names);
     texts.stream().filter(text -> !names.contains(text)).forEach(Masking::hideInUrls);
+    given.leaves.stream() // the ids of a schema's rows tell a test's steps apart
+        .filter(leaf -> given.isInSetting(leaf) && !leaf.path.endsWith(".sql."))
+        .forEach(leaf -> Masking.hideTokensInUrls(leaf.value.text()));
   }
 
   static List<Leaf> leavesOf(Tree tree, String path) {

@@ -4,8 +4,10 @@ import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Model;
 import dev.cascade.node.ResourceMetrics;
+import dev.cascade.property.Result;
 import dev.cascade.property.Vocabulary;
 import dev.cascade.scenario.config.ModelNames;
+import dev.cascade.text.Masking;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -165,6 +167,9 @@ public final class ModelCatalog {
     for (String step : steps) {
       allEvents.add(new EventInfo(step, List.of(), "The step was done."));
     }
+    Masking.exempt(Stream.of(Result.values()).map(Result::word).toList());
+    Masking.exempt(allMetrics.stream().map(MetricInfo::name).toList());
+    Masking.exempt(allEvents.stream().map(EventInfo::name).toList());
     return new Vocabulary(allMetrics, allEvents).or(List.of(), ResourceMetrics.EVENTS);
   }
 }

@@ -47,7 +47,7 @@ public final class Masking {
       Stream.of(
               "://[^/@:\\s]*+:([^/@\\s]++)@",
               "https?://[^/\\s]++(/[^?#\\s\"']++)",
-              "(?m)(?:^|[?&;])[ \\t]*+\"?[\\w.-]++\"? ?(?:=|: ) *+[\"']?(?=[^\\s&;]*\\d)([^\\s&;\"']{8,}+)")
+              "(?<![^\\s?&;,{])\"?[\\w.-]++\"? ?(?:=|:(?=[ \"])) *+[\"']?(?=[^\\s&;\"']*\\d)([^\\s&;\"']{8,}+)")
           .map(Pattern::compile)
           .toList();
 
@@ -60,14 +60,25 @@ public final class Masking {
   /** The secrets, by each of their spellings in lower case. */
   private static final NavigableMap<String, String> SECRETS = new ConcurrentSkipListMap<>();
 
-  /** Texts in lower case that are shown anyway. The working directory is in most paths. */
+  /** Texts in lower case that are shown anyway, such as the working directory in most paths. */
   private static final Set<String> NAMES =
-      new ConcurrentSkipListSet<>(Set.of(folded(new File("").getAbsolutePath())));
+      new ConcurrentSkipListSet<>(
+          List.of(folded(new File("").getAbsolutePath()), folded(Runtime.version().toString())));
 
-  /** Values that are masked only as a whole segment of a URL's path. */
+  /** The same for a token within a longer value; a guess. */
+  private static final int TOKEN_LENGTH_MIN = 12;
+
+  /** Its letters and digits alternate, unlike those of a name such as payments-api-v2. */
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "(?<![\\w-])(?=[\\w-]*\\d[A-Za-z])(?=[\\w-]*[A-Za-z]\\d)[\\w-]{%d,}+"
+              .formatted(TOKEN_LENGTH_MIN));
+
+  /** Values that are masked only in a URL's path, where they end a segment or a token. */
   private static final Set<String> SEGMENTS = new ConcurrentSkipListSet<>();
 
-  private static final Pattern URL = Pattern.compile("(?:\\b[A-Z]{3,7} |https?:/)/\\S*+");
+  private static final Pattern URL =
+      Pattern.compile("(?:\\b[A-Z]{3,7} |https?://[^/\\s]*+)(/\\S*+)");
   private static final Pattern SEGMENT = Pattern.compile("(?<=/)[\\w.~+=-]++");
 
   private Masking() {}
@@ -77,6 +88,11 @@ public final class Masking {
     if (value.length() >= WORD_LENGTH_MIN && value.matches("(?=.*[A-Z\\d])[\\w.~+=-]++")) {
       SEGMENTS.add(value);
     }
+  }
+
+  /** Masks the tokens within a value in URLs, as those of a webhook's address or of an option. */
+  public static void hideTokensInUrls(String value) {
+    TOKEN.matcher(value).results().forEach(token -> SEGMENTS.add(token.group()));
   }
 
   /** Masks a value from now on, unless it is so short that it would garble other text. */
@@ -103,7 +119,10 @@ public final class Masking {
     return file.isAbsolute() && file.exists() && file.getParentFile() != null;
   }
 
-  /** Stops masking what these names show anyway, as the user name postgres beside that model. */
+  /**
+   * Stops masking what these names show anyway, as the user name postgres beside that model. Any
+   * name that is read back from a run's files must be among them.
+   */
   public static void exempt(Collection<String> names) {
     for (String name : names) {
       if (NAMES.add(folded(name))) {
@@ -182,11 +201,12 @@ public final class Masking {
     BitSet hidden = new BitSet();
     matchesIn(folded).forEach(one -> hidden.set(one.start, one.start + one.spelling.length()));
     ELLIPSIS.matcher(text).results().forEach(cut -> markAround(cut, folded, hidden));
-    URL.matcher(text)
-        .results()
-        .flatMap(url -> SEGMENT.matcher(text).region(url.start(), url.end()).results())
-        .filter(segment -> SEGMENTS.contains(segment.group()))
-        .forEach(segment -> hidden.set(segment.start(), segment.end()));
+    for (Pattern part : List.of(SEGMENT, TOKEN)) {
+      URL.matcher(text)
+          .results()
+          .flatMap(url -> part.matcher(text).region(url.start(1), url.end(1)).results())
+          .forEach(segment -> markEnd(segment, hidden));
+    }
     StringBuilder shown = new StringBuilder();
     int at = 0;
     for (int start = hidden.nextSetBit(0); start >= 0; start = hidden.nextSetBit(at)) {
@@ -194,6 +214,16 @@ public final class Masking {
       at = hidden.nextClearBit(start);
     }
     return at == 0 ? text : shown.append(text, at, text.length()).toString();
+  }
+
+  /** A program may put a short word before its token, as in /botTOKEN. */
+  private static void markEnd(MatchResult segment, BitSet hidden) {
+    String text = segment.group();
+    for (int from = 0; from < Math.min(text.length(), WORD_LENGTH_MIN); from++) {
+      if (SEGMENTS.contains(text.substring(from))) {
+        hidden.set(segment.start() + from, segment.end());
+      }
+    }
   }
 
   private static void markAround(MatchResult cut, String folded, BitSet hidden) {

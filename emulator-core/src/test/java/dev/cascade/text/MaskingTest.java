@@ -71,6 +71,27 @@ class MaskingTest {
   }
 
   @Test
+  void settingsOfOneLineAreMasked() {
+    Masking.hide("{\"user\":\"gardener\",\"key\":\"yew-berry-4\", \"old\": \"elm-seed-55\"}");
+    Masking.hide("host=db password=oak-gall-66 sslmode=disable");
+
+    assertThat(Masking.masked("gardener yew-berry-4 elm-seed-55 oak-gall-66"))
+        .isEqualTo("gardener *** *** ***");
+  }
+
+  @Test
+  void tokenWithinAValueOfAProgramIsMaskedInAUrl() {
+    Masking.hideTokensInUrls("--hook=https://k8s-relay-eu1/payments-api-v2/q7Lp2xv81mmq");
+    Masking.hideTokensInUrls("bot.token=4711:Zr5t-Ue9wb3Hk");
+    Masking.hideInUrls("Rowan-8812");
+
+    assertThat(Masking.masked("https://k8s-relay-eu1/payments-api-v2/q7Lp2xv81mmq"))
+        .isEqualTo("https://k8s-relay-eu1/payments-api-v2/***");
+    assertThat(Masking.masked("GET /bot4711:Zr5t-Ue9wb3Hk/a, PUT /botRowan-8812/a"))
+        .isEqualTo("GET /bot4711:***/a, PUT /bot***/a");
+  }
+
+  @Test
   void cutOrWrappedSecretIsMasked() {
     Masking.hide("pear-0123456789-quince");
     Masking.hide("seven slow herons wade");

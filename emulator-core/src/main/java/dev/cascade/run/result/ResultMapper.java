@@ -21,6 +21,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.property.Stretch;
+import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
@@ -127,7 +128,9 @@ public final class ResultMapper {
 
     @Override
     public String convertEnumToExternalName(String name) {
-      return name.toLowerCase(Locale.ROOT).replace('_', '-');
+      String word = name.toLowerCase(Locale.ROOT).replace('_', '-');
+      Masking.exempt(List.of(word)); // with a mask in its place, the file could not be read
+      return word;
     }
   }
 

@@ -12,8 +12,10 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.cascade.run.Ending;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.Verdict;
 import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,6 +24,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** JSON as text, and the lines of a run's journal. */
@@ -37,6 +40,12 @@ public final class RunJson {
       MAPPER.writer().without(SerializationFeature.INDENT_OUTPUT);
   private static final ObjectReader LINE_READER =
       MAPPER.readerFor(new TypeReference<LinkedHashMap<String, String>>() {});
+
+  static { // these are read back, also if a secret is such a word
+    Masking.exempt(Stream.of(Ending.values()).map(Ending::word).toList());
+    Masking.exempt(Stream.of(Verdict.values()).map(Verdict::word).toList());
+    Masking.exempt(Stream.of(JournalEntry.Kind.values()).map(JournalEntry.Kind::word).toList());
+  }
 
   private RunJson() {}
 
