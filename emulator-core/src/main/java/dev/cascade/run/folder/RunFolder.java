@@ -16,6 +16,7 @@ import dev.cascade.scenario.Exposed;
 import dev.cascade.scenario.ModelCatalog;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.text.Masking;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.FileNotFoundException;
@@ -104,9 +105,9 @@ public final class RunFolder {
   }
 
   /**
-   * Rejects a real-time run, which its seed does not reproduce.
+   * Rejects a run that its folder does not reproduce.
    *
-   * @throws RunFolderException if the run followed the wall clock
+   * @throws RunFolderException if it followed the wall clock, or a real client's path is masked
    */
   public void requireRepeatable() {
     RunInfo about = about();
@@ -118,6 +119,15 @@ public final class RunFolder {
             Maybe run it in virtual time first: %s"""
               .formatted(
                   argument(), about.command().replaceFirst(" --time real( --shards \\d+)?", "")));
+    }
+    if (Files.exists(path.resolve(ArrivalsFile.NAME))
+        && read(ArrivalsFile.NAME, file -> Files.readString(file).contains(Masking.MASK))) {
+      throw new RunFolderException(
+          """
+          The run (%s) cannot be repeated.
+            A real client had a secret in its path, which is not saved.
+            Maybe write it in place of %s in %s?"""
+              .formatted(argument(), Masking.MASK, ArrivalsFile.NAME));
     }
   }
 

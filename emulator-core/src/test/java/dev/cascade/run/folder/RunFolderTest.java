@@ -84,6 +84,14 @@ class RunFolderTest {
   }
 
   @Test
+  void runWithAMaskedArrivalIsNotRepeatedWithAnotherPath() throws IOException {
+    RunFolder folder = keep(Emulation.of(FILE, List.of(), 77).run());
+    Files.writeString(folder.path().resolve(ArrivalsFile.NAME), "{\"path\":\"/hooks/***\"}\n");
+
+    assertThatThrownBy(folder::requireRepeatable).hasMessageContaining("in place of ***");
+  }
+
+  @Test
   void scenarioOfAFolderRunsByItselfToTheSame() throws IOException {
     RunResult first = Emulation.of(FILE, List.of("longer"), 77).run();
     RunFolder folder = keep(first);
