@@ -83,9 +83,14 @@ public final class Masking {
 
   private Masking() {}
 
-  /** Masks a value that may be a token in URLs alone. Names in lower case are no tokens. */
+  /**
+   * Masks a value that may be a token in URLs alone. Names in lower case or camel case are no
+   * tokens.
+   */
   public static void hideInUrls(String value) {
-    if (value.length() >= WORD_LENGTH_MIN && value.matches("(?=.*[A-Z\\d])[\\w.~+=-]++")) {
+    if (value.length() >= WORD_LENGTH_MIN
+        && value.matches("(?=.*[A-Z\\d])[\\w.~+=-]++")
+        && !value.matches("(?:[A-Z]?[a-z]++)++")) {
       SEGMENTS.add(value);
     }
   }

@@ -115,9 +115,10 @@ class MaskingTest {
   void otherValueOfAProgramIsMaskedOnlyInAUrl() {
     Masking.hideInUrls("Medlar-77");
     Masking.hideInUrls("order-events");
+    Masking.hideInUrls("placeOrder");
 
-    assertThat(Masking.masked("POST /order-events/Medlar-77 writes /data/Medlar-77"))
-        .isEqualTo("POST /order-events/*** writes /data/Medlar-77");
+    assertThat(Masking.masked("POST /order-events/placeOrder/Medlar-77 writes /data/Medlar-77"))
+        .isEqualTo("POST /order-events/placeOrder/*** writes /data/Medlar-77");
   }
 
   @Test
