@@ -160,7 +160,6 @@ final class Rules {
               "sleeps on a program's thread, in emulated time"),
           Map.entry("dev.cascade.jvm.story.StoryProgram", "a program, whose calls are emulated"),
           Map.entry(PROGRAMS + ".SelfTestProgram", "a program, whose calls are emulated"),
-          Map.entry(PROGRAMS + ".sql.SqlMain", "part of a program, whose calls are emulated"),
           Map.entry(CODE + ".CodeProcess", "a Random for users' code, seeded from the run's"),
           Map.entry("dev.cascade.cluster.ClusterKey", "secrets must be random"));
 
