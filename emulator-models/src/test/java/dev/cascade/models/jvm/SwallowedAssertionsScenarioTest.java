@@ -344,6 +344,9 @@ class SwallowedAssertionsScenarioTest {
 
     static void vertxAndThen() {
       Tasks.ofVertx(checked -> checked.andThen((value, error) -> System.out.println(error)));
+    }
+
+    static void vertxAndThenWithAResult() {
       Tasks.ofVertx(checked -> checked.andThen(result -> System.out.println(result.failed())));
     }
 
