@@ -2,7 +2,6 @@ package dev.cascade.node;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import org.jspecify.annotations.Nullable;
 
 /** The memory that a program uses. Its container's {@link Resources} say how much it may use. */
@@ -23,7 +22,10 @@ public record MemoryUse(
     @JsonProperty(defaultValue = "0B")
         @JsonPropertyDescription("Memory that the program leaks in a minute, whatever its load.")
         Size leakPerMinute,
-    @JsonUnwrapped MemoryExtras extras) {
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
+            "Heap with a garbage collector, whose pauses grow as it fills (docs/reference/scenario/levels.md); none if absent.")
+        @Nullable Heap heap) {
   /** Sanity limit: sums over a million requests stay within a long. */
   private static final Size MAX = Size.parse("1Ti");
 
@@ -32,11 +34,6 @@ public record MemoryUse(
     requirePlausible("perRequest", perRequest);
     requirePlausible("leakPerRequest", leakPerRequest);
     requirePlausible("leakPerMinute", leakPerMinute);
-  }
-
-  /** Null if the program has no garbage collector. */
-  public @Nullable Heap heap() {
-    return extras.heap();
   }
 
   /** The lower of the limits of a program's heap and container; the largest long if it has none. */

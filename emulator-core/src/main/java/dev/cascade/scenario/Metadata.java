@@ -1,7 +1,6 @@
 package dev.cascade.scenario;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,7 +21,8 @@ public record Metadata(
     @JsonPropertyDescription(
             "Known errors of the model, each a sentence, by their targets. The command import writes them, and audit repeats them with the findings that they touch.")
         Map<String, String> doubts,
-    @JsonUnwrapped MetadataExtras extras) {
+    @JsonPropertyDescription("The limits of an import, which audit respects.")
+        @Nullable Provenance imported) {
   public Metadata {
     if (!name.matches("[a-zA-Z0-9]([a-zA-Z0-9._-]{0,98}[a-zA-Z0-9])?")) {
       throw new IllegalArgumentException(
@@ -38,18 +38,6 @@ public record Metadata(
 
   /** Metadata with only a name. */
   static Metadata of(String name) {
-    return new Metadata(
-        name,
-        null,
-        new TreeMap<>(),
-        null,
-        new TreeMap<>(),
-        new TreeMap<>(),
-        new MetadataExtras(null));
-  }
-
-  /** Returns null unless import wrote the scenario. */
-  public @Nullable Provenance imported() {
-    return extras.imported();
+    return new Metadata(name, null, new TreeMap<>(), null, new TreeMap<>(), new TreeMap<>(), null);
   }
 }

@@ -48,8 +48,7 @@ public final class Rendering {
   static Mapping essence(Scenario scenario) {
     Mapping spec =
         spec(scenario)
-            .without(
-                List.of(Section.EXPECT.key, Section.TIMELINE.key, TimingExtras.METRIC_FILES_STEP));
+            .without(List.of(Section.EXPECT.key, Section.TIMELINE.key, "metricFilesStep"));
     List<Mapping> properties = records(scenario.properties());
     SteadyState steadyState = scenario.steadyState();
     List<Mapping> probes = steadyState == null ? List.of() : records(steadyState.probes());

@@ -2,7 +2,6 @@ package dev.cascade.scenario;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.random.DurationText;
 import dev.cascade.schedule.Schedule;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -28,7 +27,9 @@ public record Timing(
     @JsonPropertyDescription(
             "Message order to replay, as found by explore: pct:depth=3,steps=400,seed=7. If absent, the run's seed determines the order.")
         @Nullable Schedule schedule,
-    @JsonUnwrapped TimingExtras extras) {
+    @JsonPropertyDescription(
+            "Time between two values of a series in metrics.csv and metrics.om, to keep these files small. It changes no result, and export still writes every tick. If absent or shorter than the sampling, they have every tick.")
+        @Nullable Duration metricFilesStep) {
   public Timing {
     if (duration.isZero()) {
       throw new IllegalArgumentException("The duration (0s) must be longer than zero.");
@@ -53,7 +54,7 @@ public record Timing(
 
   /** Without a schedule. */
   public Timing(long seed, Duration duration, Duration warmup, Duration sampling) {
-    this(seed, duration, warmup, sampling, null, new TimingExtras(null));
+    this(seed, duration, warmup, sampling, null, null);
   }
 
   /** Default settings with the given duration. */
@@ -67,9 +68,10 @@ public record Timing(
   }
 
   /** The step of metrics.csv and metrics.om; zero if they have every tick. */
-  public Duration metricFilesStep() {
-    Duration step = extras.metricFilesStep();
-    return step == null || step.compareTo(sampling) <= 0 ? Duration.ZERO : step;
+  public Duration exportStep() {
+    return metricFilesStep == null || metricFilesStep.compareTo(sampling) <= 0
+        ? Duration.ZERO
+        : metricFilesStep;
   }
 
   /** The same with another seed. */

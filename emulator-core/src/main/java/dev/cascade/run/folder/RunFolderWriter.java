@@ -238,7 +238,7 @@ public final class RunFolderWriter {
     RunResult.Recording recording = result.recording();
     if (withTables) {
       SeriesFile.Content series = new SeriesFile.Content(recording.series(), recording.metrics());
-      Duration step = scenario.timing().metricFilesStep();
+      Duration step = scenario.timing().exportStep();
       for (MetricFile table : MetricFile.values()) {
         Path file = partial.resolve(table.fileName);
         others.begin(

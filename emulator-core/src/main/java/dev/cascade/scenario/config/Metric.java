@@ -2,7 +2,6 @@ package dev.cascade.scenario.config;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,10 @@ public record Metric(
             "Whether it is measured outside the program, as by a proxy. Such times include the wait for a thread.")
         boolean outside,
     @JsonPropertyDescription("Stack that the metric reveals.") @Nullable String stack,
-    @JsonUnwrapped MetricExtras extras) {
+    @JsonProperty(defaultValue = "false")
+        @JsonPropertyDescription(
+            "Whether it may count only a sample of the requests, as metrics of spans do. Its load is then an assumption.")
+        boolean sampled) {
 
   /** The key that tells a metric's row from the others. */
   static final String KEY = "means";
@@ -123,11 +125,6 @@ public record Metric(
           "The row (%s) needs the labels that name the target. Maybe target: [host]?"
               .formatted(name));
     }
-  }
-
-  /** Whether it may count only a sample of the requests. */
-  public boolean sampled() {
-    return extras.sampled();
   }
 
   private static void require(String what, String text, String pattern) {

@@ -2,7 +2,6 @@ package dev.cascade.scenario.config;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Presets;
 import dev.cascade.scenario.config.Tree.Mapping;
 import java.util.Collections;
@@ -93,16 +92,13 @@ public record Stack(
           @Nullable String add,
       @JsonPropertyDescription("Variable whose number is added in place of plus, if it is set.")
           @Nullable String plusVariable,
-      @JsonUnwrapped PlaceExtras extras) {
+      @JsonPropertyDescription(
+              "Variables that act only through a file, with its name. One does not count if that file is known and lacks it.")
+          Map<String, String> readBy) {
     public Place {
       if (unit != null && !unit.matches("m?s")) {
         throw new IllegalArgumentException("The unit (%s) must be s or ms.".formatted(unit));
       }
-    }
-
-    /** The name of the file through which a variable acts, by the variable's. */
-    public Map<String, String> readBy() {
-      return extras.readBy();
     }
 
     /** The same meaning, with another number to add. */
@@ -125,7 +121,7 @@ public record Stack(
           null,
           null,
           null,
-          new PlaceExtras(Collections.emptyMap()));
+          Collections.emptyMap());
     }
   }
 

@@ -5,9 +5,12 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.cascade.models.breaker.BreakerConfig;
 import dev.cascade.models.discovery.Dns;
 import dev.cascade.models.http.RateLimit;
+import dev.cascade.models.limit.Take;
+import dev.cascade.models.logs.LogConfig;
+import dev.cascade.models.workload.ProgramLog;
 import dev.cascade.node.Durations;
 import dev.cascade.node.EphemeralPorts;
 import dev.cascade.node.Guess;
@@ -20,7 +23,6 @@ import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.node.Timeout;
 import dev.cascade.random.DurationDistribution;
-import dev.cascade.scenario.Settings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,14 +155,35 @@ public record BalancerConfig(
     @JsonPropertyDescription(
             "Rate limit of each proxy, above which it answers 429; none if absent.")
         @Nullable RateLimit rateLimit,
-    @JsonUnwrapped BalancerExtras extras)
+    @Means(Meaning.ROUTES)
+        @JsonPropertyDescription(
+            "Routes by path and host. The first that matches takes a request, and the target takes"
+                + " the rest.")
+        List<Route> routes,
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(ProgramLog.DESCRIPTION)
+        @Nullable LogConfig logs,
+    @JsonProperty(defaultValue = "0s")
+        @JsonPropertyDescription(
+            "Time for which a proxy still sends requests to a host that has left its target, as a"
+                + " cloud balancer does until a deregistration has taken effect.")
+        Duration removalDelay)
     implements Router {
   /** Envoy's default for circuit breakers. */
   public static final int DEFAULT_MAX_CONNECTIONS = 1024;
 
   public BalancerConfig {
+    if (removalDelay.isNegative()) {
+      throw new IllegalArgumentException(
+          "The removalDelay (" + removalDelay + ") cannot be negative.");
+    }
+    routes = List.copyOf(routes);
+    Take.requireEqualLimits(takes(routes));
+    BreakerConfig.requireEqual(
+        routes.stream()
+            .flatMap(route -> Stream.ofNullable(route.extras().circuitBreaker()))
+            .toList());
     Dns.requireNoLookup(dns, "a balancer");
-    if (target == null && extras.routes().isEmpty()) {
+    if (target == null && routes.isEmpty()) {
       throw new IllegalArgumentException(
           "The balancer has neither a target nor routes. Maybe target: the service behind it?");
     }
@@ -187,7 +210,7 @@ public record BalancerConfig(
     if (retries != null) {
       retries.requireFit(requireNonNullElse(preset, Preset.ENVOY));
     }
-    extras.routes().stream()
+    routes.stream()
         .flatMap(route -> Stream.ofNullable(route.extras().retries()))
         .forEach(own -> own.requireFit(requireNonNullElse(preset, Preset.ENVOY)));
     if (healthCheck != null && healthCheck.observe() != null && preset != Preset.HAPROXY) {
@@ -218,58 +241,6 @@ public record BalancerConfig(
     }
   }
 
-  /** A proxy without routes. */
-  public BalancerConfig(
-      String target,
-      @Nullable Preset preset,
-      LbPolicy lbPolicy,
-      int choiceCount,
-      @Nullable SelectionMethod givenSelectionMethod,
-      @Nullable HealthCheck healthCheck,
-      @Nullable OutlierDetection outlierDetection,
-      @Nullable Integer maxFails,
-      @Nullable Duration failTimeout,
-      @Nullable Ratio givenPanicThreshold,
-      @Nullable Integer givenMaxConnections,
-      @Nullable Integer maxConnectionsPerHost,
-      @Nullable ProxyQueue queue,
-      @Nullable Timeout givenTimeout,
-      @Nullable Timeout connectTimeout,
-      @Nullable ProxyRetries retries,
-      @Nullable Boolean abortOnClose,
-      DurationDistribution cpu,
-      int cores,
-      @Nullable Duration upstreamIdleTimeout,
-      @Nullable Dns dns,
-      @Nullable EphemeralPorts ports,
-      @Nullable RateLimit rateLimit) {
-    this(
-        target,
-        preset,
-        lbPolicy,
-        choiceCount,
-        givenSelectionMethod,
-        healthCheck,
-        outlierDetection,
-        maxFails,
-        failTimeout,
-        givenPanicThreshold,
-        givenMaxConnections,
-        maxConnectionsPerHost,
-        queue,
-        givenTimeout,
-        connectTimeout,
-        retries,
-        abortOnClose,
-        cpu,
-        cores,
-        upstreamIdleTimeout,
-        dns,
-        ports,
-        rateLimit,
-        Settings.defaults(BalancerExtras.class));
-  }
-
   /** Returns a proxy without CPU cost, health checks or outlier detection. */
   public static BalancerConfig of(String target, LbPolicy lbPolicy) {
     return withDefaults(BalancerConfigCopy.builder())
@@ -277,11 +248,6 @@ public record BalancerConfig(
         .lbPolicy(lbPolicy)
         .cpu(DurationDistribution.constant(Duration.ZERO))
         .build();
-  }
-
-  /** Returns the routes as written, without that to the target. */
-  public List<Route> routes() {
-    return extras.routes();
   }
 
   /** Returns the routes in the order in which they are tried; the target's is the last. */
@@ -396,5 +362,14 @@ public record BalancerConfig(
   /** Returns a copy that resolves its target through DNS. */
   public BalancerConfig dns(Dns newDns) {
     return BalancerConfigCopy.of(this).dns(newDns).build();
+  }
+
+  /** The takes of all routes. */
+  List<Take> takes() {
+    return takes(routes);
+  }
+
+  private static List<Take> takes(List<Route> routes) {
+    return routes.stream().flatMap(route -> route.extras().takes().stream()).toList();
   }
 }

@@ -81,7 +81,7 @@ public final class BalancerModel implements Hosted<BalancerConfig> {
 
   @Override
   public @Nullable LogConfig logs(BalancerConfig config) {
-    return config.extras().logs();
+    return config.logs();
   }
 
   @Override
@@ -101,8 +101,7 @@ public final class BalancerModel implements Hosted<BalancerConfig> {
             .map(ConnectionReuse.idleFor(config.upstreamIdleTimeout())::reference)
             .map(target -> target.key() == null ? target : target.becauseOf("upstreamIdleTimeout"));
     return ProgramLog.references(
-        logs(config),
-        Stream.concat(targets, Take.references(config.extras().takes()).stream()).toList());
+        logs(config), Stream.concat(targets, Take.references(config.takes()).stream()).toList());
   }
 
   @Override
@@ -110,7 +109,7 @@ public final class BalancerModel implements Hosted<BalancerConfig> {
     return new Forecast<>() {
       @Override
       public List<String> uncountedLimits(BalancerConfig config) {
-        return config.extras().takes().stream().map(Take::name).distinct().toList();
+        return config.takes().stream().map(Take::name).distinct().toList();
       }
     };
   }
@@ -173,7 +172,7 @@ public final class BalancerModel implements Hosted<BalancerConfig> {
     warnOfIdleKeys(entry, config, others);
     RoutedPaths.check(entry, config, others);
     List<String> served = RoutedPaths.offer(config, others).paths();
-    config.extras().takes().forEach(take -> take.check(entry, others));
+    config.takes().forEach(take -> take.check(entry, others));
     if (served != null) {
       for (String path :
           retries(config).flatMap(one -> one.nonIdempotentPaths().stream()).toList()) {

@@ -224,7 +224,7 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
   static ProcessSpec<WireMessage> spec(String balancer, BalancerConfig config, Site site) {
     Map<String, Upstream> upstreams = new LinkedHashMap<>();
     config.targets().forEach(target -> upstreams.put(target, Upstream.of(site, target)));
-    config.extras().takes().stream()
+    config.takes().stream()
         .filter(take -> take.scope() == Take.Scope.SHARED)
         .forEach(take -> upstreams.put(take.name(), Upstream.of(site, take.name())));
     return spec(balancer, config, upstreams, null);
@@ -487,7 +487,7 @@ final class Proxy extends AbstractBehavior<WireMessage> implements Forwarder.Io 
 
   private Behavior<WireMessage> onMoved(Moved moved) {
     Backend backend = moved.backend();
-    long delayNanos = config.extras().removalDelay().toNanos();
+    long delayNanos = config.removalDelay().toNanos();
     if (delayNanos == 0) {
       move(backend, moved.hosts(), Journal.WRITE);
       return this;

@@ -4,11 +4,16 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.cascade.models.logs.LogConfig;
+import dev.cascade.models.workload.OnHost;
+import dev.cascade.models.workload.ProgramLog;
 import dev.cascade.node.Bandwidth;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.LevelSpec;
+import dev.cascade.node.MemoryUse;
 import dev.cascade.node.QueueSpec;
+import dev.cascade.node.Resources;
+import dev.cascade.node.WarmUp;
 import dev.cascade.random.DurationDistribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -58,10 +63,34 @@ public record BrokerConfig(
         @JsonPropertyDescription(
             "Segments and page cache, which matter on a disk that is full or slow.")
         DiskUse diskUse,
-    @JsonUnwrapped BrokerExtras extras) {
+    @JsonPropertyDescription(ProgramLog.DESCRIPTION) @Nullable LogConfig logs,
+    @JsonPropertyDescription(OnHost.RESOURCES) @Nullable Resources resources,
+    @JsonPropertyDescription(
+            "Memory that a broker uses; not emulated if absent. Fetches count as requests, also those of followers.")
+        @Nullable MemoryUse memory,
+    @JsonProperty(defaultValue = "0s")
+        @JsonPropertyDescription(
+            "Time for which a broker refuses connections after its start, as while it recovers its logs. Brokers that the run begins with have started already.")
+        Duration startTime,
+    @JsonPropertyDescription(
+            "Slowness of a broker after its start, on its requestCpu; none if absent. Each record counts as a request.")
+        @Nullable WarmUp warmUp,
+    @JsonPropertyDescription(LevelSpec.DESCRIPTION) List<LevelSpec> levels) {
   public BrokerConfig {
+    levels = List.copyOf(levels);
+    if (startTime.isNegative()) {
+      throw new IllegalArgumentException("The startTime of a broker cannot be negative. Maybe 0s?");
+    }
+    if (levels.stream().anyMatch(level -> !level.rejects().isEmpty())) {
+      throw new IllegalArgumentException(
+          "A level of a broker cannot reject records. Maybe give it memory, or the broker a diskSpace?");
+    }
+    if (levels.stream().anyMatch(level -> !level.slows().isEmpty())) {
+      throw new IllegalArgumentException(
+          "A level slows all requests of a broker. Maybe remove slows?");
+    }
     topics = List.copyOf(topics);
-    LevelSpec.check(extras.levels(), topics.stream().map(topic -> "/" + topic.name()).toList());
+    LevelSpec.check(levels, topics.stream().map(topic -> "/" + topic.name()).toList());
     if (topics.isEmpty()) {
       throw new IllegalArgumentException(
           "The topics (none) must be at least one. Maybe {name: orders, partitions: 3}?");

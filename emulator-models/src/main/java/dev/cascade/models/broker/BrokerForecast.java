@@ -54,17 +54,17 @@ final class BrokerForecast extends MemoryForecast<BrokerConfig> {
 
   @Override
   protected @Nullable MemoryUse memory(BrokerConfig config) {
-    return config.extras().memory();
+    return config.memory();
   }
 
   @Override
   protected @Nullable Resources resources(BrokerConfig config) {
-    return config.extras().resources();
+    return config.resources();
   }
 
   @Override
   protected List<LevelSpec> levels(BrokerConfig config) {
-    return config.extras().levels();
+    return config.levels();
   }
 
   @Override

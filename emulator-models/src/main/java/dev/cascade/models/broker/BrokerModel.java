@@ -80,7 +80,7 @@ public final class BrokerModel implements Stateful<BrokerConfig> {
 
   @Override
   public @Nullable LogConfig logs(BrokerConfig config) {
-    return config.extras().logs();
+    return config.logs();
   }
 
   @Override
@@ -187,7 +187,7 @@ public final class BrokerModel implements Stateful<BrokerConfig> {
 
   @Override
   public @Nullable Resources resources(BrokerConfig config) {
-    return config.extras().resources();
+    return config.resources();
   }
 
   @Override

@@ -4,15 +4,17 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.call.CallList;
 import dev.cascade.models.keys.KeyDistribution;
 import dev.cascade.models.limit.Take;
+import dev.cascade.models.logs.LogConfig;
 import dev.cascade.models.service.Endpoint;
+import dev.cascade.models.service.Handler;
 import dev.cascade.models.service.MessageEndpoints;
 import dev.cascade.models.workload.OnHost;
 import dev.cascade.models.workload.OnPoison;
+import dev.cascade.models.workload.ProgramLog;
 import dev.cascade.node.Durations;
 import dev.cascade.node.MemoryUse;
 import dev.cascade.node.PathPattern;
@@ -124,14 +126,26 @@ public record ConsumerConfig(
                 + " processed; none if absent.")
         @Nullable MemoryUse memory,
     @JsonPropertyDescription(OnHost.RESOURCES) @Nullable Resources resources,
-    @JsonUnwrapped ConsumerExtras extras) {
+    @JsonPropertyDescription(
+            "Kinds of records, in place of cpu, hold, calls and takes. The path at which a record was published, such as /orders/refund, selects one, whose calls carry the record's key. A record that matches none fails.")
+        List<Endpoint> endpoints,
+    @JsonPropertyDescription(Handler.TAKES) List<Take> takes,
+    @JsonPropertyDescription(ProgramLog.DESCRIPTION) @Nullable LogConfig logs) {
   public ConsumerConfig {
+    takes = List.copyOf(takes);
+    endpoints = List.copyOf(endpoints);
+    for (Endpoint one : endpoints) {
+      String why = "a consumer has one thread, and no server";
+      String limits = why + ". Its limits go into takes, with a size or a refill";
+      MessageEndpoints.refuse(one, "maxConcurrency", one.maxConcurrency() != null, limits);
+      MessageEndpoints.refuse(one, "rateLimit", one.rateLimit() != null, limits);
+      MessageEndpoints.refuse(one, "leakedJob", one.leakedJob() != null, why);
+    }
     calls = List.copyOf(calls);
     new CallList(calls).check();
-    MessageEndpoints handlers =
-        new MessageEndpoints(extras.endpoints(), cpu, hold, calls, extras.takes());
+    MessageEndpoints handlers = new MessageEndpoints(endpoints, cpu, hold, calls, takes);
     handlers.check();
-    for (Endpoint one : extras.endpoints()) {
+    for (Endpoint one : endpoints) {
       if (!PathPattern.overlaps(one.path(), Label.pattern(topic))) {
         throw new IllegalArgumentException(
             "The path (%s) of an endpoint must begin with the topic, as those of its records do. Maybe /%s%s?"
@@ -200,7 +214,7 @@ public record ConsumerConfig(
 
   /** The kinds of work. */
   MessageEndpoints handlers() {
-    return new MessageEndpoints(extras.endpoints(), cpu, hold, calls, extras.takes());
+    return new MessageEndpoints(endpoints, cpu, hold, calls, takes);
   }
 
   /** The group of an entry or deployment with these settings. */

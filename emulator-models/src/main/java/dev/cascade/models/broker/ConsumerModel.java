@@ -76,7 +76,7 @@ public final class ConsumerModel implements Hosted<ConsumerConfig> {
 
   @Override
   public @Nullable LogConfig logs(ConsumerConfig config) {
-    return config.extras().logs();
+    return config.logs();
   }
 
   @Override

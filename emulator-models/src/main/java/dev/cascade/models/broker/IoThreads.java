@@ -41,14 +41,13 @@ abstract class IoThreads implements WorkerPool.Service<WireRequest> {
   private final Map<Address, Long> heardNanos = new LinkedHashMap<>(); // the oldest first
 
   IoThreads(Env<?> env, String broker, BrokerConfig config) {
-    BrokerExtras extras = config.extras();
     this.queue = env;
     this.requestCpu = config.requestCpu();
     this.cpu = env.random("cpu");
-    this.memory = MemoryAccount.open(env, extras.memory());
+    this.memory = MemoryAccount.open(env, config.memory());
     this.levels =
-        new Levels(env, broker, extras.levels(), extras.warmUp(), memory, () -> Volume.of(env));
-    this.countsClients = extras.levels().stream().anyMatch(level -> level.perConnection() > 0);
+        new Levels(env, broker, config.levels(), config.warmUp(), memory, () -> Volume.of(env));
+    this.countsClients = config.levels().stream().anyMatch(level -> level.perConnection() > 0);
   }
 
   /**
@@ -69,7 +68,7 @@ abstract class IoThreads implements WorkerPool.Service<WireRequest> {
               }
               return threads;
             })
-        .spec(isCold ? config.extras().startTime() : Duration.ZERO, null);
+        .spec(isCold ? config.startTime() : Duration.ZERO, null);
   }
 
   @Override

@@ -2,7 +2,6 @@ package dev.cascade.models.broker;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationText;
@@ -47,7 +46,11 @@ public record ProducerConfig(
             "Time after which a batch fails, all retries included. The default is that of Kafka's"
                 + " delivery.timeout.ms.")
         Duration deliveryTimeout,
-    @JsonUnwrapped ProducerExtras extras) {
+    @JsonProperty(defaultValue = "true")
+        @JsonPropertyDescription(
+            "Makes a leader write a batch only once, however often it is sent. Needs acks all and a"
+                + " maxInFlight of at most 5. The default is that of Kafka's enable.idempotence.")
+        boolean idempotence) {
   /** Kafka's MAX_IN_FLIGHT_REQUESTS_PER_CONNECTION_FOR_IDEMPOTENCE. */
   private static final int MAX_IDEMPOTENT_IN_FLIGHT = 5;
 
@@ -79,6 +82,6 @@ public record ProducerConfig(
   }
 
   boolean numbersBatches() {
-    return extras.idempotence() && maxInFlight <= MAX_IDEMPOTENT_IN_FLIGHT;
+    return idempotence && maxInFlight <= MAX_IDEMPOTENT_IN_FLIGHT;
   }
 }

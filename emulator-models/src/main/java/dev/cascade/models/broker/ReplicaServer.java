@@ -52,7 +52,7 @@ final class ReplicaServer extends IoThreads {
             ReplicaManager.spec(
                 config,
                 replicas,
-                new CatchUp(config.replication().extras().catchUp(), replicas, disk),
+                new CatchUp(config.replication().catchUp(), replicas, disk),
                 brokers,
                 controller,
                 () -> {

@@ -2,7 +2,6 @@ package dev.cascade.models.broker;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Size;
 import java.time.Duration;
@@ -61,7 +60,9 @@ public record Replication(
                 + " which survives the loss of one of three; with fewer zones they are in the"
                 + " first.")
         @Nullable String zone,
-    @JsonUnwrapped ReplicationExtras extras) {
+    @JsonPropertyDescription(
+            "Makes leaders read from their disks for replicas that are out of sync, so that writes wait (docs/reference/scenario/recovery.md). If absent, all reads come from the page cache.")
+        @Nullable CatchUpConfig catchUp) {
   public Replication {
     Durations.requirePositive("brokerSessionTimeout", brokerSessionTimeout);
     Durations.requirePositive("brokerHeartbeatInterval", brokerHeartbeatInterval);

@@ -4,8 +4,10 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.cascade.models.logs.LogConfig;
 import dev.cascade.models.workload.OnHost;
+import dev.cascade.models.workload.ProgramLog;
+import dev.cascade.node.LevelSpec;
 import dev.cascade.node.Meaning;
 import dev.cascade.node.Means;
 import dev.cascade.node.MemoryUse;
@@ -17,6 +19,7 @@ import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A cache. Each replica is a server with a memory of its own, which a restart loses. */
@@ -83,8 +86,12 @@ public record CacheConfig(
             "Clock by which items expire: monotonic, as in memcached, or wall, as in Redis, where"
                 + " setting the host's time forward expires them.")
         ExpiryClock expiryClock,
-    @JsonUnwrapped CacheExtras extras) {
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(ProgramLog.DESCRIPTION)
+        @Nullable LogConfig logs,
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(LevelSpec.DESCRIPTION) List<LevelSpec> levels) {
   public CacheConfig {
+    levels = List.copyOf(levels);
+    LevelSpec.checkNames(levels);
     if (threads < 1) {
       throw new IllegalArgumentException(
           "The threads (" + threads + ") must be at least 1. Maybe 4?");

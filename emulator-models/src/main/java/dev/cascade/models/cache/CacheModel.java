@@ -81,7 +81,7 @@ public final class CacheModel implements Hosted<CacheConfig> {
 
   @Override
   public @Nullable LogConfig logs(CacheConfig config) {
-    return config.extras().logs();
+    return config.logs();
   }
 
   @Override
@@ -139,7 +139,7 @@ public final class CacheModel implements Hosted<CacheConfig> {
 
   @Override
   public void check(String entry, CacheConfig config, Surroundings others) {
-    LevelSpec.warnOfUnsentPaths(entry, config.extras().levels(), others);
+    LevelSpec.warnOfUnsentPaths(entry, config.levels(), others);
     Origin origin = config.origin();
     if (origin != null) {
       new AskedPath(origin.call().target(), origin.call().path()).warn(entry, others);
@@ -158,7 +158,7 @@ public final class CacheModel implements Hosted<CacheConfig> {
     return new Forecast<>() {
       @Override
       public List<String> uncountedLimits(CacheConfig config) {
-        return LevelSpec.names(config.extras().levels(), config.memory());
+        return LevelSpec.names(config.levels(), config.memory());
       }
     };
   }

@@ -63,8 +63,7 @@ final class CacheServer implements WorkerPool.Service<WireRequest> {
             config.eviction(),
             env.random("eviction"));
     this.memory = MemoryAccount.open(env, config.memory());
-    this.levels =
-        new Levels(env, cache, config.extras().levels(), null, memory, () -> Volume.of(env));
+    this.levels = new Levels(env, cache, config.levels(), null, memory, () -> Volume.of(env));
     this.gets = env.random("get");
     this.sets = env.random("set");
     this.fetcher =

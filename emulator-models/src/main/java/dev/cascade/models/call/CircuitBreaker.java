@@ -2,13 +2,14 @@ package dev.cascade.models.call;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.breaker.BreakerConfig;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.scenario.Settings;
 import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Circuit breaker settings. Names and defaults follow resilience4j's count-based window. */
 public record CircuitBreaker(
@@ -28,7 +29,10 @@ public record CircuitBreaker(
         @JsonProperty(defaultValue = "10")
         @JsonPropertyDescription(BreakerConfig.PERMITTED)
         int permittedNumberOfCallsInHalfOpenState,
-    @JsonUnwrapped BreakerExtras extras) {
+    @JsonPropertyDescription(BreakerConfig.NAME) @Nullable String name,
+    @JsonPropertyDescription(BreakerConfig.STATUSES) @Nullable List<Integer> failureStatuses,
+    @JsonProperty(defaultValue = "false") @JsonPropertyDescription(BreakerConfig.LIMITED)
+        boolean countsLimited) {
 
   public CircuitBreaker {
     var unused =
@@ -38,9 +42,9 @@ public record CircuitBreaker(
             minimumNumberOfCalls,
             waitDurationInOpenState,
             permittedNumberOfCallsInHalfOpenState,
-            extras.name(),
-            extras.failureStatuses(),
-            extras.countsLimited()); // checks the values
+            name,
+            failureStatuses,
+            countsLimited); // checks the values
   }
 
   /** A breaker of one call. */
@@ -56,7 +60,9 @@ public record CircuitBreaker(
         minimumNumberOfCalls,
         waitDurationInOpenState,
         permittedNumberOfCallsInHalfOpenState,
-        Settings.defaults(BreakerExtras.class));
+        null,
+        null,
+        Settings.defaultOf(CircuitBreaker.class, "countsLimited"));
   }
 
   /** The same settings in the form that routes have too, whose package lies below this one. */
@@ -67,8 +73,8 @@ public record CircuitBreaker(
         minimumNumberOfCalls,
         waitDurationInOpenState,
         permittedNumberOfCallsInHalfOpenState,
-        extras.name(),
-        extras.failureStatuses(),
-        extras.countsLimited());
+        name,
+        failureStatuses,
+        countsLimited);
   }
 }

@@ -4,7 +4,6 @@ import static dev.cascade.scenario.Settings.defaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
@@ -29,13 +28,15 @@ public record CatalogConfig(
         @JsonPropertyDescription(
             "CPU time for each instance, dead or alive, that the list of all services is collected from; a watcher of one service pays it three times for each of its instances. The default was measured with Consul 1.7.3 and 41,000 instances.")
         Duration scanCpu,
-    @JsonUnwrapped CatalogExtras extras) {
+    @JsonProperty(defaultValue = "2048")
+        @JsonPropertyDescription(
+            "Limit of the entries that a blocking query watches, three for each instance. Beyond it, a change of any node wakes the query. The default is Consul 1.2.2's (agent/consul/state/state_store.go).")
+        int watchLimit) {
 
   /** The defaults. */
   public static final CatalogConfig DEFAULT = defaults(CatalogConfig.class);
 
   public CatalogConfig {
-    int watchLimit = extras.watchLimit();
     Durations.requirePositive("reconcileInterval", reconcileInterval);
     if (entryCpu.isNegative()) {
       throw new IllegalArgumentException(
@@ -53,9 +54,5 @@ public record CatalogConfig(
       throw new IllegalArgumentException(
           "The scanCpu (" + DurationText.format(scanCpu) + ") cannot be negative. Maybe 2500ns?");
     }
-  }
-
-  public int watchLimit() {
-    return extras.watchLimit();
   }
 }

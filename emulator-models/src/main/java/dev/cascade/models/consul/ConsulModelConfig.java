@@ -2,7 +2,6 @@ package dev.cascade.models.consul;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.gossip.GossipConfig;
 import dev.cascade.models.gossip.PoolEntry;
 import java.util.List;
@@ -20,7 +19,9 @@ public record ConsulModelConfig(
         @JsonPropertyDescription(
             "Gossip settings of the agent beside each server, and the cores of its host.")
         GossipConfig gossip,
-    @JsonUnwrapped ConsulModelExtras extras)
+    @JsonPropertyDescription(
+            "Members that failed before the run. They are given, not emulated: critical in the catalog, and failed in the tables of the servers and of consul-agent hosts.")
+        List<GivenFailed> givenFailed)
     implements PoolEntry {
   /** A bound for the emulator's memory. */
   private static final int FAILED_MOST = 200_000;
@@ -38,7 +39,7 @@ public record ConsulModelConfig(
   }
 
   public ConsulModelConfig {
-    List<GivenFailed> givenFailed = extras.givenFailed();
+    givenFailed = List.copyOf(givenFailed);
 
     long count = givenFailed.stream().mapToLong(GivenFailed::count).sum();
     if (count > FAILED_MOST) {
@@ -53,9 +54,5 @@ public record ConsulModelConfig(
 
   int givenFailedCount() {
     return givenFailed().stream().mapToInt(GivenFailed::count).sum();
-  }
-
-  public List<GivenFailed> givenFailed() {
-    return extras.givenFailed();
   }
 }

@@ -4,7 +4,6 @@ import static dev.cascade.scenario.Settings.defaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
@@ -25,7 +24,9 @@ public record WatchConfig(
             "Time for which a query blocks if nothing changes. The default"
                 + " is Spring Cloud Consul's (catalogServicesWatchTimeout); Consul's own is 5m.")
         Duration blockFor,
-    @JsonUnwrapped WatchExtras extras) {
+    @JsonPropertyDescription(
+            "Service whose instances and their health the programs watch, as load balancers do. Omit for the list of all services, which a change of health does not wake.")
+        @Nullable String service) {
 
   /** The defaults: nobody watches. */
   public static final WatchConfig DEFAULT = defaults(WatchConfig.class);
@@ -37,7 +38,6 @@ public record WatchConfig(
   private static final Duration BLOCK_MOST = Duration.ofMinutes(9);
 
   public WatchConfig {
-    String service = extras.service();
     if (count < 0 || count > COUNT_MOST) {
       throw new IllegalArgumentException(
           "The count (%d) of watchers on a host must be 0 to %d. Maybe more replicas?"
@@ -50,9 +50,5 @@ public record WatchConfig(
           "The blockFor (%s) of a service's watchers must be at most 9m. Maybe 5m?"
               .formatted(DurationText.format(blockFor)));
     }
-  }
-
-  @Nullable String service() {
-    return extras.service();
   }
 }

@@ -3,8 +3,10 @@ package dev.cascade.models.database;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.cascade.models.logs.LogConfig;
 import dev.cascade.models.pooler.PoolerConfig;
 import dev.cascade.models.workload.OnHost;
+import dev.cascade.models.workload.ProgramLog;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Guess;
 import dev.cascade.node.HostSpec.CpuDiscipline;
@@ -17,6 +19,7 @@ import dev.cascade.node.QueueSpec;
 import dev.cascade.node.Resources;
 import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
+import dev.cascade.node.WarmUp;
 import dev.cascade.random.DurationDistribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
@@ -93,7 +96,16 @@ public record DatabaseConfig(
             "Disk space that writes take, if there is a diskSpace; the defaults if absent.")
         @Nullable DiskUse diskUse,
     @JsonUnwrapped SessionConfig sessions,
-    @JsonUnwrapped DatabaseExtras extras) {
+    @Scales(Scaling.BUFFER)
+        @JsonPropertyDescription(
+            "Connections that the kernel accepts while the server is frozen; further SYNs are lost, and come again. If absent, the preset postgresql has 2 x (maxConnections + 22), and any other frozen server refuses what its maxConnections and queue cannot hold.")
+        @Nullable Integer listenBacklog,
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(ProgramLog.DESCRIPTION)
+        @Nullable LogConfig logs,
+    @JsonPropertyDescription(
+            "Slowness of a cold buffer pool, after a start and after a promotion to primary; none if absent. Servers that the run begins with are warm.")
+        @Nullable WarmUp warmUp,
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(LevelSpec.DESCRIPTION) List<LevelSpec> levels) {
   /** Default of max_connections in PostgreSQL 15. */
   private static final int POSTGRESQL_CONNECTIONS = 100;
 
@@ -109,9 +121,18 @@ public record DatabaseConfig(
   /** Default of net.core.somaxconn since Linux 5.4, which caps every backlog. */
   private static final int SOMAXCONN = 4096;
 
+  /** Linux allows 4096 unless somaxconn is raised, and few raise it beyond this. */
+  private static final int MAX_BACKLOG = 65_535;
+
   public DatabaseConfig {
+    levels = List.copyOf(levels);
+    if (listenBacklog != null && (listenBacklog < 1 || listenBacklog > MAX_BACKLOG)) {
+      throw new IllegalArgumentException(
+          "The listenBacklog (%d) must be 1 to %d. Maybe twice the maxConnections?"
+              .formatted(listenBacklog, MAX_BACKLOG));
+    }
     queries = List.copyOf(queries);
-    LevelSpec.check(extras.levels(), queries.stream().map(Query::path).toList());
+    LevelSpec.check(levels, queries.stream().map(Query::path).toList());
     if (givenMaxConnections != null && givenMaxConnections < 1) {
       throw new IllegalArgumentException(
           "The maxConnections (" + givenMaxConnections + ") must be at least 1. Maybe 100?");
@@ -165,9 +186,9 @@ public record DatabaseConfig(
   }
 
   /** The given backlog, or that of the preset; null if there is neither. */
-  @Nullable Integer listenBacklog() {
-    if (extras.listenBacklog() != null || preset != Preset.POSTGRESQL) {
-      return extras.listenBacklog();
+  @Nullable Integer backlogInForce() {
+    if (listenBacklog != null || preset != Preset.POSTGRESQL) {
+      return listenBacklog;
     }
     return (int) Math.min(SOMAXCONN, 2 * ((long) maxConnections() + POSTGRESQL_OTHER_BACKENDS));
   }

@@ -182,7 +182,7 @@ public final class DatabaseModel implements Stateful<DatabaseConfig>, Roles {
 
   @Override
   public @Nullable LogConfig logs(DatabaseConfig config) {
-    return config.extras().logs();
+    return config.logs();
   }
 
   @Override
@@ -437,7 +437,7 @@ public final class DatabaseModel implements Stateful<DatabaseConfig>, Roles {
 
       @Override
       protected List<LevelSpec> levels(DatabaseConfig config) {
-        return config.extras().levels();
+        return config.levels();
       }
 
       @Override

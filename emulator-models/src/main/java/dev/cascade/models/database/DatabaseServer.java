@@ -88,13 +88,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
     this.monitor = peers.monitor();
     this.memory = MemoryAccount.open(env, config.memory());
     this.levels =
-        new Levels(
-            env,
-            database,
-            config.extras().levels(),
-            config.extras().warmUp(),
-            memory,
-            () -> Volume.of(env));
+        new Levels(env, database, config.levels(), config.warmUp(), memory, () -> Volume.of(env));
     if (isCold) {
       levels.makeCold();
     }
@@ -112,7 +106,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
         peers.hosts().size() < 2
             || (!isCold && peers.hosts().get(0).equals(MemberNames.of(env.self())));
     this.hasQueue = config.queue().capacity() > 0;
-    this.hasBacklog = config.listenBacklog() != null;
+    this.hasBacklog = config.backlogInForce() != null;
     this.sessions = sessions(env, config, config.slots(), meter(env, database));
     this.kept = hasQueue ? sessions(env, config, Integer.MAX_VALUE, UNMEASURED) : sessions;
     this.pooler = front == null ? null : env.self().child(POOLER);
@@ -190,7 +184,7 @@ final class DatabaseServer implements WorkerPool.Service<HttpRequest> {
             server.queue(),
             new WorkerPool.Names("database", "query", List.of("database", database)),
             env -> new DatabaseServer(env, database, server, rows, role, peers, front, isCold))
-        .spec(Duration.ZERO, server.listenBacklog());
+        .spec(Duration.ZERO, server.backlogInForce());
   }
 
   static List<MetricInfo> metrics() {

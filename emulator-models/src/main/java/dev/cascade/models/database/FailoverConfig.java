@@ -2,7 +2,6 @@ package dev.cascade.models.database;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import dev.cascade.node.Size;
@@ -64,7 +63,12 @@ public record FailoverConfig(
         @JsonPropertyDescription(
             "Whether a host discards the changes that the new primary never had. Otherwise, it cannot follow it, and answers reads from its old data. This is use_pg_rewind, which is off unless Patroni's configuration sets it.")
         boolean rewind,
-    @JsonUnwrapped FailoverExtras extras) {
+    @JsonPropertyDescription(
+            "Query that the monitor sends to the primary once in each heartbeat, so that overload can cause a failover. If absent, only the hosts' reports count, as in Patroni.")
+        @Nullable QueryProbe probe,
+    @JsonPropertyDescription(
+            "Coordination store, as Patroni's etcd, in which a host must commit a write for each heartbeat. If absent, the monitor stands for it.")
+        @Nullable LockStore store) {
   /** retry_timeout of Patroni 4.1 (docs/dynamic_configuration.rst). */
   private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
 
@@ -107,14 +111,6 @@ public record FailoverConfig(
 
   private static Duration longestRetry(Duration heartbeat, Duration detection) {
     return detection.minus(heartbeat).dividedBy(2);
-  }
-
-  @Nullable QueryProbe probe() {
-    return extras.probe();
-  }
-
-  @Nullable LockStore store() {
-    return extras.store();
   }
 
   /** The retryTimeout in force. */

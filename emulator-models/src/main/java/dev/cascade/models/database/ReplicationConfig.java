@@ -2,9 +2,10 @@ package dev.cascade.models.database;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.recovery.StateConfig;
 import dev.cascade.node.Guess;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,8 @@ public record ReplicationConfig(
         @JsonPropertyDescription(
             "Size of one write in the log: the growth of pg_current_wal_lsn() for each commit.")
         Size changeSize,
-    @JsonUnwrapped ReplicationExtras extras) {
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(StateConfig.DESCRIPTION)
+        @Nullable StateConfig state) {
   public ReplicationConfig {
     if (changeSize.bytes() == 0) {
       throw new IllegalArgumentException("The changeSize (0B) must be positive. Maybe 300B?");
@@ -45,10 +47,6 @@ public record ReplicationConfig(
   /** The number of changes that a replica may lack and still be promoted. */
   long maxLag() {
     return failover == null ? 0 : failover.maxLag().bytes() / changeSize.bytes();
-  }
-
-  @Nullable StateConfig state() {
-    return extras.state();
   }
 
   /** The number of changes that a replica may lack and still get from the log. */

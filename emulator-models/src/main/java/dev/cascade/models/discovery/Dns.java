@@ -4,7 +4,6 @@ import static dev.cascade.scenario.Settings.defaultOf;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
@@ -29,7 +28,9 @@ public record Dns(
                 + " is 30s, as in a JVM without a security manager (networkaddress.cache.ttl,"
                 + " OpenJDK 17).")
         @Nullable Duration clientCacheTime,
-    @JsonUnwrapped DnsExtras extras) {
+    @JsonPropertyDescription(
+            "Makes each lookup of a call a request to a name server; a failed one fails the attempt. If absent, lookups take no time and never fail.")
+        @Nullable Lookup lookup) {
   /**
    * networkaddress.cache.ttl of a JVM without a security manager: DEFAULT_POSITIVE in OpenJDK's
    * {@code sun/net/InetAddressCachePolicy.java}.
@@ -66,27 +67,22 @@ public record Dns(
 
   /** A client that keeps an answer until its time to live has passed. */
   public static Dns respectingTtl(Duration ttl) {
-    return new Dns(ttl, ClientCache.RESPECT_TTL, null, new DnsExtras(null));
+    return new Dns(ttl, ClientCache.RESPECT_TTL, null, null);
   }
 
   /** A client that keeps an answer for a fixed time. */
   public static Dns fixed(Duration ttl, Duration clientCacheTime) {
-    return new Dns(ttl, ClientCache.FIXED, clientCacheTime, new DnsExtras(null));
+    return new Dns(ttl, ClientCache.FIXED, clientCacheTime, null);
   }
 
   /** A client that looks the name up once. */
   public static Dns once() {
-    return new Dns(defaultOf(Dns.class, "ttl"), ClientCache.FOREVER, null, new DnsExtras(null));
+    return new Dns(defaultOf(Dns.class, "ttl"), ClientCache.FOREVER, null, null);
   }
 
   /** Returns the cache time that applies with {@code clientCache: fixed}. */
   Duration fixedTime() {
     return clientCacheTime == null ? JVM_CACHE_TIME : clientCacheTime;
-  }
-
-  /** The requests of a lookup; null if it needs none. */
-  public @Nullable Lookup lookup() {
-    return extras.lookup();
   }
 
   /** The time for which a client uses a new answer; {@link Long#MAX_VALUE} if it never expires. */

@@ -4,7 +4,6 @@ import static dev.cascade.scenario.Settings.defaultOf;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.Durations;
 import dev.cascade.node.ExponentialBackoff;
 import dev.cascade.random.DurationText;
@@ -25,7 +24,14 @@ public record Backoff(
     @JsonProperty(defaultValue = "0s")
         @JsonPropertyDescription("Lower limit of every wait, whatever the jitter.")
         Duration min,
-    @JsonUnwrapped BackoffExtras extras) {
+    @JsonProperty(defaultValue = "exponential")
+        @JsonPropertyDescription(
+            "The wait before retry n: exponential is base x 2^(n-1), linear is base x n, as in ioredis 5, and quartic is base + (n-1)^4 seconds, as in Sidekiq.")
+        Growth growth,
+    @JsonProperty(defaultValue = "0s")
+        @JsonPropertyDescription(
+            "Random addition to the wait before retry n, of up to n times this; Sidekiq has 10s.")
+        Duration spread) {
   /** Random reduction of a wait; names and formulas from Brooker, AWS Architecture Blog, 2015. */
   public enum Jitter {
     /** No jitter: clients that failed together retry together. */
@@ -36,7 +42,18 @@ public record Backoff(
     FULL
   }
 
+  /** How the wait grows with the number of the retry. */
+  enum Growth {
+    EXPONENTIAL,
+    LINEAR,
+    QUARTIC
+  }
+
   public Backoff {
+    if (spread.isNegative()) {
+      throw new IllegalArgumentException(
+          "The spread (%s) cannot be negative. Maybe 0s?".formatted(DurationText.format(spread)));
+    }
     Durations.requirePositive("base", base);
     if (max.compareTo(base) < 0) {
       throw new IllegalArgumentException(
@@ -51,7 +68,13 @@ public record Backoff(
 
   /** Creates a backoff with no minimum wait. */
   public Backoff(Duration base, Duration max, Jitter jitter) {
-    this(base, max, jitter, defaultOf(Backoff.class, "min"), BackoffExtras.DEFAULTS);
+    this(
+        base,
+        max,
+        jitter,
+        defaultOf(Backoff.class, "min"),
+        defaultOf(Backoff.class, "growth"),
+        defaultOf(Backoff.class, "spread"));
   }
 
   /**
@@ -67,14 +90,14 @@ public record Backoff(
           case EQUAL -> longest - random.nextLong(longest / 2 + 1);
           case FULL -> random.nextLong(longest + 1);
         };
-    if (!extras.spread().isZero()) {
-      drawn = limited(drawn + random.nextDouble() * retry * extras.spread().toNanos());
+    if (!spread.isZero()) {
+      drawn = limited(drawn + random.nextDouble() * retry * spread.toNanos());
     }
     return Math.max(min.toNanos(), drawn);
   }
 
   private long grownNanos(int retry) {
-    return switch (extras.growth()) {
+    return switch (growth) {
       case EXPONENTIAL -> new ExponentialBackoff(base, max).nanosAfter(retry);
       case LINEAR -> limited((double) base.toNanos() * retry);
       case QUARTIC -> limited(base.toNanos() + StrictMath.pow(retry - 1, 4) * 1e9);

@@ -159,7 +159,7 @@ final class Client extends AbstractBehavior<Client.Command> {
     this.meter = new ClientMeter(env.metrics(), env.host().entry(), config.pathNames());
     this.retrier = new Retrier(config.retries(), env.random("backoff"));
     this.turns = RoundRobin.after(targetsRandom.nextInt(targets.size()));
-    Streaming stream = config.extras().stream();
+    Streaming stream = config.stream();
     this.streams = stream == null ? null : new ClientStreams(env, timers, stream, config.timeout());
     this.headers = Headers.of(config.headers());
     this.viaCall = config.makesCalls() ? new LoadCalls(env, config, meter, upstreams) : null;
@@ -220,7 +220,7 @@ final class Client extends AbstractBehavior<Client.Command> {
     // request and per idle connection, plus a few for the host.
     return spec.mailbox(
         (config.reuse().keeps() ? 3 : 2)
-                * (config.makesCalls() || config.extras().stream() != null
+                * (config.makesCalls() || config.stream() != null
                     ? Math.max(config.maxVus(), config.peakUsers())
                     : config.maxVus())
             + 10,
@@ -486,7 +486,7 @@ final class Client extends AbstractBehavior<Client.Command> {
     open++;
     retrier.requested();
     long key = keys == null ? HttpRequest.UNKNOWN : keys.draw(keysRandom);
-    if (config.extras().body() != null) {
+    if (config.body() != null) {
       env.disk(Disk.Lifetime.VOLUME).write(CALLS_FILE, calls + 1);
     }
     send(new Call(calls++, mix.draw(pathsRandom), key, user, env.monotonicNanos(), 0));
@@ -495,8 +495,7 @@ final class Client extends AbstractBehavior<Client.Command> {
   private void send(Call call) {
     String path = paths.get(call.path()).path();
     Map<String, String> body =
-        RequestBody.of(
-            config.extras().body(), path, call.number() * share.hosts() + share.host() + 1);
+        RequestBody.of(config.body(), path, call.number() * share.hosts() + share.host() + 1);
     if (viaCall != null) {
       ActorRef<Command> self = getContext().getSelf();
       viaCall.make(call.path(), call.key(), body, ending -> self.tell(new Called(call, ending)));

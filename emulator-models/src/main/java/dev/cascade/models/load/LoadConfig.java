@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.call.Call;
+import dev.cascade.models.call.ClientPolicy;
 import dev.cascade.models.call.Hedging;
 import dev.cascade.models.discovery.Dns;
 import dev.cascade.models.http.ConnectionReuse;
@@ -114,7 +115,14 @@ public record LoadConfig(
     @JsonPropertyDescription(
             "Headers of each request, for the routes of a service. Servers pass them on in their calls, except Host.")
         Map<String, String> headers,
-    @JsonUnwrapped LoadExtras extras) {
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
+            "Makes each virtual user keep a long-lived connection, such as a WebSocket or a gRPC stream; its request is the handshake. For constant-vus and ramping-vus.")
+        @Nullable Streaming stream,
+    @JsonPropertyDescription(
+            "Text of each POST, PUT and PATCH request, in UTF-8, which only a JVM program reads. {request} stands for the request's number, which its retries keep.")
+        @Nullable String body,
+    @JsonUnwrapped ClientPolicy policy) {
   /** Default limit of open requests per host. */
   public static final int DEFAULT_MAX_VUS = 100_000;
 
@@ -161,8 +169,8 @@ public record LoadConfig(
       throw new IllegalArgumentException(
           "The connections would not stay open. Maybe idleTimeout: 90s, or protocol: http2?");
     }
-    String callKey = extras.policy().firstKey();
-    if (extras.stream() != null) {
+    String callKey = policy.firstKey();
+    if (stream != null) {
       requireStreamable(
           executor, retries != null ? "retries" : connections != null ? "connections" : callKey);
     }
@@ -170,7 +178,7 @@ public record LoadConfig(
     if (isReal) {
       requireUnset("paths", path != null || !paths.isEmpty());
       requireUnset("retries", retries != null);
-      requireUnset("body", extras.body() != null);
+      requireUnset("body", body != null);
       requireUnset("connections", connections != null);
       requireUnset("timeout", !timeout.equals(defaultOf(LoadConfig.class, "timeout")));
       requireUnset("thinkTime", !thinkTime.mean().isZero());
@@ -185,7 +193,7 @@ public record LoadConfig(
     if (path != null) {
       new PathWeight(path, 1); // validates the path
     }
-    if (extras.body() != null
+    if (body != null
         && !(path == null
             ? paths.stream().map(PathWeight::path).anyMatch(RequestBody::isSentTo)
             : RequestBody.isSentTo(path))) {
@@ -195,12 +203,17 @@ public record LoadConfig(
     Durations.requirePositive("timeout", timeout);
     if (callKey != null) {
       requireUnset(callKey, isReal);
-      extras.requireFit(pick, connections);
-      extras
-          .policy()
-          .applyTo(
-              LoadCalls.plain(target, "/", timeout, retries, connections),
-              headers); // validates the call
+      if (pick != Pick.RANDOM) {
+        throw new IllegalArgumentException(
+            "The pick cannot be set with %s. Maybe lbPolicy: round-robin?".formatted(callKey));
+      }
+      if (connections != null && policy.connectionPool() != null) {
+        throw new IllegalArgumentException(
+            "The connections cannot be set with a connectionPool. Maybe move their keys into it?");
+      }
+      policy.applyTo(
+          LoadCalls.plain(target, "/", timeout, retries, connections),
+          headers); // validates the call
     }
     if (maxVus < 1) {
       throw new IllegalArgumentException(
@@ -419,17 +432,17 @@ public record LoadConfig(
 
   /** Whether it has keys of a call, so that the client of a call makes its requests. */
   boolean makesCalls() {
-    return extras.policy().firstKey() != null;
+    return policy.firstKey() != null;
   }
 
   /** Returns its requests for a path as a call. */
   Call call(String asked) {
     Call plain = LoadCalls.plain(target, asked, timeout, retries, connections);
-    return extras.policy().applyTo(dns == null ? plain : plain.dns(dns), headers);
+    return policy.applyTo(dns == null ? plain : plain.dns(dns), headers);
   }
 
   double attemptsIfAllFail() {
-    Hedging hedging = extras.policy().hedging();
+    Hedging hedging = policy.hedging();
     if (hedging != null) {
       return hedging.maxAttempts();
     }

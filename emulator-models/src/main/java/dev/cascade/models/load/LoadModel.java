@@ -162,7 +162,7 @@ public final class LoadModel
       config.reuse().check(entry, config.target(), others);
     }
     String model = others.model(config.target()).orElse("");
-    if (config.extras().stream() != null && WITHOUT_STREAMS.contains(model)) {
+    if (config.stream() != null && WITHOUT_STREAMS.contains(model)) {
       others.problem(
           entry,
           "stream",
@@ -185,7 +185,7 @@ public final class LoadModel
     if (config.makesCalls()) {
       return Facility.allBut(config.call("/").facilities());
     }
-    return config.reuse().keeps() || config.extras().stream() != null
+    return config.reuse().keeps() || config.stream() != null
         ? Facility.allBut(Facility.DATAGRAMS)
         : List.of(Facility.values());
   }

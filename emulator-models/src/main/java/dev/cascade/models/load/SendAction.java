@@ -43,7 +43,7 @@ final class SendAction implements Action<LoadConfig, SendAction.Requests> {
   @Override
   public void check(LoadConfig config, Requests requests) {
     config.requireEmulated();
-    if (config.extras().stream() != null) {
+    if (config.stream() != null) {
       throw new IllegalArgumentException(
           "The target is a load of streams, which sends only handshakes. Maybe another load?");
     }

@@ -120,7 +120,7 @@ public final class Pooler extends AbstractBehavior<WireMessage> {
     ProcessSpec<WireMessage> spec =
         ProcessSpec.of(
             env -> Behaviors.withTimers(timers -> new Pooler(env, timers, name, config, upstream)));
-    Cost query = new Cost(config.extras().cpu().toNanos(), 0);
+    Cost query = new Cost(config.cpu().toNanos(), 0);
     if (!query.isFree()) {
       spec =
           spec.cost(
@@ -248,9 +248,7 @@ public final class Pooler extends AbstractBehavior<WireMessage> {
       servers.leave(answered.server());
     }
     ReplyTo client = clients.connectionOf(answered.query());
-    if (config.extras().keepsSessions()
-        && client != null
-        && answered.outcome() instanceof Outcome.Reply) {
+    if (config.keepsSessions() && client != null && answered.outcome() instanceof Outcome.Reply) {
       idleSessions.add(client);
     }
     end(

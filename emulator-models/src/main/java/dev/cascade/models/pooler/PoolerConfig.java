@@ -4,7 +4,8 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.cascade.models.logs.LogConfig;
+import dev.cascade.models.workload.ProgramLog;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Meaning;
 import dev.cascade.node.Means;
@@ -50,8 +51,30 @@ public record PoolerConfig(
         @JsonPropertyDescription(
             "Time after which an idle connection to the database is closed: server_idle_timeout.")
         Duration serverIdleTimeout,
-    @JsonUnwrapped PoolerExtras extras) {
+    @Means(Meaning.WORK)
+        @Scales(Scaling.COST)
+        @JsonProperty(defaultValue = "0s")
+        @JsonPropertyDescription(
+            "CPU time of each query, on the pooler's one thread. An hpa needs it.")
+        Duration cpu,
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(ProgramLog.DESCRIPTION)
+        @Nullable LogConfig logs,
+    @JsonProperty(defaultValue = "transaction")
+        @JsonPropertyDescription(
+            "Time for which a client has a connection to the database: one query (transaction), or from its first query until it disconnects (session, PgBouncer's own default): pool_mode.")
+        PoolMode poolMode) {
+  /** The time for which a client has a connection to the database. */
+  enum PoolMode {
+    /** One query. */
+    TRANSACTION,
+    /** Until the client disconnects. */
+    SESSION
+  }
+
   public PoolerConfig {
+    if (cpu.isNegative()) {
+      throw new IllegalArgumentException("The cpu (" + cpu + ") cannot be negative. Maybe 50us?");
+    }
     if (poolSize < 1) {
       throw new IllegalArgumentException(
           "The poolSize (" + poolSize + ") must be at least 1. Maybe 20?");
@@ -74,5 +97,9 @@ public record PoolerConfig(
         .maxClientConn(maxClientConn)
         .queryWaitTimeout(wait == null ? Timeout.NONE : new Timeout(wait))
         .build();
+  }
+
+  boolean keepsSessions() {
+    return poolMode == PoolMode.SESSION;
   }
 }

@@ -81,7 +81,7 @@ public final class PoolerModel implements Hosted<PoolerConfig> {
 
   @Override
   public @Nullable LogConfig logs(PoolerConfig config) {
-    return config.extras().logs();
+    return config.logs();
   }
 
   @Override
@@ -130,7 +130,7 @@ public final class PoolerModel implements Hosted<PoolerConfig> {
 
   /** The kept connections that one replica can serve. */
   private static int clients(PoolerConfig config) {
-    return config.extras().keepsSessions()
+    return config.keepsSessions()
         ? Math.min(config.poolSize(), config.maxClientConn())
         : config.maxClientConn();
   }
@@ -146,7 +146,7 @@ public final class PoolerModel implements Hosted<PoolerConfig> {
   public List<Facility> unused(String entry, PoolerConfig config, Surroundings others) {
     return ProgramLog.unused(
         logs(config),
-        config.extras().cpu().isZero()
+        config.cpu().isZero()
             ? Facility.allBut(Facility.DATAGRAMS)
             : Facility.allBut(Facility.DATAGRAMS, Facility.CPU));
   }
@@ -178,7 +178,7 @@ public final class PoolerModel implements Hosted<PoolerConfig> {
             .sum();
     int replicas = others.replicas(entry);
     Utilization connections = new Utilization("connections", busy / config.poolSize() / replicas);
-    double cpu = Demand.total(asked) * config.extras().cpu().toNanos() / 1e9;
+    double cpu = Demand.total(asked) * config.cpu().toNanos() / 1e9;
     return cpu == 0
         ? List.of(connections)
         : List.of(connections, new Utilization("thread", cpu / replicas));

@@ -69,9 +69,7 @@ final class Publishers {
     this.enqueue = enqueue;
     this.blocked = blocked;
     this.blocksAt =
-        config.extras().whenFull() == QueueExtras.WhenFull.BLOCK
-            ? config.maxLength()
-            : Integer.MAX_VALUE;
+        config.whenFull() == QueueConfig.WhenFull.BLOCK ? config.maxLength() : Integer.MAX_VALUE;
     blocked.set(0);
     env.metrics().onTick(this::sample);
     this.space =

@@ -4,12 +4,14 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.cascade.models.logs.LogConfig;
+import dev.cascade.models.workload.ProgramLog;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Guess;
 import dev.cascade.node.Meaning;
 import dev.cascade.node.Means;
+import dev.cascade.node.PathPattern;
 import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
 import dev.cascade.random.DurationText;
@@ -65,11 +67,32 @@ public record QueueConfig(
         @JsonPropertyDescription(
             "Space of messages and the disk alarm, if there is a diskSpace; the defaults if absent.")
         @Nullable DiskUse diskUse,
-    @JsonUnwrapped QueueExtras extras) {
+    @JsonProperty(defaultValue = "reject")
+        @JsonPropertyDescription(
+            "Reaction to a publisher while the queue holds maxLength messages: answer with 503 (reject), or give no answer until workers have made room (block), as RabbitMQ does above its memory watermark.")
+        WhenFull whenFull,
+    @Scales(Scaling.UNFIT) @JsonPropertyDescription(ProgramLog.DESCRIPTION)
+        @Nullable LogConfig logs,
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
+            "CPU time, memory and limits of the RabbitMQ or Redis that holds the queue; it costs nothing if absent.")
+        @Nullable QueueHostConfig server,
+    @JsonPropertyDescription(
+            "Path whose requests are answered and leave no message, like the reads of a Redis that is also a cache; none if absent.")
+        @Nullable String reads) {
   /** A bound for the memory of the emulator. */
   private static final int MAX_LENGTH = 10_000_000;
 
+  /** The reaction of a full queue to a publisher. */
+  enum WhenFull {
+    /** Answers with 503. */
+    REJECT,
+    /** Gives no answer until there is room (RabbitMQ 4.2, "Memory and Disk Alarms"). */
+    BLOCK
+  }
+
   public QueueConfig {
+    Messages.requirePattern("reads", reads);
     if (visibilityTimeout != null) {
       Durations.requirePositive("visibilityTimeout", visibilityTimeout);
     }
@@ -98,7 +121,7 @@ public record QueueConfig(
       throw new IllegalArgumentException(
           "The diskSpace has no effect: SQS has no disk of yours, and Redis answers from memory. Maybe protocol: rabbitmq?");
     }
-    if (extras.server() != null && protocol == Protocol.SQS) {
+    if (server != null && protocol == Protocol.SQS) {
       throw new IllegalArgumentException(
           "SQS has no server of yours. Maybe protocol: rabbitmq, or celery-redis?");
     }
@@ -158,5 +181,9 @@ public record QueueConfig(
   /** Returns the acknowledgement timeout as readable text. */
   String timeoutText() {
     return DurationText.format(Duration.ofNanos(timeoutNanos()));
+  }
+
+  boolean isRead(String path) {
+    return reads != null && PathPattern.matches(reads, path);
   }
 }

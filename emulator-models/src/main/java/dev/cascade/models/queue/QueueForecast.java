@@ -21,7 +21,7 @@ final class QueueForecast extends MemoryForecast<QueueConfig> {
   }
 
   private static Optional<QueueHostConfig> server(QueueConfig config) {
-    return Optional.ofNullable(config.extras().server());
+    return Optional.ofNullable(config.server());
   }
 
   @Override
@@ -68,9 +68,7 @@ final class QueueForecast extends MemoryForecast<QueueConfig> {
     ResourceCheck empty =
         load.disks().check(entry, List.of(Writes.steady(entry, space, reserve, 0)));
     List<Demand> sent =
-        load.asked().apply(entry).stream()
-            .filter(one -> !running.extras().isRead(one.path()))
-            .toList();
+        load.asked().apply(entry).stream().filter(one -> !running.isRead(one.path())).toList();
     double bytes = Demand.total(sent) * use.messageSize().bytes();
     ResourceCheck growing =
         load.disks()

@@ -72,7 +72,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
   private final @Nullable Address deadLetterQueue;
   private final @Nullable QueueThreads server;
   private final String name;
-  private final QueueExtras extras;
+  private final QueueConfig config;
   private final Messages messages;
   private final QueueMeter meter;
   private final Publishers publishers;
@@ -103,7 +103,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
     this.deadLetterQueue = deadLetterQueue;
     this.server = server;
     this.name = queue;
-    this.extras = config.extras();
+    this.config = config;
     this.messages = new Messages(config, Volume.of(env));
     this.meter = new QueueMeter(env.metrics(), queue);
     this.workersSweep = config.protocol() == Protocol.CELERY_REDIS;
@@ -155,7 +155,7 @@ final class QueueServer extends AbstractBehavior<WireMessage> {
   // ---- producers
 
   private Behavior<WireMessage> onSend(HttpRequest request) {
-    if (extras.isRead(request.path())) {
+    if (config.isRead(request.path())) {
       env.reply(request.replyTo(), HttpResponse.OK);
     } else {
       publishers.publish(request);

@@ -73,19 +73,19 @@ public final class WorkQueueModel implements Stateful<QueueConfig> {
 
   @Override
   public HostSpec host(QueueConfig config) {
-    QueueHostConfig server = config.extras().server();
+    QueueHostConfig server = config.server();
     return HostSpec.cores(server == null ? 1 : server.threads()).diskSpace(config.diskSpace());
   }
 
   @Override
   public @Nullable Resources resources(QueueConfig config) {
-    QueueHostConfig server = config.extras().server();
+    QueueHostConfig server = config.server();
     return server == null ? null : server.resources();
   }
 
   @Override
   public @Nullable LogConfig logs(QueueConfig config) {
-    return config.extras().logs();
+    return config.logs();
   }
 
   @Override
@@ -116,7 +116,7 @@ public final class WorkQueueModel implements Stateful<QueueConfig> {
   public ProcessSpec<?> program(String name, QueueConfig config, Site site) {
     String dead = config.deadLetterQueue();
     Address deadLetters = dead == null ? null : address(site, dead);
-    QueueHostConfig server = config.extras().server();
+    QueueHostConfig server = config.server();
     return server == null
         ? QueueServer.spec(name, config, deadLetters, null)
         : QueueThreads.spec(
@@ -156,7 +156,7 @@ public final class WorkQueueModel implements Stateful<QueueConfig> {
 
   @Override
   public void check(String entry, QueueConfig config, Surroundings others) {
-    QueueHostConfig server = config.extras().server();
+    QueueHostConfig server = config.server();
     if (server != null) {
       LevelSpec.warnOfUnsentPaths(entry, server.levels(), others);
     }
@@ -185,7 +185,7 @@ public final class WorkQueueModel implements Stateful<QueueConfig> {
     if (config.protocol() == Protocol.RABBITMQ) {
       used.add(Facility.DISK);
     }
-    if (config.extras().server() != null) {
+    if (config.server() != null) {
       used.add(Facility.CPU);
     }
     return ProgramLog.unused(logs(config), Facility.allBut(used));
@@ -194,7 +194,7 @@ public final class WorkQueueModel implements Stateful<QueueConfig> {
   @Override
   public List<Utilization> utilization(
       String entry, QueueConfig config, List<Demand> asked, Surroundings others) {
-    QueueHostConfig server = config.extras().server();
+    QueueHostConfig server = config.server();
     if (server == null) {
       return List.of();
     }

@@ -112,7 +112,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
     this.queue = queue;
     this.endpoints = config.handlers();
     this.meter = new WorkerMeter(env.metrics(), name, env.self().topProcess(), endpoints.all());
-    this.retrier = new Retrier(config.extras().jobRetries(), env.random("job retries"));
+    this.retrier = new Retrier(config.jobRetries(), env.random("job retries"));
     this.session = env.monotonicNanos(); // a restarted worker has another connection
     env.spawn(JOBS, Server.forMessages(name, config.program(), upstreams));
     poll();
@@ -165,7 +165,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
                 session,
                 Math.min(room, BATCH),
                 LONG_POLL.toNanos(),
-                config.extras().consumes(),
+                config.consumes(),
                 replyTo),
         LONG_POLL.plus(TIMEOUT),
         Polled::new);
@@ -228,7 +228,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
     if (delivery.retries() == 0) {
       retrier.requested();
     }
-    if (config.extras().acknowledgesEarly()) {
+    if (config.acknowledgesEarly()) {
       unstarted.add(delivery);
       acknowledgeStarted();
     }
@@ -288,8 +288,7 @@ final class Worker extends AbstractBehavior<WireMessage> {
       long delay = retrier.waitNanos(delivery.retries() + 1, null);
       report(replyTo -> new Wire.Retry(delivery, delay, replyTo), 1);
     } else {
-      Wire.Verdict failed =
-          config.extras().acknowledgesEarly() ? Wire.Verdict.DROPPED : Wire.Verdict.FAILED;
+      Wire.Verdict failed = config.acknowledgesEarly() ? Wire.Verdict.DROPPED : Wire.Verdict.FAILED;
       settle(delivery, done ? Wire.Verdict.DONE : failed);
     }
     unstarted.remove(delivery); // a job without duration can overtake the end of the one before it

@@ -82,7 +82,7 @@ public final class WorkerModel implements Hosted<WorkerConfig> {
 
   @Override
   public @Nullable LogConfig logs(WorkerConfig config) {
-    return config.extras().logs();
+    return config.logs();
   }
 
   @Override
@@ -187,10 +187,10 @@ public final class WorkerModel implements Hosted<WorkerConfig> {
         new Subscription(
             entry,
             config.queue(),
-            Objects.requireNonNullElse(config.extras().consumes(), QueueServer.PATHS),
+            Objects.requireNonNullElse(config.consumes(), QueueServer.PATHS),
             "",
             others.replicas(entry),
-            queue == null ? null : queue.extras().reads()));
+            queue == null ? null : queue.reads()));
   }
 
   @Override

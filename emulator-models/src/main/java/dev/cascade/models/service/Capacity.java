@@ -145,7 +145,7 @@ final class Capacity {
   static String sentence(String entry, Endpoint endpoint, ServiceConfig config, int replicas) {
     double rate = replicas * perSecond(endpoint, config.server(), cores(config));
     boolean takes =
-        !endpoint.extras().takes().isEmpty()
+        !endpoint.takes().isEmpty()
             || new CallList(endpoint.calls())
                 .all().stream().anyMatch(call -> !call.takes().isEmpty());
     return Double.isInfinite(rate)

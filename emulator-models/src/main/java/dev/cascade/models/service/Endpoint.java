@@ -5,10 +5,10 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.call.Call;
 import dev.cascade.models.call.CallList;
 import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.http.Methods;
 import dev.cascade.models.http.RateLimit;
 import dev.cascade.models.limit.Take;
 import dev.cascade.node.Guess;
@@ -93,12 +93,18 @@ public record Endpoint(
     @JsonPropertyDescription(
             "Status, headers and body of its answers; 200 without content if absent.")
         @Nullable Response response,
-    @JsonUnwrapped EndpointExtras extras) {
+    @JsonPropertyDescription(Handler.TAKES) List<Take> takes,
+    @JsonPropertyDescription(
+            "HTTP method that the endpoint answers, such as POST; any if absent. GET also takes HEAD, and callers that name no method.")
+        @Nullable String method) {
 
   public Endpoint {
+    takes = List.copyOf(takes);
+    Methods.requireValid(method);
+    Take.requireNoCallee(takes);
     calls = List.copyOf(calls);
     if (name.equals(path)) {
-      name = PathPattern.withMethod(extras.method(), path);
+      name = PathPattern.withMethod(method, path);
     }
     if (PathPattern.method(path) != null) {
       throw new IllegalArgumentException(
@@ -126,67 +132,6 @@ public record Endpoint(
     }
   }
 
-  /** An endpoint that takes from no named limit. */
-  public Endpoint(
-      String name,
-      String path,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      @Nullable Integer maxConcurrency,
-      List<Call> calls,
-      Size responseBody,
-      @Nullable String transaction,
-      Ratio errorRate,
-      @Nullable RateLimit rateLimit,
-      Size extraMemory,
-      boolean blocking,
-      @Nullable Job leakedJob,
-      @Nullable Response response) {
-    this(
-        name,
-        path,
-        cpu,
-        hold,
-        maxConcurrency,
-        calls,
-        responseBody,
-        transaction,
-        errorRate,
-        rateLimit,
-        extraMemory,
-        blocking,
-        leakedJob,
-        response,
-        new EndpointExtras(List.of(), null));
-  }
-
-  /** An endpoint without errors, a rate limit or memory of its own. */
-  public Endpoint(
-      String name,
-      String path,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      @Nullable Integer maxConcurrency,
-      List<Call> calls,
-      Size responseBody,
-      @Nullable String transaction) {
-    this(
-        name,
-        path,
-        cpu,
-        hold,
-        maxConcurrency,
-        calls,
-        responseBody,
-        transaction,
-        defaultOf(Endpoint.class, "errorRate"),
-        null,
-        defaultOf(Endpoint.class, "extraMemory"),
-        false,
-        null,
-        null);
-  }
-
   /** An endpoint whose calls have a connection each. */
   public Endpoint(
       String name,
@@ -196,7 +141,23 @@ public record Endpoint(
       @Nullable Integer maxConcurrency,
       List<Call> calls,
       Size responseBody) {
-    this(name, path, cpu, hold, maxConcurrency, calls, responseBody, null);
+    this(
+        name,
+        path,
+        cpu,
+        hold,
+        maxConcurrency,
+        calls,
+        responseBody,
+        null,
+        defaultOf(Endpoint.class, "errorRate"),
+        null,
+        defaultOf(Endpoint.class, "extraMemory"),
+        false,
+        null,
+        null,
+        List.of(),
+        null);
   }
 
   /** Creates an endpoint with no calls and the default response size. */
@@ -218,7 +179,7 @@ public record Endpoint(
 
   /** Its path, after its method if it has one; metrics and callers know it by this text. */
   String route() {
-    return PathPattern.withMethod(extras.method(), path);
+    return PathPattern.withMethod(method, path);
   }
 
   /** The answer to a request that has succeeded. */
@@ -226,11 +187,6 @@ public record Endpoint(
     return response == null
         ? new HttpResponse(HttpResponse.OK.status(), (int) responseBody.bytes())
         : response.message(responseBody);
-  }
-
-  /** Returns a copy that takes from named limits. */
-  Endpoint taking(List<Take> takes) {
-    return EndpointCopy.of(this).extras(new EndpointExtras(takes, extras.method())).build();
   }
 
   /** Returns a copy with calls. */

@@ -79,14 +79,14 @@ public final class Handler {
               pool == null ? plan : clients.inTransaction(plan, pool),
               clients.limits(),
               memory));
-      clients.limits().prepare(endpoint.extras().takes());
+      clients.limits().prepare(endpoint.takes());
     }
     return handlers;
   }
 
   /** Whether a run needs permits of named limits before it begins. */
   public boolean hasLimits() {
-    return !endpoint.extras().takes().isEmpty();
+    return !endpoint.takes().isEmpty();
   }
 
   /**
@@ -101,7 +101,7 @@ public final class Handler {
       long key, long deadlineNanos, Occupancy.Hold thread, Consumer<HttpResponse> then) {
     return limits
         .take(
-            endpoint.extras().takes(),
+            endpoint.takes(),
             new NamedLimits.Taker(thread.holder(), key, null, deadlineNanos),
             then)
         .blocking(thread);

@@ -4,7 +4,9 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.cascade.models.call.Call;
+import dev.cascade.models.call.CallList;
+import dev.cascade.models.limit.Take;
 import dev.cascade.node.Durations;
 import dev.cascade.node.Meaning;
 import dev.cascade.node.Means;
@@ -15,6 +17,8 @@ import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Work that a server begins by itself: a scheduled task, a report, a refresh. It has threads of its
@@ -47,17 +51,41 @@ public record Job(
         @JsonProperty(defaultValue = "0B")
         @JsonPropertyDescription("Memory that a run uses while it lasts.")
         Size extraMemory,
-    @JsonUnwrapped JobExtras extras) {
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
+            "Path that each run then asks of its own server, so that it has the costs and calls of that endpoint; none if absent.")
+        @Nullable String path,
+    @Means(Meaning.CALLS)
+        @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
+            "Calls that a run makes in turn after its cpu and hold time. They share named connection pools with the endpoints.")
+        List<Call> calls,
+    @JsonPropertyDescription(Handler.TAKES) List<Take> takes,
+    @JsonPropertyDescription(
+            "Name of the connectionPool of which a run holds one connection from its first call to its last; each call has its own connection if absent.")
+        @Nullable String transaction,
+    @JsonPropertyDescription(
+            "Time from the server's start to the first run; if absent, inStep decides.")
+        @Nullable Duration initialDelay) {
   /** Sanity limit, as each concurrent run needs an actor. */
   private static final int MAX_CONCURRENCY = 1000;
 
   public Job {
+    if (initialDelay != null) {
+      Durations.requirePositive("initialDelay", initialDelay);
+    }
+    takes = List.copyOf(takes);
+    calls = List.copyOf(calls);
+    new CallList(calls).checkFlow();
+    if (transaction != null) {
+      new CallList(calls).requireHeld(transaction);
+    }
     if (!name.matches("[A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?")) {
       throw new IllegalArgumentException(
           "The name (" + name + ") of a job may hold only letters, digits and, inside, - and _.");
     }
     Durations.requirePositive("every", every);
-    if (inStep && extras.initialDelay() != null) {
+    if (inStep && initialDelay != null) {
       throw new IllegalArgumentException(
           "The job (%s) has both inStep and an initialDelay. Maybe leave one out?".formatted(name));
     }
@@ -89,9 +117,9 @@ public record Job(
   Endpoint handler() {
     return EndpointCopy.of(new Endpoint(name, "/" + name, cpu, hold, null))
         .extraMemory(extraMemory)
-        .calls(extras.calls())
-        .transaction(extras.transaction())
-        .build()
-        .taking(extras.takes());
+        .calls(calls)
+        .transaction(transaction)
+        .takes(takes)
+        .build();
   }
 }

@@ -27,19 +27,19 @@ record JobDemand(
         server,
         replicas,
         others::secondsToAnswer,
-        server.jobs().stream().allMatch(job -> job.extras().takes().isEmpty())
+        server.jobs().stream().allMatch(job -> job.takes().isEmpty())
             ? Map.of()
             : others.configs(LimitConfig.class));
   }
 
   /** The runs that are not skipped; none is if their calls fail at once. */
   private Demand runs(Job job) {
-    String path = job.extras().path();
+    String path = job.path();
     double seconds =
         job.handler().seconds(answers) + (path == null ? 0 : server.secondsToAnswer(path, answers));
     double due = 1e9 / job.every().toNanos();
     double started = replicas * Math.min(due, job.maxConcurrency() / seconds);
-    for (Take take : job.extras().takes()) {
+    for (Take take : job.takes()) {
       LimitConfig limit = limits.get(take.name());
       if (limit != null) {
         int atOnce = limit.size() / take.permits();
@@ -54,18 +54,13 @@ record JobDemand(
 
   /** The requests for the server's own endpoints. */
   List<Demand> onEndpoints() {
-    return server.jobs().stream()
-        .filter(job -> job.extras().path() != null)
-        .map(this::runs)
-        .toList();
+    return server.jobs().stream().filter(job -> job.path() != null).map(this::runs).toList();
   }
 
   /** The calls of the jobs, and of the endpoints that they run. */
   List<Demand> onOthers() {
     List<Demand> demands = new ArrayList<>();
-    server
-        .jobs()
-        .forEach(job -> demands.addAll(new CallList(job.extras().calls()).demandsFor(runs(job))));
+    server.jobs().forEach(job -> demands.addAll(new CallList(job.calls()).demandsFor(runs(job))));
     onEndpoints().forEach(asked -> demands.addAll(server.demandsOnBehalf(asked)));
     return demands;
   }

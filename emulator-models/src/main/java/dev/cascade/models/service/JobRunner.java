@@ -129,7 +129,7 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
   }
 
   private Duration first() {
-    Duration delay = job.extras().initialDelay();
+    Duration delay = job.initialDelay();
     if (delay != null) {
       return delay;
     }
@@ -150,7 +150,7 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
   }
 
   private Behavior<Command> onDue(Due due) {
-    if ((job.extras().path() != null || !job.extras().calls().isEmpty()) && programs.defers(due)) {
+    if ((job.path() != null || !job.calls().isEmpty()) && programs.defers(due)) {
       return this;
     }
     if (free.isEmpty() && threads == job.maxConcurrency()) {
@@ -233,7 +233,7 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
   }
 
   private Command after(ActorRef<Cost> thread, HttpResponse ofCalls) {
-    String path = job.extras().path();
+    String path = job.path();
     return path == null || !ofCalls.succeeded()
         ? new Free(thread, ofCalls)
         : new Spent(thread, path);

@@ -41,9 +41,10 @@ public final class MessageEndpoints {
     this.all =
         isShortForm
             ? List.of(
-                new Endpoint("job", "/", cpu, hold, null)
-                    .calls(calls.toArray(Call[]::new))
-                    .taking(takes))
+                EndpointCopy.of(new Endpoint("job", "/", cpu, hold, null))
+                    .calls(calls)
+                    .takes(takes)
+                    .build())
             : NamedCalls.of(listed, List.of()).endpoints();
     this.paths = all.stream().map(Endpoint::path).toList();
   }
@@ -64,7 +65,7 @@ public final class MessageEndpoints {
           "responseBody",
           !one.responseBody().equals(Settings.defaultOf(Endpoint.class, "responseBody")),
           why);
-      refuse(one, "method", one.extras().method() != null, "a message has none");
+      refuse(one, "method", one.method() != null, "a message has none");
       refuse(one, "blocking", one.blocking(), "a message keeps its thread anyway");
     }
   }

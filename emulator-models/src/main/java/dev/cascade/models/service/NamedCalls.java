@@ -36,8 +36,8 @@ record NamedCalls(List<Endpoint> endpoints, List<Job> jobs) {
   }
 
   private static Job numbered(Job job, NumberedNames names) {
-    List<Call> calls = numbered(job.extras().calls(), names);
-    return JobCopy.of(job).extras(JobExtrasCopy.of(job.extras()).calls(calls).build()).build();
+    List<Call> calls = numbered(job.calls(), names);
+    return JobCopy.of(job).calls(calls).build();
   }
 
   private static List<Call> numbered(List<Call> calls, NumberedNames names) {

@@ -85,7 +85,7 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
     this.endpoints = config.endpoints();
     this.needsCpu = config.facilities().contains(Facility.CPU);
     this.paths = config.paths();
-    this.hasMethods = endpoints.stream().anyMatch(one -> one.extras().method() != null);
+    this.hasMethods = endpoints.stream().anyMatch(one -> one.method() != null);
     this.work = program.work();
     this.surcharge = program.surcharge();
     this.deadlines = config.deadlines();

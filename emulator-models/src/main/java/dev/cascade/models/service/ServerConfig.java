@@ -158,7 +158,7 @@ public record ServerConfig(
     requireDistinct(endpoints);
     requireUnique("jobs", jobs.stream().map(Job::name).toList(), "name");
     for (Job job : jobs) {
-      String path = job.extras().path();
+      String path = job.path();
       if (path != null
           && endpoints.stream().noneMatch(one -> PathPattern.matches(one.route(), path))) {
         throw new IllegalArgumentException(
@@ -259,7 +259,7 @@ public record ServerConfig(
   int callersPerWorker() {
     long runs =
         allJobs().stream()
-            .filter(job -> !job.extras().calls().isEmpty())
+            .filter(job -> !job.calls().isEmpty())
             .mapToLong(
                 job ->
                     (long) job.maxConcurrency() * (jobs.contains(job) ? 1 : JobRunner.MAX_LEAKED))
@@ -342,7 +342,7 @@ public record ServerConfig(
   }
 
   static List<Take> takesOf(List<Endpoint> handlers) {
-    return handlers.stream().flatMap(one -> one.extras().takes().stream()).toList();
+    return handlers.stream().flatMap(one -> one.takes().stream()).toList();
   }
 
   /** What the server uses of its host; may name a facility more than once. */

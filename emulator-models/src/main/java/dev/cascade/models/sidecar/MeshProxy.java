@@ -1,8 +1,11 @@
 package dev.cascade.models.sidecar;
 
+import static dev.cascade.scenario.Settings.withDefaults;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.balancer.BalancerConfig;
+import dev.cascade.models.balancer.BalancerConfigCopy;
 import dev.cascade.models.balancer.LbPolicy;
 import dev.cascade.models.balancer.OutlierDetection;
 import dev.cascade.models.balancer.Preset;
@@ -120,29 +123,22 @@ public record MeshProxy(
   }
 
   private BalancerConfig listener(String target, boolean isOutbound) {
-    return new BalancerConfig(
-        target,
-        Preset.ENVOY,
-        lbPolicy,
-        /* choiceCount= */ 2,
-        /* givenSelectionMethod= */ null,
-        /* healthCheck= */ null,
-        isOutbound ? outlierDetection : null,
-        /* maxFails= */ null,
-        /* failTimeout= */ null,
-        /* givenPanicThreshold= */ new Ratio(0),
-        isOutbound && maxConnections != null ? maxConnections : Integer.MAX_VALUE,
-        /* maxConnectionsPerHost= */ null,
-        queue,
-        isOutbound ? timeout : Timeout.NONE,
-        CONNECT,
-        isOutbound ? Objects.requireNonNullElse(retries, USUAL_RETRIES) : null,
-        /* abortOnClose= */ true,
-        cpu,
-        /* cores= */ 1,
-        IDLE,
-        /* dns= */ null,
-        /* ports= */ null,
-        isOutbound ? null : rateLimit);
+    return withDefaults(BalancerConfigCopy.builder())
+        .target(target)
+        .preset(Preset.ENVOY)
+        .lbPolicy(lbPolicy)
+        .outlierDetection(isOutbound ? outlierDetection : null)
+        .givenPanicThreshold(new Ratio(0))
+        .givenMaxConnections(
+            isOutbound && maxConnections != null ? maxConnections : Integer.MAX_VALUE)
+        .queue(queue)
+        .givenTimeout(isOutbound ? timeout : Timeout.NONE)
+        .connectTimeout(CONNECT)
+        .retries(isOutbound ? Objects.requireNonNullElse(retries, USUAL_RETRIES) : null)
+        .abortOnClose(true)
+        .cpu(cpu)
+        .upstreamIdleTimeout(IDLE)
+        .rateLimit(isOutbound ? null : rateLimit)
+        .build();
   }
 }

@@ -71,7 +71,8 @@ class FailoverScenarioTest {
         defaultOf(FailoverConfig.class, "startTimeout"),
         defaultOf(FailoverConfig.class, "failsafe"),
         defaultOf(FailoverConfig.class, "rewind"),
-        new FailoverExtras(null, null));
+        null,
+        null);
   }
 
   private static DatabaseConfig config(
@@ -85,10 +86,7 @@ class FailoverScenarioTest {
         .apply(DurationDistribution.constant(apply))
         .replication(
             new ReplicationConfig(
-                synchronous,
-                failover,
-                defaultOf(ReplicationConfig.class, "changeSize"),
-                new ReplicationExtras(null)))
+                synchronous, failover, defaultOf(ReplicationConfig.class, "changeSize"), null))
         .build();
   }
 

@@ -64,15 +64,10 @@ class CachedAnswerTest {
 
   @Test
   void onlyAFixedTimeHasALength() {
-    assertThat(new Dns(Duration.ZERO, ClientCache.FIXED, null, new DnsExtras(null)).fixedTime())
+    assertThat(new Dns(Duration.ZERO, ClientCache.FIXED, null, null).fixedTime())
         .isEqualTo(Dns.JVM_CACHE_TIME);
     assertThatThrownBy(
-            () ->
-                new Dns(
-                    Duration.ZERO,
-                    ClientCache.FOREVER,
-                    Duration.ofSeconds(10),
-                    new DnsExtras(null)))
+            () -> new Dns(Duration.ZERO, ClientCache.FOREVER, Duration.ofSeconds(10), null))
         .hasMessageContaining("clientCache: fixed");
     assertThatThrownBy(() -> Dns.respectingTtl(Duration.ofSeconds(-1)))
         .hasMessageContaining("cannot be negative");

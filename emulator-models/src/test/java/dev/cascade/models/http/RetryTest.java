@@ -84,7 +84,8 @@ class RetryTest {
             second.multipliedBy(8),
             Jitter.FULL,
             second,
-            BackoffExtras.DEFAULTS);
+            Backoff.Growth.EXPONENTIAL,
+            Duration.ZERO);
 
     List<Long> waits =
         IntStream.range(0, 1000).mapToObj(i -> backoff.delayNanos(1, random)).toList();
