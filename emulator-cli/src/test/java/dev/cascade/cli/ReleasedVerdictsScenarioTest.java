@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +49,7 @@ class ReleasedVerdictsScenarioTest {
           "torn-classifier",
           "version-rollback");
 
-  /** The files of 0.1 whose verdict a corrected default has changed. */
+  /** The files of 0.1 that need a step of docs/upgrading.md; each has a test of its own. */
   private static final List<String> CORRECTED = List.of("blind", "journald-restart");
 
   @TempDir private static Path folder;
@@ -68,6 +69,37 @@ class ReleasedVerdictsScenarioTest {
   @TestFactory
   List<DynamicTest> wholeIncidentsPass() throws IOException {
     return passes(LONG::contains);
+  }
+
+  /** Its logs get 45 minutes old only with some seeds, as in 0.1, where it passed with 1 and 3. */
+  @Tag("long")
+  @Test
+  void blindPassesAfterItsUpgradeStep() {
+    List<String> settings = new ArrayList<>(List.of("duration=2h", "seed=3"));
+    for (String consumer : List.of("indexer", "metrics", "archive", "alerting")) {
+      settings.add("topology.%s.library=kcl-1".formatted(consumer));
+      settings.add("topology.%s.initialPosition=trim-horizon".formatted(consumer));
+    }
+
+    assertPasses(ofFirstRelease("blind", settings.toArray(String[]::new)));
+  }
+
+  @Tag("long")
+  @Test
+  void journaldRestartPassesAfterItsUpgradeStep() {
+    assertPasses(
+        ofFirstRelease(
+            "journald-restart",
+            "topology.core.journald.streams=lost-on-restart",
+            "topology.core.docker.restart=on-failure",
+            "topology.core.cluster.takesOverKey=false",
+            "topology.core.cluster.etcd.checkQuorum=true",
+            "topology.core.cluster.etcd.catchUpEntries=0",
+            "topology.core.units.app.bindsToDocker=true"));
+  }
+
+  private static Scenario ofFirstRelease(String name, String... settings) {
+    return read(folder.resolve(Released.FIRST + "/scenarios/" + name + ".yaml"), settings);
   }
 
   private static List<DynamicTest> passes(Predicate<String> isMeant) throws IOException {
@@ -124,9 +156,9 @@ class ReleasedVerdictsScenarioTest {
     }
   }
 
-  private static Scenario read(Path file) {
+  private static Scenario read(Path file, String... settings) {
     return new ScenarioReader(Models.catalog())
-        .readToRun(ScenarioSource.file(file), Overrides.NONE)
+        .readToRun(ScenarioSource.file(file), Overrides.set(settings))
         .scenario();
   }
 }
