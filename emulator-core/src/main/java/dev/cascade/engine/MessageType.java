@@ -83,12 +83,6 @@ final class MessageType {
     return payload;
   }
 
-  /** Whether a payload is one of Pekko's wrappers. */
-  @SuppressWarnings("ReferenceEquality")
-  static boolean isWrapped(Object payload) {
-    return unwrap(payload) != payload;
-  }
-
   /** Whether a payload is death watch or supervision, without which actors hang: never dropped. */
   static boolean isSignal(Object payload) {
     return payload instanceof AutoReceivedMessage || payload instanceof Signal;

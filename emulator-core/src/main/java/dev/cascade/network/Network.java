@@ -245,12 +245,10 @@ public final class Network {
     return link(from, to).leastNanos();
   }
 
-  /** Returns the latency range between two hosts, including active faults. */
-  public Window window(LinkEnd from, LinkEnd to) {
-    return window(from, to, null);
-  }
-
-  /** Returns the latency range of a message; the hop is as for {@link #decide}. */
+  /**
+   * Returns the latency range of a message, including active faults; the hop is as for {@link
+   * #decide}.
+   */
   public Window window(LinkEnd from, LinkEnd to, @Nullable Hop hop) {
     LinkNanos link = link(from, to);
     boolean isLoopback = hop != null && hop.isLoopback();

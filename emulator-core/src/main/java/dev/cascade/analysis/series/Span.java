@@ -3,7 +3,6 @@ package dev.cascade.analysis.series;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.IntPredicate;
 
 /** The ticks after one, up to and including another. */
 public record Span(int after, int last) {
@@ -14,18 +13,6 @@ public record Span(int after, int last) {
   /** Whether another span overlaps this one, or at most some ticks lie between them. */
   public boolean isNear(Span other, int gap) {
     return after - other.last <= gap && other.after - last <= gap;
-  }
-
-  /** The first tick of a state that holds in this span, and may have begun before it. */
-  int onset(IntPredicate holds) {
-    int tick = after + 1;
-    while (tick < last && !holds.test(tick)) {
-      tick++;
-    }
-    while (tick > 0 && holds.test(tick - 1)) {
-      tick--;
-    }
-    return tick;
   }
 
   /** The least span that covers both. */

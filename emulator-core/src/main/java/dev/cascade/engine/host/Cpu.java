@@ -301,11 +301,6 @@ public final class Cpu {
     return Math.min(cap, Math.max(idle, capacity * weight / (weights + weight)));
   }
 
-  /** Threads that want a core now. */
-  int runnable() {
-    return admitted + waiting.size();
-  }
-
   private boolean hasPlace() {
     if (discipline == CpuDiscipline.PROCESSOR_SHARING) {
       return true;

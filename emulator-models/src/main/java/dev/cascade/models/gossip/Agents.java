@@ -69,12 +69,8 @@ public final class Agents {
    * Returns a new, joining agent that shares its host with others, as containers on a node do.
    *
    * @param seeds members whose tables it asks for
+   * @param audience learns of changes
    */
-  public ProcessSpec<WireMessage> shared(List<Address> seeds) {
-    return shared(seeds, Audience.NOBODY);
-  }
-
-  /** Returns an agent like {@link #shared(List)} that tells an audience of changes. */
   public ProcessSpec<WireMessage> shared(List<Address> seeds, Audience audience) {
     Agent.Pool pool =
         new Agent.Pool(seeds, 0, false, null, audience, new Keyring(config.encryption()));
