@@ -6,6 +6,7 @@ import dev.cascade.jvm.classes.Loaders;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.VertxFutures;
 import dev.cascade.jvm.process.GuestThread;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Follows failed assertions through the futures of Vert.x. */
@@ -21,11 +22,14 @@ public final class VertxHooks {
   public static void vertxFutureRead(@Nullable Object thrown) {
     AssertionError error = HandedErrors.uncollectedIn(thrown);
     if (error != null) {
-      GuestThread.current().stack().stream()
-          .skip(1)
-          .findFirst()
-          .filter(caller -> !handsOn(caller))
-          .ifPresent(caller -> pass(error, caller.getClassName()));
+      List<String> callers =
+          GuestThread.current().stack().stream()
+              .skip(1)
+              .map(StackTraceElement::getClassName)
+              .toList();
+      if (!handsOn(callers)) {
+        pass(error, callers.getFirst());
+      }
     }
   }
 
@@ -40,10 +44,16 @@ public final class VertxHooks {
     }
   }
 
-  /** The interface's lambdas read an error only to give it to a callback or another future. */
-  private static boolean handsOn(StackTraceElement caller) {
-    return VertxFutures.isAdapter(caller.getClassName())
-        && caller.getMethodName().startsWith("lambda$");
+  /**
+   * Whether the implementation has asked for an error, perhaps through an adapter of the interface.
+   * It then only gives the error to a callback or another future.
+   */
+  private static boolean handsOn(List<String> callers) {
+    return callers.stream()
+        .dropWhile(VertxFutures::isAdapter)
+        .findFirst()
+        .map(VertxFutures::contains)
+        .orElse(true);
   }
 
   private static void pass(AssertionError error, String reader) {

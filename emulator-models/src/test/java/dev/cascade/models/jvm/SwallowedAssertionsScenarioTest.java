@@ -333,8 +333,11 @@ class SwallowedAssertionsScenarioTest {
       Tasks.ofVertx(checked -> checked.onFailure(System.out::println).map(String::valueOf));
     }
 
-    static void vertxOnComplete() {
+    static void vertxOnCompleteWithAResult() {
       Tasks.ofVertx(checked -> checked.onComplete(result -> System.out.println(result.failed())));
+    }
+
+    static void vertxOnComplete() {
       Tasks.ofVertx(checked -> checked.onComplete((value, error) -> System.out.println(value)));
     }
 
