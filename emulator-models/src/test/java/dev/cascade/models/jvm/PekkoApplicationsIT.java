@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
-/** Isolated Pekko nodes with their own Pekko, Scala and clients, through crashes (issue 85). */
+/** Pekko nodes with their own Pekko, Scala and clients, through crashes. */
 @OnLinux
 @Tag("long")
 class PekkoApplicationsIT {

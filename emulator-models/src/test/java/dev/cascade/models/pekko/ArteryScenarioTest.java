@@ -184,7 +184,6 @@ class ArteryScenarioTest {
   @Test
   @Tag("long")
   void fullSocketFillsTheSendQueueWhoseDropsAreCounted() {
-
     double dropped =
         total(
             pair(

@@ -12,7 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
-/** Pekko IO in a node behaves as on real sockets . */
+/** Pekko IO in a node behaves as on real sockets. */
 @Slow
 class TcpScenarioTest {
   /** The output of {@link TcpProbes#main} with Linux, Java 17 and Pekko 1.7.0. */
