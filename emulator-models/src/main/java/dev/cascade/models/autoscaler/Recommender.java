@@ -41,14 +41,6 @@ public final class Recommender {
    *
    * @param replicas current replica count, including starting replicas
    * @param measured utilization of each replica that reported
-   */
-  public int next(long nowNanos, int replicas, List<Double> measured) {
-    return next(nowNanos, replicas, measured, replicas - measured.size(), 0);
-  }
-
-  /**
-   * Returns the recommended replica count, where some replicas have not started yet.
-   *
    * @param missing number of running replicas that did not report
    * @param unready number of replicas that are pending or still starting
    */

@@ -41,9 +41,6 @@ record CallExtras(
     @JsonPropertyDescription(
             "Name of an earlier call in the same list; this call is made only if that one was made and succeeded. No such condition if absent.")
         @Nullable String ifSucceeded) {
-  static final CallExtras NONE =
-      new CallExtras(null, Collections.emptyMap(), null, null, List.of(), null, null);
-
   CallExtras {
     reactions = Collections.unmodifiableMap(new TreeMap<>(reactions));
     takes = List.copyOf(takes);

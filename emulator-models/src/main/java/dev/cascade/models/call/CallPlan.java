@@ -47,13 +47,7 @@ public final class CallPlan {
     run(HttpRequest.UNKNOWN, key, Collections.emptySortedMap(), side, hold, whenDone);
   }
 
-  /** Makes the calls for a worker, which stays occupied and then runs the callback. */
-  public void run(
-      long deadlineNanos, long key, WorkerPool.Worker worker, Consumer<HttpResponse> whenDone) {
-    run(deadlineNanos, key, Collections.emptySortedMap(), worker, whenDone);
-  }
-
-  /** Makes the calls for a worker, and passes on the headers of its request. */
+  /** Makes the calls for a worker, which stays occupied, and passes on its request's headers. */
   public void run(
       long deadlineNanos,
       long key,

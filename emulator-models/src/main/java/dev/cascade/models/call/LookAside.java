@@ -119,17 +119,6 @@ public final class LookAside extends AbstractBehavior<LookAside.Command> {
    * @param servers the cache servers
    * @param origin makes the call itself
    */
-  public static ProcessSpec<Command> spec(
-      String service,
-      Call call,
-      Caching config,
-      int threads,
-      List<Address> servers,
-      ActorRef<CallClient.Make> origin) {
-    return spec(service, call, config, threads, new Upstream(servers, null), origin);
-  }
-
-  /** The same for servers that an autoscaler may add and remove. */
   static ProcessSpec<Command> spec(
       String service,
       Call call,

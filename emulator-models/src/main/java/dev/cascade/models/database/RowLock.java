@@ -117,11 +117,6 @@ public record RowLock(
         : new KeyDistribution(keys, distribution, exponent, Ratio.ZERO, Ratio.ZERO);
   }
 
-  /** The given time-out, or else the one in a database that sets neither a preset nor its own. */
-  public Duration timeout() {
-    return givenTimeout == null ? Timeouts.INNODB_ROW_WAIT : givenTimeout;
-  }
-
   /** Returns a copy with another time-out. */
   public RowLock timeout(Duration newTimeout) {
     return RowLockCopy.of(this).givenTimeout(newTimeout).build();

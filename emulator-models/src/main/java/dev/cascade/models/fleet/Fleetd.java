@@ -170,19 +170,10 @@ public final class Fleetd extends AbstractBehavior<WireMessage> {
   }
 
   /**
-   * The program of a fleetd.
+   * The program of a fleetd that may have to wait for its predecessor's key to expire.
    *
    * @param etcd the members of etcd
    * @param metadata the machine's metadata
-   */
-  public static Program program(
-      FleetConfig config, List<Address> etcd, SortedMap<String, String> metadata) {
-    return program(config, etcd, metadata, true);
-  }
-
-  /**
-   * The program of a fleetd that may have to wait for its predecessor's key to expire.
-   *
    * @param takesOver whether a new process takes over a dead one's key, as fleet does up to 0.12;
    *     in 0.13 it waits until the key has expired and its units have moved (server.go: Register
    *     fails if the key exists, and Beat is only for an in-process restart)

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -70,11 +69,6 @@ final class Shards {
     if (applications.add(application)) {
       all.forEach(shard -> shard.register(application, from));
     }
-  }
-
-  /** Returns the names of the registered applications. */
-  Set<String> applications() {
-    return applications;
   }
 
   /** The open shard of a hash. */

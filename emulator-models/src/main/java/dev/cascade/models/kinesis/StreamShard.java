@@ -144,10 +144,6 @@ final class StreamShard {
     children = List.copyOf(newChildren);
   }
 
-  boolean isClosed() {
-    return !children.isEmpty();
-  }
-
   // ---- reads
 
   /**

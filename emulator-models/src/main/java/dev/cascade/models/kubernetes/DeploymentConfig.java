@@ -311,11 +311,6 @@ public record DeploymentConfig(
         .toList();
   }
 
-  /** Whether a node process, such as {@code kube-proxy/30080}, is a NodePort of this service. */
-  public boolean isAt(String process) {
-    return nodePorts.stream().map(KubernetesNode::port).anyMatch(process::equals);
-  }
-
   /** Returns the given cluster services that the pods call by name, in order. */
   List<String> calledOf(Collection<String> services) {
     List<String> called = new ArrayList<>();

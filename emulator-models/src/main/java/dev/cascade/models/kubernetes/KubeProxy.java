@@ -144,10 +144,6 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
     timers.startTimerWithFixedDelay(ListDue.INSTANCE, config.proxyResync());
   }
 
-  static ProcessSpec<Command> spec(NodeConfig config, Address apiServer) {
-    return spec(config, apiServer, List.of());
-  }
-
   /** Returns a proxy whose rules for the known services are in force from its first instant. */
   static ProcessSpec<Command> spec(NodeConfig config, Address apiServer, List<Service> known) {
     return ProcessSpec.of(

@@ -30,10 +30,6 @@ record PodSpec(
     services = List.copyOf(services);
   }
 
-  PodSpec(String name, boolean isOld, DeploymentConfig template, List<String> services) {
-    this(name, isOld, template, services, template.hasResources(), 0, List.of());
-  }
-
   /** The service that it belongs to. */
   String service() {
     return template.name();

@@ -101,16 +101,6 @@ public final class Log {
     return Stream.concat(LogMeter.DOCUMENTATION.stream(), LogAgent.metrics().stream()).toList();
   }
 
-  /** Writes a line at DEBUG. */
-  public void debug(String kind) {
-    write(Level.DEBUG, kind, 1);
-  }
-
-  /** Writes a line at INFO. */
-  public void info(String kind) {
-    write(Level.INFO, kind, 1);
-  }
-
   /** Writes a line at WARN. */
   public void warn(String kind) {
     write(Level.WARN, kind, 1);

@@ -23,20 +23,16 @@ import org.slf4j.event.Level;
  * }</pre>
  */
 public final class PekkoNodes {
-
   private final String name;
   private final int nodes;
-
   private final NodeProgram program;
   private final Consumer<String> lines;
   private final PekkoConfig config;
 
   private PekkoNodes(
       String name, int nodes, NodeProgram program, Consumer<String> lines, PekkoConfig config) {
-
     this.name = name;
     this.nodes = nodes;
-
     this.program = program;
     this.lines = lines;
     this.config = config;

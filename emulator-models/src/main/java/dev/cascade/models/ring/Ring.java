@@ -12,13 +12,11 @@ import java.util.List;
  */
 public final class Ring {
   private final List<String> instances;
-  private final int bucketsEach;
   private final long[] positions; // sorted as unsigned numbers
   private final int[] owners; // indexes into instances
 
-  private Ring(List<String> instances, int bucketsEach, long[] positions, int[] owners) {
+  private Ring(List<String> instances, long[] positions, int[] owners) {
     this.instances = instances;
-    this.bucketsEach = bucketsEach;
     this.positions = positions;
     this.owners = owners;
   }
@@ -49,7 +47,7 @@ public final class Ring {
       owners[i] = (int) (points[i] & ownerMask);
       points[i] &= ~ownerMask;
     }
-    return new Ring(List.copyOf(instances), bucketsEach, points, owners);
+    return new Ring(List.copyOf(instances), points, owners);
   }
 
   private static long position(long name, int bucket) {
@@ -59,11 +57,6 @@ public final class Ring {
   /** The instances, in the order in which they were given. */
   public List<String> instances() {
     return instances;
-  }
-
-  /** Buckets of each instance. */
-  public int bucketsEach() {
-    return bucketsEach;
   }
 
   /** Returns the index in {@link #instances} of a key's owner; -1 if the ring is empty. */

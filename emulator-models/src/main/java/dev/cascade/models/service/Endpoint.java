@@ -23,7 +23,6 @@ import dev.cascade.node.Scaling;
 import dev.cascade.node.Size;
 import dev.cascade.random.DurationDistribution;
 import io.soabase.recordbuilder.core.RecordBuilder;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.ToDoubleBiFunction;
 import org.jspecify.annotations.Nullable;
@@ -202,15 +201,6 @@ public record Endpoint(
   /** An endpoint that only uses CPU, and may use all threads. */
   public static Endpoint cpu(String path, DurationDistribution cpu) {
     return withDefaults(EndpointCopy.builder()).name(path).path(path).cpu(cpu).build();
-  }
-
-  /**
-   * The expected time that a request occupies a thread, if there is CPU enough and its calls are
-   * answered at once.
-   */
-  public Duration mean() {
-    double between = new CallList(calls).seconds((target, asked) -> 0);
-    return cpu.mean().plus(hold.mean()).plusNanos(Math.round(between * 1e9));
   }
 
   /** Returns the mean CPU seconds of a request, the work between its calls included. */

@@ -180,37 +180,6 @@ public final class Server implements WorkerPool.Service<HttpRequest> {
       Function<SharedState.Parts, @Nullable SharedState> shared) {}
 
   /**
-   * Returns a server process without calls or logs. A CPU limit set on it holds for all its threads
-   * together.
-   *
-   * @param service metric label shared by all replicas
-   */
-  public static ProcessSpec<HttpRequest> spec(String service, ServerConfig config) {
-    return spec(
-        service,
-        config,
-        target -> {
-          throw new IllegalStateException("This server knows no address of " + target + ".");
-        },
-        null);
-  }
-
-  /**
-   * Returns a server process that has yet to start. A CPU limit set on it covers all its threads.
-   *
-   * @param service metric label shared by all replicas
-   * @param upstreams resolves a call's target to its addresses; called at each start
-   * @param logs log settings; null for no logs
-   */
-  public static ProcessSpec<HttpRequest> spec(
-      String service,
-      ServerConfig config,
-      Function<String, Upstream> upstreams,
-      @Nullable LogConfig logs) {
-    return spec(service, config, upstreams, null, logs, null, true);
-  }
-
-  /**
    * Returns a server process for a host or a pod.
    *
    * @param service metric label shared by all replicas

@@ -110,16 +110,6 @@ public record ServiceConfig(
     return with(ServerConfigCopy.of(server).keepAliveTimeout(newTimeout).build());
   }
 
-  /** Returns {@link ServerConfig#threads}. */
-  public int threads() {
-    return server.threads();
-  }
-
-  /** Returns {@link ServerConfig#queue}. */
-  public QueueSpec queue() {
-    return server.queue();
-  }
-
   /** Returns {@link ServerConfig#endpoints}. */
   public List<Endpoint> endpoints() {
     return server.endpoints();
@@ -128,26 +118,6 @@ public record ServiceConfig(
   /** Returns {@link ServerConfig#deadlines}. */
   public boolean deadlines() {
     return server.deadlines();
-  }
-
-  /** Returns {@link ServerConfig#style}. */
-  public Style style() {
-    return server.style();
-  }
-
-  /** Returns {@link ServerConfig#maxInFlight}. */
-  public @Nullable Integer maxInFlight() {
-    return server.maxInFlight();
-  }
-
-  /** Returns {@link ServerConfig#concurrencyLimit}. */
-  public @Nullable ConcurrencyLimit concurrencyLimit() {
-    return server.concurrencyLimit();
-  }
-
-  /** Returns {@link ServerConfig#jobs}. */
-  public List<Job> jobs() {
-    return server.jobs();
   }
 
   /** Returns {@link ServerConfig#keepAliveTimeout}. */

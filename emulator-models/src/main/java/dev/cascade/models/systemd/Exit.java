@@ -6,9 +6,6 @@ package dev.cascade.models.systemd;
  * @param code its exit status; 128 plus the signal number if a signal ended it, as in shells
  */
 public record Exit(int code) {
-  /** A successful exit. */
-  public static final Exit SUCCESS = new Exit(0);
-
   /** SIGPIPE: it wrote into a broken pipe, and does not handle that. */
   public static final Exit PIPE = new Exit(128 + 13);
 
