@@ -131,34 +131,6 @@ public record Endpoint(
     }
   }
 
-  /** An endpoint whose calls have a connection each. */
-  public Endpoint(
-      String name,
-      String path,
-      DurationDistribution cpu,
-      DurationDistribution hold,
-      @Nullable Integer maxConcurrency,
-      List<Call> calls,
-      Size responseBody) {
-    this(
-        name,
-        path,
-        cpu,
-        hold,
-        maxConcurrency,
-        calls,
-        responseBody,
-        null,
-        defaultOf(Endpoint.class, "errorRate"),
-        null,
-        defaultOf(Endpoint.class, "extraMemory"),
-        false,
-        null,
-        null,
-        List.of(),
-        null);
-  }
-
   /** Creates an endpoint with no calls and the default response size. */
   public Endpoint(
       String name,
@@ -173,7 +145,16 @@ public record Endpoint(
         hold,
         maxConcurrency,
         List.of(),
-        defaultOf(Endpoint.class, "responseBody"));
+        defaultOf(Endpoint.class, "responseBody"),
+        null,
+        defaultOf(Endpoint.class, "errorRate"),
+        null,
+        defaultOf(Endpoint.class, "extraMemory"),
+        false,
+        null,
+        null,
+        List.of(),
+        null);
   }
 
   /** Its path, after its method if it has one; metrics and callers know it by this text. */

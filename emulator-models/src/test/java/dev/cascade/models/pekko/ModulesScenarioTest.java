@@ -32,7 +32,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
-/** Streams, supervision and distributed data follow emulated time and faults. They share one run. */
+/**
+ * Streams, supervision and distributed data follow emulated time and faults. They share one run.
+ */
 @Tag("incident")
 class ModulesScenarioTest {
   private static final Key<GCounter> COUNT = GCounterKey.create("count");

@@ -8,6 +8,7 @@ import dev.cascade.models.broker.BrokerConfig;
 import dev.cascade.models.broker.BrokerModel;
 import dev.cascade.models.broker.Topic;
 import dev.cascade.models.service.Endpoint;
+import dev.cascade.models.service.EndpointCopy;
 import dev.cascade.models.service.ServiceConfig;
 import dev.cascade.models.service.ServiceModel;
 import dev.cascade.models.world.Slow;
@@ -68,14 +69,15 @@ class ShipperScenarioTest {
 
   private static TestWorld world(Preset preset, Topic topic) {
     Endpoint page =
-        new Endpoint(
-            "page",
-            "/",
-            DurationDistribution.constant(Duration.ofMillis(1)),
-            DurationDistribution.constant(Duration.ZERO),
-            null,
-            List.of(),
-            new Size(2_000));
+        EndpointCopy.of(
+                new Endpoint(
+                    "page",
+                    "/",
+                    DurationDistribution.constant(Duration.ofMillis(1)),
+                    DurationDistribution.constant(Duration.ZERO),
+                    null))
+            .responseBody(new Size(2_000))
+            .build();
     return TestWorld.start(
         1,
         TestWorld.entry("kafka", new BrokerModel(), BrokerConfig.of(topic), 3),
