@@ -31,6 +31,15 @@ probe last_close_lingers_for_its_time_at_most => sub {
   my $copy = call(32, fileno $x);
   seconds(sub { ok(close $x) }), seconds(sub { ok(POSIX::dup2(0, $copy)) }), get($y, 1);
 };
+probe range_and_exec_linger_for_each_socket_but_exit_does_not => sub {
+  map {
+    my ($end, @ends) = ($_, narrow(), narrow());
+    fill(lingering($_, 1)) for @ends[0, 2];
+    my $closer = child(sub { nap(); $end->() });
+    close $_ for @ends[0, 2];
+    seconds(sub { status($closer) });
+  } sub { call(436, 3, 99, 0) }, sub { exec 'true' }, sub { };
+};
 probe reset_or_signal_ends_a_lingering => sub {
   $SIG{ALRM} = sub { };
   map {

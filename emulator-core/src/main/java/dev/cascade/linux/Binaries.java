@@ -55,7 +55,7 @@ final class Binaries {
     variables.putAll(command.environment());
     String path = command.arguments().get(0);
     try {
-      run(
+      var unused = run(
           task,
           path,
           bytesOf(command.arguments().stream()),
@@ -73,9 +73,8 @@ final class Binaries {
   }
 
   /** Handles execve(2). */
-  void replace(Task task) {
-
-    run(
+  long replace(Task task) {
+    return run(
         task,
         Disk.textAt(task, task.argument(0)),
         textsAt(task, task.argument(1)),
@@ -103,7 +102,7 @@ final class Binaries {
     }
   }
 
-  private void run(Task caller, String given, List<byte[]> arguments, List<byte[]> environment) {
+  private long run(Task caller, String given, List<byte[]> arguments, List<byte[]> environment) {
     List<byte[]> all = new ArrayList<>(arguments);
     String path = given;
     Inode file = executable(caller, path);
@@ -139,6 +138,7 @@ final class Binaries {
       Limits.resizeStack(task.process);
     }
     reset(task);
+    return InternetSocket.linger(task, task.process.descriptors.closeForExec(), 0);
   }
 
   /** The stack begins with a count and two lists of addresses, of which the second is not empty. */
@@ -195,7 +195,6 @@ final class Binaries {
     process.space = new AddressSpace();
     process.hasExecuted = true;
     process.timers.clear();
-    process.descriptors.closeForExec();
     Arrays.setAll(
         process.actions,
         signal ->

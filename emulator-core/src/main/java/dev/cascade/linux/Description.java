@@ -153,9 +153,4 @@ abstract class Description {
 
   /** Follows the close of its last descriptor. */
   void close() {}
-
-  /** Returns the result of a call that has closed one of its descriptors, or lets that wait. */
-  long linger(Task task, long result) {
-    return result;
-  }
 }

@@ -9,6 +9,7 @@ import static dev.cascade.os.Errno.ESRCH;
 import dev.cascade.linux.ptrace.Call;
 import dev.cascade.linux.ptrace.Struct;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The calls that make, copy, change and close descriptors of any kind. */
@@ -56,12 +57,10 @@ final class DescriptorCalls {
   void register(Calls calls) {
     calls.on(
         Call.CLOSE,
-        task -> {
-          Description closed = first(task);
-          task.process.descriptors.close(task.intArgument(0));
-          return closed.linger(task, 0);
-        });
-    calls.onDone(Call.CLOSE_RANGE, DescriptorCalls::closeRange);
+        task ->
+            InternetSocket.linger(
+                task, List.of(task.process.descriptors.close(task.intArgument(0))), 0));
+    calls.on(Call.CLOSE_RANGE, DescriptorCalls::closeRange);
     calls.on(Call.DUP, task -> task.process.descriptors.addFrom(0, first(task), false));
     calls.on(Call.DUP2, task -> replace(task, false));
     calls.on(
@@ -79,7 +78,7 @@ final class DescriptorCalls {
     calls.on(Call.EVENTFD2, this::openCounter);
   }
 
-  private static void closeRange(Task task) {
+  private static long closeRange(Task task) {
     long first = Integer.toUnsignedLong(task.intArgument(0));
     long last = Integer.toUnsignedLong(task.intArgument(1));
     int flags = task.intArgument(2);
@@ -88,13 +87,15 @@ final class DescriptorCalls {
         (flags & RANGE_UNSHARE) != 0 && task.process.threads.size() > 1,
         "descriptors of one thread alone");
     Descriptors descriptors = task.process.descriptors;
+    List<Description> closed = new ArrayList<>();
     for (int number : descriptors.numbers()) {
       if (number >= first && number <= last && (flags & RANGE_AT_EXEC) != 0) {
         descriptors.closesOnExec.set(number);
       } else if (number >= first && number <= last) {
-        descriptors.close(number);
+        closed.add(descriptors.close(number));
       }
     }
+    return InternetSocket.linger(task, closed, 0);
   }
 
   private long openCounter(Task task) {
@@ -117,7 +118,7 @@ final class DescriptorCalls {
     if (target != task.intArgument(0)) {
       task.process.descriptors.set(target, source, closesOnExec);
     }
-    return closed == null ? target : closed.linger(task, target);
+    return closed == null ? target : InternetSocket.linger(task, List.of(closed), target);
   }
 
   private void openPipe(Task task, int flags) {

@@ -87,7 +87,8 @@ final class Descriptors {
     closesOnExec.set(number, closes);
   }
 
-  void close(int number) {
+  @CanIgnoreReturnValue
+  Description close(int number) {
     Description closed = getAny(number);
     open.remove(number);
     used.clear(number);
@@ -96,10 +97,11 @@ final class Descriptors {
       file.machine.disk.recordLocks.release(this, file.node());
     }
     closed.release();
+    return closed;
   }
 
-  void closeForExec() {
-    IntStream.of(closesOnExec.stream().toArray()).forEach(this::close);
+  List<Description> closeForExec() {
+    return IntStream.of(closesOnExec.stream().toArray()).mapToObj(this::close).toList();
   }
 
   List<Integer> numbers() {

@@ -11,7 +11,9 @@ import dev.cascade.os.net.TcpSocket;
 import dev.cascade.os.net.UdpSocket;
 import dev.cascade.os.tcp.IpPort;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A socket of TCP or UDP, on the network stack that JVM programs use too. */
@@ -233,18 +235,28 @@ final class InternetSocket extends Socket {
     }
   }
 
-  /** Linux lingers also for a socket that does not block, and reports no timeout or signal. */
-  @Override
-  long linger(Task task, long result) {
-    if (references > 0 || !(socket instanceof TcpSocket stream) || stream.lingerNanos() == 0) {
-      return result;
+  /**
+   * Returns the result of a call that has closed descriptors, or lets it wait for one socket after
+   * the other. Linux lingers also for one that does not block, and reports no timeout or signal.
+   */
+  static long linger(Task task, List<Description> closed, long result) {
+    for (int i = 0; i < closed.size(); i++) {
+      if (closed.get(i) instanceof InternetSocket one
+          && one.references == 0
+          && one.socket instanceof TcpSocket stream
+          && stream.lingerNanos() > 0
+          && stream.isLingering()) {
+        List<Description> rest = closed.stream().skip(i).filter(any -> !any.equals(one)).toList();
+        LongSupplier next = () -> linger(task, rest, result);
+        return one.machine.await(
+            task,
+            new Wait(
+                () -> stream.isLingering() ? Wait.GOES_ON : next.getAsLong(),
+                one.machine.clocks.after(stream.lingerNanos()),
+                next,
+                () -> result));
+      }
     }
-    return machine.await(
-        task,
-        new Wait(
-            () -> stream.isLingering() ? Wait.GOES_ON : result,
-            machine.clocks.after(stream.lingerNanos()),
-            () -> result,
-            () -> result));
+    return result;
   }
 }

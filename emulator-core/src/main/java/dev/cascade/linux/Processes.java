@@ -85,7 +85,7 @@ final class Processes {
     calls.on(Call.CLONE, task -> spawn(task, task.argument(0), task.argument(1)));
     calls.on(Call.FORK, task -> spawn(task, Signals.SIGCHLD, 0));
     calls.on(Call.VFORK, task -> spawn(task, VM | VFORK | Signals.SIGCHLD, 0));
-    calls.onDone(Call.EXECVE, binaries::replace);
+    calls.on(Call.EXECVE, binaries::replace);
     calls.onDone(Call.EXIT, this::exitThread);
     calls.onDone(Call.EXIT_GROUP, this::exit);
     calls.on(Call.WAIT4, this::wait4);
