@@ -33,8 +33,11 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
   IpPort local = IpPort.UNBOUND;
   IpPort remote = IpPort.UNBOUND;
 
-  /** The address that the program has chosen, to which a disconnect returns. */
-  int boundIp = IpPort.ANY;
+  /** The address and port that the program has chosen, to which a disconnect returns. */
+  IpPort bound = IpPort.UNBOUND;
+
+  /** Whether it holds its port. A TCP socket still shows one that it has given up. */
+  boolean hasPort;
 
   private IntConsumer onChange = events -> {};
   private String lastThread = "";
@@ -49,16 +52,22 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
   /** Binds it; the port 0 stands for any free one. */
   public final void bind(IpPort wanted) {
     Errno.EADDRNOTAVAIL.failIf(!namespace.isOwn(wanted.ip()) && !Ipv4.isGroup(wanted.ip()));
-    Errno.EINVAL.failIf(local.port() != 0);
+    Errno.EINVAL.failIf(hasPort);
     if (wanted.port() == 0 && isOn(Option.IP_BIND_ADDRESS_NO_PORT)) {
       local = wanted;
     } else {
       takePort(wanted);
     }
-    boundIp = wanted.ip();
+    bound = wanted;
   }
 
   abstract void takePort(IpPort wanted);
+
+  final void bindIfNecessary() {
+    if (!hasPort) {
+      takePort(new IpPort(local.ip(), 0));
+    }
+  }
 
   /** Returns false if the connection is under way (EINPROGRESS), which {@link #OUT} ends. */
   public abstract boolean connect(IpPort target);
@@ -157,9 +166,7 @@ public abstract sealed class IpSocket permits TcpSocket, UdpSocket {
 
   /** Returns the source of its packets to a target. It binds the socket if necessary. */
   final IpPort sourceFor(IpPort target) {
-    if (local.port() == 0) {
-      takePort(local);
-    }
+    bindIfNecessary();
     if (Ipv4.isLoopback(local.ip())
         && !namespace.isOwn(target.ip())
         && !usesLoopback(target.ip())) {

@@ -44,10 +44,19 @@ final class Ports<S extends IpSocket> {
 
   void add(S socket, IpPort local) {
     socket.local = local;
+    socket.hasPort = true;
     byPort.computeIfAbsent(local.port(), any -> new ArrayList<>()).add(socket);
   }
 
+  /** Frees a socket's port, unless its program has chosen the number. */
+  void removeUnlessChosen(S socket) {
+    if (socket.bound.port() == 0) {
+      remove(socket);
+    }
+  }
+
   void remove(S socket) {
+    socket.hasPort = false;
     List<S> bound = byPort.get(socket.local.port());
     if (bound != null && bound.remove(socket) && bound.isEmpty()) {
       byPort.remove(socket.local.port());

@@ -74,9 +74,8 @@ public final class TcpSocket extends IpSocket {
     if (backlog != null) {
       backlog.resize(length);
       return;
-    } else if (local.port() == 0) {
-      takePort(local);
     }
+    bindIfNecessary();
     namespace.tcpPorts.requireFree(this, local);
     backlog = new Backlog(this);
     backlog.resize(length);
@@ -144,7 +143,6 @@ public final class TcpSocket extends IpSocket {
     return false;
   }
 
-  /** It keeps its port, where Linux would choose a new one unless the program has bound it. */
   @Override
   public void disconnect() {
     cancelTimer.run();
@@ -167,7 +165,8 @@ public final class TcpSocket extends IpSocket {
     httpDebts = 0;
     hasReadPart = false;
     expectsMore = false;
-    local = new IpPort(boundIp, local.port());
+    namespace.tcpPorts.removeUnlessChosen(this);
+    local = new IpPort(bound.ip(), local.port());
     remote = IpPort.UNBOUND;
     changed(ANY_EVENT);
   }
@@ -237,6 +236,9 @@ public final class TcpSocket extends IpSocket {
             isConnecting = false;
             noteConnect(errorOf(socket));
             configure();
+          }
+          if (socket.error() != null) {
+            namespace.tcpPorts.removeUnlessChosen(this);
           }
           changed(
               switch (change) {

@@ -65,7 +65,8 @@ public final class UdpSocket extends IpSocket {
 
   @Override
   public void disconnect() {
-    local = new IpPort(boundIp, local.port());
+    namespace.udpPorts.removeUnlessChosen(this);
+    local = bound;
     remote = IpPort.UNBOUND;
     isRefused = false;
   }
