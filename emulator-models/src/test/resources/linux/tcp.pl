@@ -100,6 +100,12 @@ probe unsent_bytes_make_a_socket_full => sub {
   $sent -= length get($y, 99_999) while $sent;
   @full, events($x);
 };
+probe one_write_stops_near_the_limit_on_unsent_bytes => sub {
+  my ($x, $y) = linked(with(tcp(), IPPROTO_TCP, 25, 16_384), with(tcp(), SOL_SOCKET, SO_RCVBUF, 4096));
+  my $sent = put(unblock($x), 'x' x 999_999);
+  my ($corked, $reader) = linked(with(with(tcp(), IPPROTO_TCP, 25, 16_384), IPPROTO_TCP, 3, 1));
+  yes($sent >= 16_384), yes($sent < 200_000), events($x), map { put($corked, 'x' x 5000), events($corked) } 1 .. 3;
+};
 probe port_is_chosen_at_the_connect => sub {
   my ($s, $l) = (bound(with(tcp(), 0, 24, 1)), listener());
   my $port = sub { yes((unpack_sockaddr_in getsockname $s)[0]) };

@@ -476,9 +476,17 @@ public final class TcpSocket extends IpSocket {
     findConnection().ifPresent(Socket::meetLocalReset);
     throwPendingError();
     Errno.EPIPE.failIf(connection == null || connection.error() != null || connection.hasSentFin());
-    int count = Math.min(bytes.length, roomBytes());
-    if (count > 0) {
-      send(connection(), count == bytes.length ? bytes : Arrays.copyOf(bytes, count), hasMore);
+    int count = 0;
+    while (count < bytes.length && roomBytes() > 0) {
+      int end = Math.min(bytes.length, count + roomBytes());
+      send(
+          connection(),
+          end - count == bytes.length ? bytes : Arrays.copyOfRange(bytes, count, end),
+          hasMore);
+      count = end;
+      if (!isOn(Option.TCP_NOTSENT_LOWAT)) { // only under that do bytes make room as they leave
+        break;
+      }
     }
     return count;
   }

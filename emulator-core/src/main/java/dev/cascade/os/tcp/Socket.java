@@ -259,7 +259,7 @@ public final class Socket {
     }
   }
 
-  /** Counts it as full while this many bytes have yet to leave (TCP_NOTSENT_LOWAT). */
+  /** Takes no further packet while this many bytes have yet to leave (TCP_NOTSENT_LOWAT). */
   public void limitUnsent(long bytes) {
     unsentBytesMax = bytes;
   }
@@ -539,10 +539,17 @@ public final class Socket {
   private boolean maySend() {
     return !unsent.isEmpty()
         && !awaitsBytes()
-        && delays == 0
-        && inFlight.size() < WINDOW
-        && resent < 2
-        && (sentBytes < Math.max(peerLimit, FIRST_WINDOW_BYTES) || inFlight.isEmpty());
+        && !isHeld()
+        && (windowBytes() > 0 || inFlight.isEmpty());
+  }
+
+  private boolean isHeld() {
+    return delays > 0 || inFlight.size() >= WINDOW || resent >= 2;
+  }
+
+  /** The free part of the peer's receive window. */
+  private long windowBytes() {
+    return Math.max(0, Math.max(peerLimit, FIRST_WINDOW_BYTES) - sentBytes);
   }
 
   /** Whether its unsent bytes wait for further ones. */
@@ -897,11 +904,15 @@ public final class Socket {
     }
   }
 
-  /** The free part of the send buffer. */
+  /** The free part of the send buffer. Above the limit on unsent bytes, only a packet is filled. */
   public int roomBytes() {
-    return unsentBytes() >= unsentBytesMax
-        ? 0
-        : (int) Math.max(0, sendBufferBytes - unconfirmedBytes);
+    long free = Math.max(0, sendBufferBytes - unconfirmedBytes);
+    long belowLimit = Math.min(free, unsentBytesMax - unsentBytes());
+    if (belowLimit <= 0) {
+      return 0;
+    }
+    long leaving = isHeld() ? 0 : Math.min(free, windowBytes());
+    return (int) Math.min(free, leaving + Math.ceilDiv(belowLimit, mssBytes()) * mssBytes());
   }
 
   public long unsentBytes() {
@@ -952,8 +963,9 @@ public final class Socket {
     return isFlushed() ? TcpInfo.State.FIN_WAIT2 : TcpInfo.State.FIN_WAIT1;
   }
 
+  /** Whether a poll finds no room. Linux reports it only below half the limit on unsent bytes. */
   public boolean isFull() {
-    return roomBytes() == 0;
+    return unconfirmedBytes >= sendBufferBytes || 2 * unsentBytes() >= unsentBytesMax;
   }
 
   /** Whether the peer has confirmed everything. */
