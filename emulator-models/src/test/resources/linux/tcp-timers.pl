@@ -93,3 +93,21 @@ probe reset_loses_a_write_that_waits => sub {
   nap();
   get($y), get($y);
 };
+probe small_writes_in_one_direction_wait_for_a_read => sub {
+  map {
+    my ($x, $y) = linked();
+    put($x, 'a'), get($y) for 1 .. 20;
+    twice($x), nap(0.005);
+    my $read = $_->($y);
+    close lingering($x, 0);
+    nap();
+    "$read/" . get($y);
+  } sub { '' }, sub { get($_[0], 2) }, sub { get($_[0]) }, sub { nap(0.06); '' };
+};
+probe reset_loses_the_end_of_a_burst => sub {
+  my ($x, $y) = linked();
+  put($x, 'a') for 1 .. 30;
+  close lingering($x, 0);
+  nap();
+  length get($y);
+};

@@ -6,7 +6,8 @@ import dev.cascade.os.tcp.Packet.Segment;
 /**
  * Tells which acknowledgements Linux delays, in the hope to send them with an answer. It does so
  * once its program has answered quickly (the mode "pingpong" of net/ipv4/tcp_input.c), and until it
- * has waited in vain.
+ * has waited in vain. Outside that mode, it sends a few at once, and later ones when its program has
+ * read all bytes (tcp_cleanup_rbuf).
  *
  * <p>Only {@link Nagle} would notice the delay. So such an acknowledgement leaves at once with a
  * mark, and a connection needs no timer unless its sender waits.
@@ -36,19 +37,30 @@ final class DelayedAck {
       return false;
     }
     expire(nowNanos);
-    quickAcks =
-        Math.max(0, (nowNanos - receivedNanos > IDLE_NANOS ? TCP_MAX_QUICKACKS : quickAcks) - 1);
+    int left = quickAcksAt(nowNanos);
+    quickAcks = Math.max(0, left - (segment.part() == Part.DATA ? 1 : 0));
     receivedNanos = nowNanos;
     owedBytes += segment.bytes().length();
-    boolean waits = isPingPong && !owesWrite && owedBytes <= mssBytes;
+    boolean waits =
+        (isPingPong || (left == 0 && segment.usesNagle())) && !owesWrite && owedBytes <= mssBytes;
     owesWrite = segment.part() == Part.DATA;
     return waits;
   }
 
-  /** Whether Linux would acknowledge a small segment now, without waiting for a read. */
-  boolean isQuick(long nowNanos) {
+  /** Whether Linux would acknowledge a small segment at once, after some that are under way. */
+  boolean isQuick(long underWay, long nowNanos) {
     expire(nowNanos);
-    return !isPingPong && (quickAcks > 0 || nowNanos - receivedNanos > IDLE_NANOS);
+    return !isPingPong && quickAcksAt(nowNanos) > underWay;
+  }
+
+  private int quickAcksAt(long nowNanos) {
+    return nowNanos - receivedNanos > IDLE_NANOS ? TCP_MAX_QUICKACKS : quickAcks;
+  }
+
+  /** Whether a read of all bytes releases an acknowledgement. */
+  boolean awaitsRead(long nowNanos) {
+    expire(nowNanos);
+    return !isPingPong && owedBytes > 0;
   }
 
   void sentData(long nowNanos) {

@@ -66,6 +66,7 @@ public sealed interface Packet extends WireMessage {
    * A numbered part of one direction.
    *
    * @param bytes one character for each byte
+   * @param usesNagle whether its sender would notice an acknowledgement that waits for a read
    */
   record Segment(
       End to,
@@ -74,7 +75,8 @@ public sealed interface Packet extends WireMessage {
       Part part,
       String bytes,
       Label frame,
-      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidesPaths)
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidesPaths,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean usesNagle)
       implements Connected, DecodedBytes {
     private static final Pattern REQUEST_LINE = Pattern.compile("[A-Z]++ /[^?\\s]*+");
 

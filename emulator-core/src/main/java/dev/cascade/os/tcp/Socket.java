@@ -471,13 +471,14 @@ public final class Socket {
             Part.DATA,
             last.bytes() + bytes,
             last.frame().followedBy(label),
-            hidesPaths));
+            hidesPaths,
+            nagle.isOn));
     return true;
   }
 
   /** Returns the segment that a write would send. */
   public Segment segment(Part part, String bytes, Label label) {
-    return new Segment(end.other(), kernel.self(), written, part, bytes, label, hidesPaths);
+    return new Segment(end.other(), kernel.self(), written, part, bytes, label, hidesPaths, nagle.isOn);
   }
 
   public void write(Part part, String bytes, Label label) {
@@ -579,7 +580,15 @@ public final class Socket {
 
   /** On a real loopback, an acknowledgement that is not delayed arrives within the write. */
   private boolean isAcknowledgedAtOnce() {
-    return localPeer != null && localPeer.delayedAck.isQuick(kernel.nowNanos());
+    Socket other = localPeer;
+    if (other == null) {
+      return false;
+    }
+    long underWay =
+        inFlight.stream()
+            .filter(one -> one.part() == Part.DATA && one.number() >= other.expected)
+            .count();
+    return other.delayedAck.isQuick(underWay - 1, kernel.nowNanos());
   }
 
   private void retransmit() {
@@ -726,17 +735,29 @@ public final class Socket {
   }
 
   private void acknowledge(boolean isDelayed) {
+    kernel.send(peer, nextAck(isDelayed));
+  }
+
+  private Ack nextAck(boolean isDelayed) {
     if (!isDelayed) {
       delayedAck.acknowledged();
     }
-    kernel.send(
-        peer,
-        new Ack(
-            end.other(),
-            expected,
-            unread.size() >= receiveBufferBytes,
-            readBytes + receiveBufferBytes,
-            isDelayed));
+    return new Ack(
+        end.other(),
+        expected,
+        unread.size() >= receiveBufferBytes,
+        readBytes + receiveBufferBytes,
+        isDelayed);
+  }
+
+  /** On a real loopback, the acknowledgement that a read releases arrives within that call. */
+  private void acknowledgeRead() {
+    if (localPeer != null && reachesAtOnce(localPeer)) {
+      localPeer.nagle.confirmed(nextAck(false), kernel.nowNanos());
+      localPeer.resume();
+    } else {
+      acknowledge();
+    }
   }
 
   /** A reset that has overtaken data waits for that, unless it is lost. */
@@ -756,6 +777,8 @@ public final class Socket {
     readBytes += bytes.length;
     if (wasFull && unread.size() < receiveBufferBytes) {
       acknowledge();
+    } else if (unread.size() == 0 && !isOver() && delayedAck.awaitsRead(kernel.nowNanos())) {
+      acknowledgeRead();
     }
     passFaultsIfIdle();
     return bytes;
@@ -769,7 +792,7 @@ public final class Socket {
   /** Asks the peer whether it still knows the connection. */
   public void probe() {
     kernel.send(
-        peer, new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, hidesPaths));
+        peer, new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, hidesPaths, false));
   }
 
   /** Lets reads end in place of a wait. Its peer does not learn of that. */

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sockets and epoll give the results of the real Linux. */
@@ -66,7 +67,35 @@ class LinuxNetworkScenarioTest {
             "cures_of_that_wait: ...... | ...... | ...... | ...... | ...... | ......",
             "cork_keeps_bytes_for_a_while: a | 0.2 s | 1 | 0x0 | ok | b | 0.0 s",
             "quick_acknowledgements_run_out_until_a_pause: head | headbody",
-            "reset_loses_a_write_that_waits: head | ECONNRESET");
+            "reset_loses_a_write_that_waits: head | ECONNRESET",
+            "small_writes_in_one_direction_wait_for_a_read: /head | he/ad | head/body | /headbody",
+            "reset_loses_the_end_of_a_burst: 17");
+  }
+
+  /** The writes come 5 ms apart, so that 16 use up the quick acknowledgements. */
+  @ParameterizedTest
+  @CsvSource({"0, 17", "1, 20"})
+  void resetLosesSmallWritesUnlessAnotherHostHasRead(int reads, String arrived) {
+    String script =
+        """
+        my $s = tcp();
+        if ((POSIX::uname())[1] eq 'box-2') {
+          bind $s, pack_sockaddr_in(7000, INADDR_ANY);
+          listen $s, 1;
+          my ($c, $all) = accepted($s);
+          nap(1) unless %d;
+          1 while sysread $c, $all, 99, length($all // '');
+          print length $all, "\\n";
+          sleep;
+        }
+        sleep 2;
+        connect $s, pack_sockaddr_in(7000, scalar gethostbyname 'box-2');
+        put($s, 'a'), nap(0.005) for 1 .. 20;
+        close lingering($s, 0);
+        sleep;
+        """;
+
+    assertThat(linesOf(script.formatted(reads), 2)).containsExactly(arrived);
   }
 
   @Test
