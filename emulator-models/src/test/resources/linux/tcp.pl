@@ -40,6 +40,13 @@ probe early_answer_survives_a_close_with_unread_bytes => sub {
   my ($x, $y) = linked();
   put($x, 'request'), put(readable($y), 'head'), put($y, 'body'), ok(close $y), get(settled($x)), get($x);
 };
+probe next_call_sees_what_loopback_has_sent => sub {
+  my ($x, $y) = map { unblock($_) } linked();
+  my ($epoll, $ready) = (call(291, 0), "\0" x 12);
+  call(233, $epoll, 1, fileno $y, pack 'L Q', 0x80000001, 0);
+  put($x, 'a'), get($y), put($x, 'b'), call(232, $epoll, $ready, 1, 0), get($y), put($x, 'x' x 20_000), length get($y, 99_999),
+    ok(shutdown $x, 1), events($y), get($y), ok(close lingering($y, 0)), events($x);
+};
 probe shutdown_ends_a_connect => sub {
   my ($s, $l) = stuck(tcp());
   info($s, 'C'), ok(shutdown $s, 1), events($s), get($s), get($s), events($s), ok(connect $s, getsockname(my $other = listener())),

@@ -49,4 +49,7 @@ interface Host {
   int ip();
 
   IpSocket openSocket(boolean isStream);
+
+  /** Lets what the program has sent to itself over TCP arrive, before a thread can look. */
+  default void deliverOwnPackets() {}
 }

@@ -38,9 +38,6 @@ final class InternetSocket extends Socket {
     super(machine, INTERNET, type);
     this.socket = machine.host.openSocket(type == STREAM);
     socket.onChange(this::changed);
-    if (socket instanceof UdpSocket udp) {
-      udp.skipLoopback();
-    }
   }
 
   private static IpPort parse(byte[] address) {

@@ -255,6 +255,16 @@ public final class LinuxLaunch {
     }
 
     @Override
+    public void deliverOwnPackets() {
+      sockets.deliverOwnPackets();
+    }
+
+    @Override
+    public boolean skipsLoopback() {
+      return true;
+    }
+
+    @Override
     public String threadName() {
       return machine.caller == null ? "" : machine.caller.name;
     }

@@ -165,6 +165,7 @@ final class Machine {
         if (nowNanos >= limitNanos || host.isFrozen()) {
           return Math.max(nowNanos, host.monotonicNanos() + CALL_NANOS);
         }
+        host.deliverOwnPackets();
         hasChanged = false;
         long nextNanos = clocks.ringAlarms();
         Task chosen = choose();
@@ -297,6 +298,7 @@ final class Machine {
   private void call(Task task) {
     int idleCalls = task.idleCalls;
     task.spins = 0;
+    host.deliverOwnPackets();
     long result = resultOf(() -> calls.handle(task));
     task.idleCalls = task.idleCalls == idleCalls ? 0 : task.idleCalls;
     if (result != Wait.GOES_ON) {

@@ -54,10 +54,18 @@ final class Backlog {
       network.env().discard(syn, "backlog-full");
       return;
     }
-    Socket socket = network.tcp.accept(syn);
+    Socket socket = network.tcp.accept(syn, listener.process.caller.skipsLoopback() && isFromOwnProcess(syn));
     Connection connection = new Connection(socket, syn.from(), syn.to());
     listener.sizeBuffers(socket);
     establish(connection, listener.namespace.isOwn(syn.from().ip()));
+  }
+
+  private boolean isFromOwnProcess(Packet.Syn syn) {
+    return !listener
+        .namespace
+        .tcpPorts
+        .at(syn.from(), one -> one.isConnecting() && one.process.equals(listener.process))
+        .isEmpty();
   }
 
   /** The handshake of a client on the same host is complete when its connect returns. */

@@ -5,6 +5,7 @@ import dev.cascade.engine.check.StartProblems;
 import dev.cascade.engine.dump.ConnectionState;
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Env;
+import dev.cascade.os.tcp.Kernel;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The open sockets of a process, which its end closes. */
 public final class OpenSockets {
@@ -31,6 +33,15 @@ public final class OpenSockets {
       return false;
     }
 
+    /**
+     * Whether its datagrams to its own host, and its connections to itself, take no time, as on
+     * Linux. The engine's loopback delays and reorders packets, but shows them to faults and
+     * diagrams.
+     */
+    default boolean skipsLoopback() {
+      return false;
+    }
+
     /** Reports that the calling thread writes to a server. */
     default void writesTo(String host, int port) {}
   }
@@ -42,6 +53,7 @@ public final class OpenSockets {
 
   private final Set<IpSocket> open = new LinkedHashSet<>();
   private IntConsumer observer = port -> {};
+  private @Nullable Kernel tcp;
 
   public OpenSockets(Env<Object> env, Caller caller) {
     this.env = env;
@@ -50,9 +62,17 @@ public final class OpenSockets {
   }
 
   public TcpSocket openTcp(NetworkNamespace namespace) {
+    tcp = namespace.network.tcp;
     TcpSocket socket = new TcpSocket(namespace, this);
     open.add(socket);
     return socket;
+  }
+
+  /** Lets what it has sent on its connections to itself arrive. */
+  public void deliverOwnPackets() {
+    if (tcp != null) {
+      tcp.deliverDirect();
+    }
   }
 
   public UdpSocket openUdp(NetworkNamespace namespace) {

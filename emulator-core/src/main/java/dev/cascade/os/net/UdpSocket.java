@@ -33,7 +33,6 @@ public final class UdpSocket extends IpSocket {
   private int multicastInterface = IpPort.ANY;
   private int usedBytes;
   private boolean isRefused;
-  private boolean skipsLoopback;
 
   UdpSocket(NetworkNamespace namespace, OpenSockets process) {
     super(namespace, process);
@@ -53,14 +52,6 @@ public final class UdpSocket extends IpSocket {
     local = sourceFor(target);
     remote = target;
     return true;
-  }
-
-  /**
-   * Lets datagrams reach the sockets of its own host within the call, and so in order, as on Linux.
-   * The engine's loopback can reorder them, but shows them to faults and diagrams.
-   */
-  public void skipLoopback() {
-    skipsLoopback = true;
   }
 
   @Override
@@ -186,7 +177,7 @@ public final class UdpSocket extends IpSocket {
                     Math.min(source.port(), target.port()),
                     process.caller.threadName()));
     for (Address receiver : receivers) {
-      if (skipsLoopback
+      if (process.caller.skipsLoopback()
           && receiver.equals(network.env().self())
           && !target.equals(NameServer.ADDRESS)) {
         network.deliverAtOnce(datagram);

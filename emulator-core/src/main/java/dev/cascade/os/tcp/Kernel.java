@@ -51,6 +51,9 @@ public final class Kernel {
   /** The packets between the ends of pairs, which their windows bound. */
   private final Deque<Packet.Connected> paired = new ArrayDeque<>();
 
+  /** The same for connections that skip the loopback. */
+  private final Deque<Packet.Connected> direct = new ArrayDeque<>();
+
   /** The connections that faults have dropped in silence; at most one for each. */
   private final Set<ReplyTo> dropped = new LinkedHashSet<>();
 
@@ -92,10 +95,14 @@ public final class Kernel {
     return Optional.ofNullable(sockets.get(end));
   }
 
-  /** Answers a SYN. */
-  public Socket accept(Syn syn) {
+  /**
+   * Answers a SYN.
+   *
+   * @param skipsLoopback whether the packets of a client in this kernel wait only for {@link #deliverDirect}
+   */
+  public Socket accept(Syn syn, boolean skipsLoopback) {
     Socket socket = open(new End(syn.replyTo(), true), syn.replyTo().client());
-    find(new End(syn.replyTo(), false)).ifPresent(socket::shareHostWith);
+    find(new End(syn.replyTo(), false)).ifPresent(client -> socket.shareHostWith(client, skipsLoopback));
     socket.write(Part.ACCEPT, "", Label.NONE);
     return socket;
   }
@@ -220,21 +227,34 @@ public final class Kernel {
       env.send(to, packet);
       return;
     }
-    paired.add(packet);
-    if (paired.size() == 1) {
-      timers.after(0, this::deliverPaired);
+    enqueue(paired, packet);
+  }
+
+  void sendDirectly(Packet.Connected packet) {
+    enqueue(direct, packet);
+  }
+
+  /** Delivers the packets that skip the loopback now, and not at the end of this instant. */
+  public void deliverDirect() {
+    deliver(direct);
+  }
+
+  private void enqueue(Deque<Packet.Connected> queue, Packet.Connected packet) {
+    queue.add(packet);
+    if (queue.size() == 1) {
+      timers.after(0, () -> deliver(queue));
     }
   }
 
-  private void deliverPaired() {
-    while (!paired.isEmpty()) {
-      Packet.Connected next = paired.element(); // it stays, so that answers start no further timer
+  private void deliver(Deque<Packet.Connected> queue) {
+    while (!queue.isEmpty()) {
+      Packet.Connected next = queue.element(); // it stays, so that answers start no further timer
       if (isDropped(next.to())) {
         ((LowLevel) env).sendInVain(self(), next, DROPPED);
       } else {
         arrived(next);
       }
-      paired.remove();
+      queue.remove();
     }
   }
 

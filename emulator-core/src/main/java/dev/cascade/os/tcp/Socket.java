@@ -111,6 +111,9 @@ public final class Socket {
   /** The other end, if that belongs to the same kernel. */
   private @Nullable Socket localPeer;
 
+  /** Whether its packets reach that end without the engine's loopback. */
+  private boolean isDirect;
+
   private final Deque<Segment> unsent = new ArrayDeque<>();
   private final Deque<Segment> inFlight = new ArrayDeque<>();
   private final Map<Long, Segment> early = new TreeMap<>();
@@ -191,9 +194,19 @@ public final class Socket {
     this.dataReceivedNanos = heardNanos;
   }
 
-  void shareHostWith(Socket other) {
+  void shareHostWith(Socket other, boolean skipsLoopback) {
     localPeer = other;
     other.localPeer = this;
+    isDirect = skipsLoopback;
+    other.isDirect = skipsLoopback;
+  }
+
+  private void emit(Packet.Connected packet) {
+    if (isDirect) {
+      kernel.sendDirectly(packet);
+    } else {
+      kernel.send(peer, packet);
+    }
   }
 
   /** Sets what to call, outside the JVM's turns, when the application has something to learn. */
@@ -306,7 +319,7 @@ public final class Socket {
       transmit(); // they may fill a packet now
       return;
     }
-    boolean isCut = length > MSS_BYTES || (length > 1 && random.chance(CUT_RATIO));
+    boolean isCut = !isDirect && (length > MSS_BYTES || (length > 1 && random.chance(CUT_RATIO)));
     int from = isCut ? random.nextInt(1, Math.min(length, SEGMENT_BYTES_MAX)) : 0;
     // Servers choose their protocol by the first read, and no network cuts so early.
     if (from < HTTP2_PREFACE_BYTES && bytes.startsWith(HTTP2_PREFACE)) {
@@ -427,7 +440,7 @@ public final class Socket {
     kernel.after(
         0,
         () -> {
-          kernel.send(peer, new Rst(end.other(), written - unsent.size()));
+          emit(new Rst(end.other(), written - unsent.size()));
           fail(Failure.RESET);
         });
   }
@@ -574,7 +587,7 @@ public final class Socket {
     if (next.part() == Part.DATA && next.bytes().length() < mssBytes() && !isAcknowledgedAtOnce()) {
       nagle.sentSmall(next.number());
     }
-    kernel.send(peer, next);
+    emit(next);
     return next;
   }
 
@@ -603,7 +616,7 @@ public final class Socket {
         : resent > (isClosed ? TcpTimers.ORPHAN_RESENDS : TcpTimers.RESENDS)) {
       fail(Failure.TIMED_OUT);
     } else {
-      kernel.send(peer, inFlight.element());
+      emit(inFlight.element());
       transmit();
     }
   }
@@ -653,7 +666,7 @@ public final class Socket {
       roundTripNanos =
           Math.min(kernel.nowNanos() - armedNanos, TcpTimers.dataWaitNanos(0, roundTripNanos));
     } else {
-      inFlight.forEach(lost -> kernel.send(peer, lost));
+      inFlight.forEach(lost -> emit(lost));
     }
     resent = 0;
     stalledNanos = -1;
@@ -735,7 +748,7 @@ public final class Socket {
   }
 
   private void acknowledge(boolean isDelayed) {
-    kernel.send(peer, nextAck(isDelayed));
+    emit(nextAck(isDelayed));
   }
 
   private Ack nextAck(boolean isDelayed) {
@@ -791,8 +804,7 @@ public final class Socket {
 
   /** Asks the peer whether it still knows the connection. */
   public void probe() {
-    kernel.send(
-        peer, new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, hidesPaths, false));
+    emit(new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, hidesPaths, false));
   }
 
   /** Lets reads end in place of a wait. Its peer does not learn of that. */
@@ -886,7 +898,7 @@ public final class Socket {
     while (nextPiece != null && maySend()) {
       sendNext();
     }
-    kernel.send(peer, new Rst(end.other(), hasWindow ? written - unsent.size() : 0));
+    emit(new Rst(end.other(), hasWindow ? written - unsent.size() : 0));
   }
 
   public void fail(Failure reason) {
