@@ -94,6 +94,14 @@ probe figures_of_a_connection => sub {
     yes(fill($x) >= $queued->($x)), yes($queued->($x)), (map { $queued->($_) } listener(), udp(), (pair())[0], (channel())[0]),
     yes(option($y, IPPROTO_TCP, 2) > 536), option(tcp(), IPPROTO_TCP, 2);
 };
+probe fields_of_tcp_info => sub {
+  my ($x, $y, $l) = (linked(), listener(tcp(), 7));
+  my @waiting = map { connect my $s = tcp(), getsockname $l; $s } 1, 2;
+  my $same = 'C6 x18 L5 x16 L x12 L x4 L2 x8 L x8 q3';    # states, lost packets, MTU, thresholds, bytes
+  my $positive = 'x8 L x4 L2 x40 L2 x8 L x12 L x4 q x24 L2';    # timeout, sizes, round trip, windows, pacing, packets
+  put($x, 'abc'), get($y), info(settled($y), 'x12 L'), (map { join ',', info($_, $same) } $x, $y, settled($l), tcp()),
+    (map { join '', map { $_ > 0 ? '+' : '-' } info($_, $positive) } $x, $y, $l, tcp()), ok(shutdown $x, 1), get($y), info($y, 'x128 Q');
+};
 probe values_of_options => sub {
   map {
     my ($s, $level, $name, @values) = (tcp(), @$_);

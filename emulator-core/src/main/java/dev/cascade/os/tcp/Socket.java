@@ -122,6 +122,7 @@ public final class Socket {
   private Timers.@Nullable Timer nextPiece;
   private Timers.@Nullable Timer finWait;
   private Timers.@Nullable Timer release;
+  private final Statistics statistics;
   private final Nagle nagle = new Nagle();
   private final DelayedAck delayedAck = new DelayedAck();
 
@@ -143,15 +144,12 @@ public final class Socket {
   private long sentBytes;
   private long readBytes;
   private long heardNanos;
-  private long dataSentNanos;
-  private long dataReceivedNanos;
   private long resetAt = Long.MAX_VALUE;
   private long doneNanos = -1;
   private long written;
   private long expected;
   private long unconfirmedBytes;
   private long armedNanos;
-  private long handshakeNanos;
   private long roundTripNanos;
   private long userTimeoutNanos;
 
@@ -162,7 +160,6 @@ public final class Socket {
   private int delays;
 
   private int resent;
-  private int totalResent;
   private boolean isConnected;
   private boolean hasSentFin;
   private boolean hasGotFin;
@@ -190,8 +187,7 @@ public final class Socket {
     this.peer = peer;
     this.isConnected = end.isServer();
     this.heardNanos = kernel.nowNanos();
-    this.dataSentNanos = heardNanos;
-    this.dataReceivedNanos = heardNanos;
+    this.statistics = new Statistics(end.isServer(), heardNanos);
   }
 
   void shareHostWith(Socket other, boolean skipsLoopback) {
@@ -202,6 +198,7 @@ public final class Socket {
   }
 
   private void emit(Packet.Connected packet) {
+    statistics.emitted(packet, mssBytes());
     if (isDirect) {
       kernel.sendDirectly(packet);
     } else {
@@ -580,9 +577,9 @@ public final class Socket {
     pushed = next.number() < pushed ? pushed : written;
     inFlight.add(next);
     sentBytes += next.bytes().length();
+    statistics.sent(next, kernel.nowNanos());
     if (!next.bytes().isEmpty()) {
-      dataSentNanos = kernel.nowNanos();
-      delayedAck.sentData(dataSentNanos);
+      delayedAck.sentData(kernel.nowNanos());
     }
     if (next.part() == Part.DATA && next.bytes().length() < mssBytes() && !isAcknowledgedAtOnce()) {
       nagle.sentSmall(next.number());
@@ -607,7 +604,7 @@ public final class Socket {
   private void retransmit() {
     retransmission = null;
     resent++;
-    totalResent += isPeerFull ? 0 : 1;
+    statistics.repeated(isPeerFull);
     if (stalledNanos < 0 && (resent > 1 || isPeerFull)) { // the tail loss probe does not count
       stalledNanos = kernel.nowNanos();
     }
@@ -637,6 +634,7 @@ public final class Socket {
     }
     admission = null;
     heardNanos = kernel.nowNanos();
+    statistics.heard(packet, mssBytes(), heardNanos);
     return true;
   }
 
@@ -685,9 +683,6 @@ public final class Socket {
     if (!hears(segment)) {
       return;
     }
-    if (!isConnected) {
-      handshakeNanos = kernel.nowNanos() - dataSentNanos;
-    }
     if (!isConnected && !end.isPaired()) {
       peer = segment.from(); // a service has passed the SYN on to one of its pods
     }
@@ -713,7 +708,6 @@ public final class Socket {
       hasWrittenLast &= next.bytes().isEmpty();
       unread.add(next.bytes());
       isAckDelayed = delayedAck.delays(next, mssBytes(), kernel.nowNanos());
-      dataReceivedNanos = next.bytes().isEmpty() ? dataReceivedNanos : kernel.nowNanos();
       pieceBytes = next.part() == Part.PIECE ? next.bytes().length() : 0;
     }
     acknowledge(isAckDelayed);
@@ -970,19 +964,25 @@ public final class Socket {
   }
 
   public TcpInfo info() {
-    long now = kernel.nowNanos();
+    int unacked =
+        isPeerFull ? 0 : inFlight.stream().mapToInt(one -> Statistics.packetsOf(one, mssBytes())).sum();
+    int retransmits = isPeerFull ? 0 : resent;
+    int window = peerLimit == 0 ? FIRST_WINDOW_BYTES / MSS_BYTES : Math.max(WINDOW, unacked);
     return new TcpInfo(
         state(),
-        isPeerFull ? 0 : resent,
-        totalResent,
+        isLocal(),
+        retransmits,
         TcpTimers.dataWaitNanos(Math.min(resent, TcpTimers.RESENDS), roundTripNanos),
-        roundTripNanos == 0 ? handshakeNanos : roundTripNanos,
-        inFlight.size(),
-        now - dataSentNanos,
-        now - dataReceivedNanos,
+        unacked,
+        retransmits >= 2 ? 1 : window,
+        receiveBufferBytes,
         idleNanos(),
-        writtenBytes - unconfirmedBytes,
-        readBytes + unread.size());
+        writtenBytes
+            - unconfirmedBytes
+            + (isConnected && !end.isServer() ? 1 : 0)
+            + (hasSentFin && isFlushed() ? 1 : 0),
+        readBytes + unread.size() + (hasGotFin ? 1 : 0),
+        statistics.at(kernel.nowNanos()));
   }
 
   private TcpInfo.State state() {

@@ -4,21 +4,38 @@ package dev.cascade.os.tcp;
  * The figures of a connection that TCP_INFO reports.
  *
  * @param retransmits those of the oldest unconfirmed segment
- * @param unacked the segments under way
- * @param dataSentNanos the time since it has sent data; the next two count likewise
+ * @param unacked the packets under way
+ * @param window the packets that may be under way
+ * @param heardNanos the time since the peer's last packet
+ * @param bytesAcked with one for the SYN of a client, and one for a FIN, as in Linux
  */
 public record TcpInfo(
     State state,
+    boolean isLoopback,
     int retransmits,
-    int totalRetransmits,
     long timeoutNanos,
-    long roundTripNanos,
     int unacked,
-    long dataSentNanos,
-    long dataReceivedNanos,
+    int window,
+    int receiveBufferBytes,
     long heardNanos,
     long bytesAcked,
-    long bytesReceived) {
+    long bytesReceived,
+    Counts counts) {
+  /**
+   * Its traffic so far.
+   *
+   * @param dataSentNanos the time since it has sent data; the next counts likewise
+   * @param roundTripNanos smoothed; 0 until it has a sample
+   */
+  public record Counts(
+      long packetsOut,
+      long packetsIn,
+      int retransmits,
+      long dataSentNanos,
+      long dataReceivedNanos,
+      long roundTripNanos,
+      long deviationNanos) {}
+
   /** The states of a program's socket, with Linux's numbers. */
   public enum State {
     ESTABLISHED(1),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.linux.Command;
 import dev.cascade.run.Emulation;
+import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,10 @@ class LinuxNetworkScenarioTest {
   }
 
   private static List<String> linesOf(String script, int hosts) {
+    return linesOf(script, hosts, List.of());
+  }
+
+  private static List<String> linesOf(String script, int hosts, List<String> steps) {
     List<String> lines = new ArrayList<>();
     CommandModel model = new CommandModel(perl(script), lines::add);
     Emulation emulation =
@@ -34,7 +39,7 @@ class LinuxNetworkScenarioTest {
             Scenario.named("network")
                 .duration(Duration.ofMinutes(2))
                 .entry("box", model, new CommandModel.Config(null), hosts));
-    assertThat(emulation.run().end().failure()).isNull();
+    assertThat(emulation.with(DrawnSteps.adding(steps)).run().end().failure()).isNull();
     return lines;
   }
 
@@ -96,6 +101,39 @@ class LinuxNetworkScenarioTest {
         """;
 
     assertThat(linesOf(script.formatted(reads), 2)).containsExactly(arrived);
+  }
+
+  @Test
+  void tcpInfoFollowsTheNetwork() {
+    String script =
+        """
+        my $s = tcp();
+        if ((POSIX::uname())[1] eq 'box-2') {
+          bind $s, pack_sockaddr_in(7000, INADDR_ANY);
+          listen $s, 1;
+          my $c = accepted($s);
+          sleep;
+        }
+        sub info { join ' ', unpack $_[0], getsockopt $s, IPPROTO_TCP, 11 }
+        sleep 2;
+        connect with($s, IPPROTO_TCP, TCP_NODELAY, 1), pack_sockaddr_in(7000, scalar gethostbyname 'box-2');
+        print info('x16 L x40 L x16 L'), "\\n";
+        put($s, 'a'), nap() for 1 .. 20;
+        print yes(abs(info('x68 L') - 1000) <= 200), "\\n";
+        sleep 10;
+        put($s, 'b'), nap(1.2);
+        print info('x C2 x21 L x4 L x44 L x16 L x16 Q'), "\\n";
+        sleep;
+        """;
+
+    List<String> lines =
+        linesOf(
+            script,
+2, List.of("{at: 10s, action: crash, target: box-2}"));
+
+    // Segment size, MTU and first window; a round trip of twice 500 ± 100 µs; then the probe after 0.2 s and
+    // the timeouts after 0.4 and 0.8 s leave one lost packet in a window of one.
+    assertThat(lines).containsExactly("1448 1500 10", "yes", "4 2 1 1 1 3 21");
   }
 
   @Test
