@@ -642,6 +642,7 @@ public final class Socket {
     if (!hears(ack)) {
       return;
     }
+    boolean wasFull = isFull();
     long next = ack.next();
     boolean isFull = ack.isFull();
     peerLimit = Math.max(peerLimit, ack.limit());
@@ -655,7 +656,6 @@ public final class Socket {
       resume();
       return;
     }
-    boolean wasFull = isFull();
     while (!inFlight.isEmpty() && inFlight.element().number() < next) {
       unconfirmedBytes -= inFlight.remove().bytes().length();
     }
@@ -936,12 +936,17 @@ public final class Socket {
   /** The free part of the send buffer. Above the limit on unsent bytes, only a packet is filled. */
   public int roomBytes() {
     long free = Math.max(0, sendBufferBytes - unconfirmedBytes);
-    long belowLimit = Math.min(free, unsentBytesMax - unsentBytes());
+    long belowLimit = Math.min(free, unsentBytesMax - waitingBytes());
     if (belowLimit <= 0) {
       return 0;
     }
     long leaving = isHeld() ? 0 : Math.min(free, windowBytes());
     return (int) Math.min(free, leaving + Math.ceilDiv(belowLimit, mssBytes()) * mssBytes());
+  }
+
+  /** The unsent bytes, and those that only probe a closed window. */
+  private long waitingBytes() {
+    return isPeerFull ? unconfirmedBytes : unsentBytes();
   }
 
   public long unsentBytes() {
@@ -1000,7 +1005,7 @@ public final class Socket {
 
   /** Whether a poll finds no room. Linux reports it only below half the limit on unsent bytes. */
   public boolean isFull() {
-    return unconfirmedBytes >= sendBufferBytes || 2 * unsentBytes() >= unsentBytesMax;
+    return unconfirmedBytes >= sendBufferBytes || 2 * waitingBytes() >= unsentBytesMax;
   }
 
   /** Whether the peer has confirmed everything. */
