@@ -55,11 +55,13 @@ final class Binaries {
     variables.putAll(command.environment());
     String path = command.arguments().get(0);
     try {
-      var unused = run(
-          task,
-          path,
-          bytesOf(command.arguments().stream()),
-          bytesOf(variables.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue())));
+      var unused =
+          run(
+              task,
+              path,
+              bytesOf(command.arguments().stream()),
+              bytesOf(
+                  variables.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue())));
 
     } catch (Errno.Failure | UnsupportedCall failure) {
       throw Machine.refusal(

@@ -72,8 +72,11 @@ final class Transfers {
           }
           afterPart.run();
           source.afterRead();
-          boolean wantsMore = !peeks && done.getAsLong() < least;
-          return wantsMore && bytes.length > 0 ? Wait.GOES_ON : done.getAsLong();
+          if (peeks || done.getAsLong() >= least || bytes.length == 0) {
+            return done.getAsLong();
+          }
+          machine.changed(); // the stream's end may have come with these bytes
+          return Wait.GOES_ON;
         };
     return await(task, attempt, deadline, done);
   }

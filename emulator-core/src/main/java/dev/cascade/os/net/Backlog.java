@@ -54,7 +54,8 @@ final class Backlog {
       network.env().discard(syn, "backlog-full");
       return;
     }
-    Socket socket = network.tcp.accept(syn, listener.process.caller.skipsLoopback() && isFromOwnProcess(syn));
+    Socket socket =
+        network.tcp.accept(syn, listener.process.caller.skipsLoopback() && isFromOwnProcess(syn));
     Connection connection = new Connection(socket, syn.from(), syn.to());
     listener.sizeBuffers(socket);
     establish(connection, listener.namespace.isOwn(syn.from().ip()));

@@ -6,8 +6,8 @@ import dev.cascade.os.tcp.Packet.Segment;
 /**
  * Tells which acknowledgements Linux delays, in the hope to send them with an answer. It does so
  * once its program has answered quickly (the mode "pingpong" of net/ipv4/tcp_input.c), and until it
- * has waited in vain. Outside that mode, it sends a few at once, and later ones when its program has
- * read all bytes (tcp_cleanup_rbuf).
+ * has waited in vain. Outside that mode, it sends a few at once, and later ones when its program
+ * has read all bytes (tcp_cleanup_rbuf).
  *
  * <p>Only {@link Nagle} would notice the delay. So such an acknowledgement leaves at once with a
  * mark, and a connection needs no timer unless its sender waits.

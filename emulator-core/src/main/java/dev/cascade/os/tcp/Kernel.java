@@ -98,11 +98,13 @@ public final class Kernel {
   /**
    * Answers a SYN.
    *
-   * @param skipsLoopback whether the packets of a client in this kernel wait only for {@link #deliverDirect}
+   * @param skipsLoopback whether the packets of a client in this kernel wait only for {@link
+   *     #deliverDirect}
    */
   public Socket accept(Syn syn, boolean skipsLoopback) {
     Socket socket = open(new End(syn.replyTo(), true), syn.replyTo().client());
-    find(new End(syn.replyTo(), false)).ifPresent(client -> socket.shareHostWith(client, skipsLoopback));
+    find(new End(syn.replyTo(), false))
+        .ifPresent(client -> socket.shareHostWith(client, skipsLoopback));
     socket.write(Part.ACCEPT, "", Label.NONE);
     return socket;
   }
@@ -231,6 +233,9 @@ public final class Kernel {
   }
 
   void sendDirectly(Packet.Connected packet) {
+    if (packet instanceof Segment segment) {
+      ((LowLevel) env).requireInRepeat(segment.bytes());
+    }
     enqueue(direct, packet);
   }
 

@@ -488,7 +488,8 @@ public final class Socket {
 
   /** Returns the segment that a write would send. */
   public Segment segment(Part part, String bytes, Label label) {
-    return new Segment(end.other(), kernel.self(), written, part, bytes, label, hidesPaths, nagle.isOn);
+    return new Segment(
+        end.other(), kernel.self(), written, part, bytes, label, hidesPaths, nagle.isOn);
   }
 
   public void write(Part part, String bytes, Label label) {
@@ -798,7 +799,8 @@ public final class Socket {
 
   /** Asks the peer whether it still knows the connection. */
   public void probe() {
-    emit(new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, hidesPaths, false));
+    emit(
+        new Segment(end.other(), kernel.self(), -1, Part.PROBE, "", Label.NONE, hidesPaths, false));
   }
 
   /** Lets reads end in place of a wait. Its peer does not learn of that. */
@@ -970,7 +972,9 @@ public final class Socket {
 
   public TcpInfo info() {
     int unacked =
-        isPeerFull ? 0 : inFlight.stream().mapToInt(one -> Statistics.packetsOf(one, mssBytes())).sum();
+        isPeerFull
+            ? 0
+            : inFlight.stream().mapToInt(one -> Statistics.packetsOf(one, mssBytes())).sum();
     int retransmits = isPeerFull ? 0 : resent;
     int window = peerLimit == 0 ? FIRST_WINDOW_BYTES / MSS_BYTES : Math.max(WINDOW, unacked);
     return new TcpInfo(

@@ -126,12 +126,10 @@ class LinuxNetworkScenarioTest {
         sleep;
         """;
 
-    List<String> lines =
-        linesOf(
-            script,
-2, List.of("{at: 10s, action: crash, target: box-2}"));
+    List<String> lines = linesOf(script, 2, List.of("{at: 10s, action: crash, target: box-2}"));
 
-    // Segment size, MTU and first window; a round trip of twice 500 ± 100 µs; then the probe after 0.2 s and
+    // Segment size, MTU and first window; a round trip of twice 500 ± 100 µs; then the probe after
+    // 0.2 s and
     // the timeouts after 0.4 and 0.8 s leave one lost packet in a window of one.
     assertThat(lines).containsExactly("1448 1500 10", "yes", "4 2 1 1 1 3 21");
   }
