@@ -4,6 +4,7 @@ import dev.cascade.text.FileText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,8 @@ public record Phrase(String name, List<Condition> conditions, String words, bool
               if (in != null) {
                 return parse(path, FileText.of(in.readAllBytes()));
               }
+            } catch (CharacterCodingException notText) {
+              throw new UncheckedIOException(path + ": " + FileText.REFUSAL, notText);
             } catch (IOException failed) {
               throw new UncheckedIOException("The resource (" + path + ") cannot be read.", failed);
             }

@@ -3,6 +3,7 @@ package dev.cascade.scenario;
 import dev.cascade.node.Suggestion;
 import dev.cascade.text.FileText;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,27 +41,32 @@ public record ScenarioSource(String name, String text, @Nullable Path directory)
    * @throws ScenarioException if the file is missing, is not Unicode text, or exceeds 16 MiB
    */
   public static ScenarioSource file(Path path) {
-    try {
-      if (Files.isDirectory(path)) {
-        throw problem(path, "This is a directory." + Suggestion.maybe("", within(path)));
-      }
-      if (Files.notExists(path)) {
-        throw problem(path, "There is no such file." + nearestFile(path));
-      }
-      byte[] bytes;
-      try (var stream = Files.newInputStream(path)) {
-        bytes = stream.readNBytes(MAX_BYTES + 1);
-      }
-      if (bytes.length > MAX_BYTES) {
-        throw problem(
-            path, "The file has more than " + MAX_BYTES + " bytes. Maybe it is not a scenario?");
-      }
-      return new ScenarioSource(
-          path.toString(), withPlainSpaces(FileText.of(bytes)), path.toAbsolutePath().getParent());
-    } catch (CharacterCodingException notText) {
-      throw problem(path, FileText.REFUSAL);
+    String name = path.toString();
+    if (Files.isDirectory(path)) {
+      throw problem(name, "This is a directory." + Suggestion.maybe("", within(path)));
+    }
+    if (Files.notExists(path)) {
+      throw problem(name, "There is no such file." + nearestFile(path));
+    }
+    try (InputStream stream = Files.newInputStream(path)) {
+      return read(name, stream, path.toAbsolutePath().getParent());
     } catch (IOException unreadable) {
-      throw problem(path, "The file cannot be read (" + unreadable.getMessage() + ").");
+      throw problem(name, "The file cannot be read (" + unreadable.getMessage() + ").");
+    }
+  }
+
+  /** Reads a stream, such as that of a resource, with the checks of {@link #file}. */
+  public static ScenarioSource read(String name, InputStream stream, @Nullable Path directory)
+      throws IOException {
+    byte[] bytes = stream.readNBytes(MAX_BYTES + 1);
+    if (bytes.length > MAX_BYTES) {
+      throw problem(
+          name, "The file has more than " + MAX_BYTES + " bytes. Maybe it is not a scenario?");
+    }
+    try {
+      return new ScenarioSource(name, withPlainSpaces(FileText.of(bytes)), directory);
+    } catch (CharacterCodingException notText) {
+      throw problem(name, FileText.REFUSAL);
     }
   }
 
@@ -103,10 +109,8 @@ public record ScenarioSource(String name, String text, @Nullable Path directory)
     }
   }
 
-  private static ScenarioException problem(Path path, String message) {
+  private static ScenarioException problem(String name, String message) {
     return new ScenarioException(
-        List.of(
-            new ScenarioProblem(
-                ScenarioProblem.Severity.ERROR, Location.of(path.toString()), message)));
+        List.of(new ScenarioProblem(ScenarioProblem.Severity.ERROR, Location.of(name), message)));
   }
 }

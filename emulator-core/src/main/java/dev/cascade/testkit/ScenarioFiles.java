@@ -9,7 +9,6 @@ import dev.cascade.scenario.ScenarioSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,13 +24,13 @@ final class ScenarioFiles {
   }
 
   /** A file from the working directory; if there is none, a resource. */
-  private static ScenarioSource source(String name) {
+  static ScenarioSource source(String name) {
     Path path = Path.of(name);
     if (!Files.exists(path)) {
       try (InputStream in =
           Thread.currentThread().getContextClassLoader().getResourceAsStream(name)) {
         if (in != null) {
-          return new ScenarioSource(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+          return ScenarioSource.read(name, in, null);
         }
       } catch (IOException unreadable) {
         throw new UncheckedIOException(unreadable);
