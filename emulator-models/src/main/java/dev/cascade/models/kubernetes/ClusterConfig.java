@@ -5,7 +5,6 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.logs.LogConfig;
 import dev.cascade.models.program.ClusterFacts;
 import dev.cascade.models.service.ServiceConfig;
@@ -15,6 +14,8 @@ import dev.cascade.node.Guess;
 import dev.cascade.node.Meaning;
 import dev.cascade.node.Means;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Scales;
+import dev.cascade.node.Scaling;
 import dev.cascade.node.Suggestion;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.WorkloadConfig;
@@ -67,7 +68,10 @@ public record ClusterConfig(
         @Nullable DeschedulerConfig descheduler,
     @JsonPropertyDescription("Admission webhook that must approve each new pod; omit it for none.")
         @Nullable WebhookConfig webhook,
-    @JsonUnwrapped ClusterExtras extras)
+    @Scales(Scaling.UNFIT)
+        @JsonPropertyDescription(
+            "Makes the API server a server with costs and limits, which others can call as ENTRY/apiserver. If absent, it has no costs and cannot be called.")
+        @Nullable ApiServerConfig apiServer)
     implements ClusterFacts.Source {
 
   /** How the scheduler ranks the nodes that have room for a pod. */
@@ -163,7 +167,7 @@ public record ClusterConfig(
       }
     }
     requireOneAgent(deployments);
-    ApiServerConfig.check(extras.apiServer(), deployments, sharedServices);
+    ApiServerConfig.check(apiServer, deployments, sharedServices);
     if (webhook != null) {
       webhook.check(deployments);
     }
@@ -232,7 +236,9 @@ public record ClusterConfig(
    * cluster can take.
    */
   boolean canRollTo(ClusterConfig after) {
-    return !equals(after) && extras.equals(after.extras()) && keepsRunningWith(after);
+    return !equals(after)
+        && Objects.equals(apiServer, after.apiServer())
+        && keepsRunningWith(after);
   }
 
   /**
@@ -259,7 +265,7 @@ public record ClusterConfig(
         && ClusterConfigCopy.of(this)
             .deployments(after.deployments())
             .sharedServices(after.sharedServices())
-            .extras(after.extras())
+            .apiServer(after.apiServer())
             .build()
             .equals(after);
   }
@@ -276,10 +282,6 @@ public record ClusterConfig(
   /** The parts of a service that running proxies cannot change. */
   private static List<Object> shape(SharedService service) {
     return List.of(service.name(), service.nodePorts(), service.isRouted());
-  }
-
-  @Nullable ApiServerConfig apiServer() {
-    return extras.apiServer();
   }
 
   /** Whether a name within the cluster is that of an API server that can be called. */

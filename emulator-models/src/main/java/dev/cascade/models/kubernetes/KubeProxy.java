@@ -204,7 +204,7 @@ final class KubeProxy extends AbstractBehavior<KubeProxy.Command> {
     if (syncing.isEmpty() && !pending.isEmpty()) {
       syncing = List.copyOf(pending.values());
       pending.clear();
-      timers.startSingleTimer(SyncDone.INSTANCE, config.extras().proxySyncTime());
+      timers.startSingleTimer(SyncDone.INSTANCE, config.proxySyncTime());
     }
     return this;
   }

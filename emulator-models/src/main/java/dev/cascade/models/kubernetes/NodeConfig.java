@@ -4,7 +4,6 @@ import static dev.cascade.scenario.Settings.withDefaults;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Durations;
 import dev.cascade.node.EphemeralPorts;
@@ -94,11 +93,18 @@ public record NodeConfig(
     @JsonPropertyDescription(
             "The disk for images and the files of pods; the kubelet evicts pods when less than 15 % is free. It never fills up if absent.")
         @Nullable DiskSpace diskSpace,
-    @JsonUnwrapped NodeExtras extras) {
+    @JsonProperty(defaultValue = "0s")
+        @JsonPropertyDescription(
+            "Time that kube-proxy needs to rewrite its rules, which grows with the cluster (kubeproxy_sync_proxy_rules_duration_seconds). Until then connections follow the old rules.")
+        Duration proxySyncTime) {
   /** Sanity limit, far above any machine; sums of bytes stay within a long. */
   private static final Size MAX_MEMORY = Size.parse("1024Ti");
 
   public NodeConfig {
+    if (proxySyncTime.isNegative()) {
+      throw new IllegalArgumentException(
+          "The proxySyncTime (" + proxySyncTime + ") cannot be negative.");
+    }
     Durations.requirePositive("statusInterval", statusInterval);
     Durations.requirePositive("relistInterval", relistInterval);
     Durations.requirePositive("proxyResync", proxyResync);

@@ -25,7 +25,7 @@ final class RealProgramChecks {
     }
     for (SharedService service : services) {
       refuseIf(
-          service.extras().headless()
+          service.headless()
               && (service.isRouted()
                   || deployments.stream()
                       .anyMatch(

@@ -84,7 +84,7 @@ record RealPrograms(ClusterConfig config) {
     return new ClusterFacts.Service(
         name,
         protocol,
-        shared == null ? selected.get(0).extras().headless() : shared.extras().headless(),
+        shared == null ? selected.get(0).extras().headless() : shared.headless(),
         KubeProxy.process(name),
         nodePorts);
   }

@@ -1,7 +1,7 @@
 package dev.cascade.models.kubernetes;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
-import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.cascade.models.discovery.Split;
 import dev.cascade.models.http.Headers;
 import dev.cascade.node.Address;
@@ -36,7 +36,10 @@ public record SharedService(
     @JsonPropertyDescription(
             "Routes by headers, which come before the weights; the first that matches applies.")
         List<Route> routes,
-    @JsonUnwrapped SharedServiceExtras extras) {
+    @JsonProperty(defaultValue = "false")
+        @JsonPropertyDescription(
+            "Whether real programs that look it up get the addresses of the ready pods, as with clusterIP: None.")
+        boolean headless) {
   /** The subset of all deployments, which takes the requests of a service without weights. */
   private static final String ALL = "";
 
@@ -137,7 +140,7 @@ public record SharedService(
 
   /** Returns a copy with other weights. */
   SharedService weights(Map<String, Integer> newWeights) {
-    return new SharedService(name, deployments, nodePorts, subsets, newWeights, routes, extras);
+    return new SharedService(name, deployments, nodePorts, subsets, newWeights, routes, headless);
   }
 
   /** The weights of the subsets for requests that match no route. */
