@@ -2,6 +2,7 @@ package dev.cascade.models.jvm;
 
 import dev.cascade.jvm.classes.JarContents;
 import dev.cascade.jvm.decode.Decoder;
+import dev.cascade.models.program.Lists;
 import dev.cascade.models.program.ProgramBuilder;
 import dev.cascade.models.program.RestartAction;
 import dev.cascade.node.Action;
@@ -93,7 +94,7 @@ public final class JvmProgram extends ProgramBuilder<JvmProgram> {
    * @param names file names in which * stands for any text, such as {@code xercesImpl-*}
    */
   public JvmProgram withoutJars(String... names) {
-    return with(extras().withoutJars(plus(config.extras().withoutJars(), List.of(names))));
+    return with(extras().withoutJars(Lists.plus(config.extras().withoutJars(), List.of(names))));
   }
 
   /**
@@ -150,7 +151,7 @@ public final class JvmProgram extends ProgramBuilder<JvmProgram> {
 
   /** The same for a class that the test need not have. */
   public JvmProgram setUp(String type, String... arguments) {
-    return with(copy().setUp(plus(List.of(type), List.of(arguments))));
+    return with(copy().setUp(Lists.plus(List.of(type), List.of(arguments))));
   }
 
   /** Adds a system property. */
@@ -160,12 +161,12 @@ public final class JvmProgram extends ProgramBuilder<JvmProgram> {
 
   /** Opens packages of the JDK, such as {@code java.base/java.nio}, as --add-opens does. */
   public JvmProgram opens(String... packages) {
-    return with(copy().opens(plus(config.opens(), List.of(packages))));
+    return with(copy().opens(Lists.plus(config.opens(), List.of(packages))));
   }
 
   /** Adds a decoder that names the messages which this program sends. Give it to its peers too. */
   public JvmProgram decoding(Class<? extends Decoder> decoder) {
-    return with(copy().decoders(plus(config.decoders(), List.of(decoder.getName()))));
+    return with(copy().decoders(Lists.plus(config.decoders(), List.of(decoder.getName()))));
   }
 
   /**
@@ -175,7 +176,7 @@ public final class JvmProgram extends ProgramBuilder<JvmProgram> {
    *     int)} for one overload
    */
   public JvmProgram cost(String method, Cost cost) {
-    return with(copy().costs(plus(config.costs(), List.of(CostRule.of(method, null, cost)))));
+    return with(copy().costs(Lists.plus(config.costs(), List.of(CostRule.of(method, null, cost)))));
   }
 
   /**
@@ -185,7 +186,7 @@ public final class JvmProgram extends ProgramBuilder<JvmProgram> {
    * @param thread a name in which * stands for any text, such as {@code http-nio-*-exec-*}
    */
   public JvmProgram threadCost(String thread, Cost cost) {
-    return with(copy().costs(plus(config.costs(), List.of(CostRule.of(null, thread, cost)))));
+    return with(copy().costs(Lists.plus(config.costs(), List.of(CostRule.of(null, thread, cost)))));
   }
 
   /** Fixes how classes are loaded. A search then does not compare the two ways. */
@@ -224,7 +225,7 @@ public final class JvmProgram extends ProgramBuilder<JvmProgram> {
   }
 
   private JvmProgram locating(Class<?> type) {
-    return new JvmProgram(common, config, plus(mains, List.of(type)));
+    return new JvmProgram(common, config, Lists.plus(mains, List.of(type)));
   }
 
   private JvmConfigCopy copy() {

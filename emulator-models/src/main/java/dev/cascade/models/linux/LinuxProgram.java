@@ -1,6 +1,7 @@
 package dev.cascade.models.linux;
 
 import dev.cascade.linux.LinuxPlatform;
+import dev.cascade.models.program.Lists;
 import dev.cascade.models.program.ProgramBuilder;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
@@ -58,7 +59,7 @@ public final class LinuxProgram extends ProgramBuilder<LinuxProgram> {
 
   /** Sets the program, by its name or its path, and its arguments. */
   public LinuxProgram command(String program, String... arguments) {
-    return with(copy().script(null).command(plus(List.of(program), List.of(arguments))));
+    return with(copy().script(null).command(Lists.plus(List.of(program), List.of(arguments))));
   }
 
   /** Sets a text for /bin/sh in place of a command. */
@@ -73,7 +74,7 @@ public final class LinuxProgram extends ProgramBuilder<LinuxProgram> {
 
   /** Adds installations outside /usr. They keep their paths, and their bin is on the PATH. */
   public LinuxProgram software(String... folders) {
-    return with(copy().software(plus(config.software(), List.of(folders))));
+    return with(copy().software(Lists.plus(config.software(), List.of(folders))));
   }
 
   /** Sets a text for /bin/sh that prepares a new host, before the run and without a network. */

@@ -3,6 +3,7 @@ package dev.cascade.models.pekko;
 import dev.cascade.models.jvm.JvmConfig;
 import dev.cascade.models.jvm.JvmModel;
 import dev.cascade.models.jvm.JvmProgram;
+import dev.cascade.models.program.Lists;
 import dev.cascade.node.Cost;
 import dev.cascade.scenario.Settings;
 import dev.cascade.scenario.TopologyEntry;
@@ -100,7 +101,7 @@ public final class PekkoNodes {
                     named.arguments(),
                     null,
                     List.of(),
-                    plus(named.onStart(), methods)))
+                    Lists.plus(named.onStart(), methods)))
             .build());
   }
 
@@ -121,7 +122,7 @@ public final class PekkoNodes {
 
   /** Adds ready-made invariants. */
   public PekkoNodes checking(ClusterCheck... checks) {
-    return with(copy().checks(plus(config.checks(), List.of(checks))));
+    return with(copy().checks(Lists.plus(config.checks(), List.of(checks))));
   }
 
   /** Sets the cores of each host, 2 by default. */
@@ -196,10 +197,6 @@ public final class PekkoNodes {
   }
 
   private PekkoNodes with(ActorRule rule) {
-    return with(copy().actors(plus(config.actors(), List.of(rule))));
-  }
-
-  private static <T> List<T> plus(List<T> old, List<T> added) {
-    return Stream.concat(old.stream(), added.stream()).toList();
+    return with(copy().actors(Lists.plus(config.actors(), List.of(rule))));
   }
 }

@@ -1,6 +1,7 @@
 package dev.cascade.models.postgres;
 
 import dev.cascade.models.linux.LinuxProgram;
+import dev.cascade.models.program.Lists;
 import dev.cascade.models.program.SqlScripts;
 import dev.cascade.node.DiskSpace;
 import dev.cascade.node.Size;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,17 +66,17 @@ public final class Postgres {
    * #entry} reads it, so a story may keep this object in a static field.
    */
   public Postgres schema(String script) {
-    return new Postgres(name, config, hosts, plus(scripts, script), lines);
+    return new Postgres(name, config, hosts, Lists.plus(scripts, List.of(script)), lines);
   }
 
   /** Adds a superuser, before the scripts run. */
   public Postgres role(String role) {
-    return with(copy().roles(plus(config.roles(), role)));
+    return with(copy().roles(Lists.plus(config.roles(), List.of(role))));
   }
 
   /** Adds an installed extension to the database, before the scripts run. */
   public Postgres extension(String extension) {
-    return with(copy().extensions(plus(config.extensions(), extension)));
+    return with(copy().extensions(Lists.plus(config.extensions(), List.of(extension))));
   }
 
   /** Changes a setting of PostgreSQL; the server gets it as an argument. */
@@ -172,9 +172,5 @@ public final class Postgres {
 
   private Postgres with(PostgresConfigCopy changed) {
     return new Postgres(name, changed.build(), hosts, scripts, lines);
-  }
-
-  private static <T> List<T> plus(List<T> old, T added) {
-    return Stream.concat(old.stream(), Stream.of(added)).toList();
   }
 }

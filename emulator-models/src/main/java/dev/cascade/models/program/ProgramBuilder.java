@@ -129,7 +129,7 @@ public abstract class ProgramBuilder<P extends ProgramBuilder<P>> {
 
   /** The same for the names of entries. */
   public P dependsOn(String... entries) {
-    return with(copy().dependsOn(plus(common.dependsOn, List.of(entries))).build());
+    return with(copy().dependsOn(Lists.plus(common.dependsOn, List.of(entries))).build());
   }
 
   /** Sets the time from SIGTERM to SIGKILL, 30 s by default. */
@@ -155,10 +155,6 @@ public abstract class ProgramBuilder<P extends ProgramBuilder<P>> {
 
   private ProgramBuilderCommonCopy copy() {
     return ProgramBuilderCommonCopy.of(common);
-  }
-
-  protected static <T> List<T> plus(List<T> old, List<T> added) {
-    return Stream.concat(old.stream(), added.stream()).toList();
   }
 
   protected static Map<String, String> plus(Map<String, String> old, String key, String value) {
