@@ -62,7 +62,6 @@ final class Binaries {
               bytesOf(command.arguments().stream()),
               bytesOf(
                   variables.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue())));
-
     } catch (Errno.Failure | UnsupportedCall failure) {
       throw Machine.refusal(
           "The program (%s) cannot start: %s. Maybe it is not installed?"

@@ -360,7 +360,6 @@ final class PathCalls {
   }
 
   private void setAttributes(Inode node, UnaryOperator<Inode.Attributes> change) {
-
     EPERM.failIf(node.attributes().user() != Machine.USER);
     tree.setAttributes(node, change);
   }

@@ -401,7 +401,6 @@ final class Signals {
       byte[] info = take(task, signal);
       if (!action.isDefault()) {
         beginHandler(task, action, info);
-
       } else {
         machine.processes.end(task.process, signal);
       }
