@@ -44,6 +44,7 @@ data:
     fi
     echo hello > /usr/share/worker/logs/first
     touch /tmp/own
+    echo "in /usr/share: $(ls /usr/share | grep -x worker) $(ls /usr/share/worker)"
     stat -c '%a %n' /work /opt/tools/work key
     touch /opt/tools/new; rm -f /opt/tools/work; chmod 600 key; rm -f key
     ln /tmp/own linked; mv /tmp/own moved && ls moved && touch /tmp/own

@@ -1,5 +1,7 @@
 package dev.cascade.engine;
 
+import java.util.function.Predicate;
+import dev.cascade.engine.host.HostFiles;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Placement;
@@ -57,10 +59,19 @@ public final class PodControl {
   }
 
   /** Returns the files that the containers of the caller's pod share; the first call makes them. */
-  public static <T> T filesOf(Env<?> env, Class<T> type, Supplier<T> empty) {
-    PodKernels.Pod pod = Objects.requireNonNull(hostOf(env).pods().of(env.self().process()));
-    pod.files = Objects.requireNonNullElseGet(pod.files, empty);
-    return type.cast(pod.files);
+  public static HostFiles filesOf(Env<?> env, Supplier<HostFiles> empty) {
+    HostRuntime host = hostOf(env);
+    PodKernels.Pod pod = Objects.requireNonNull(host.pods().of(env.self().process()));
+    HostFiles files = host.disks().filesOfPod(pod.process, empty);
+    files.slow(host.diskLatencyNanos(), host.nowNanos());
+    return files;
+  }
+
+  /** Deletes those files of some pods of the caller's host, given their main processes. */
+  public static void eraseFiles(Env<?> env, Predicate<String> isGone) {
+    if (!((LowLevel) env).isHalted()) {
+      hostOf(env).disks().eraseFilesOfPods(isGone);
+    }
   }
 
   /** Ends a pod's kernel, once that has closed the connections of its killed containers. */

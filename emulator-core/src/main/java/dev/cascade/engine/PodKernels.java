@@ -21,7 +21,6 @@ final class PodKernels {
     final HostInfo info;
     final PodRoute route;
     @Nullable HostKernel kernel;
-    @Nullable Object files;
     boolean isEnding;
 
     private Pod(HostInfo info, PodRoute route) {

@@ -152,7 +152,7 @@ final class FileCalls {
 
   private long syncAll(Task task) {
     return machine.disk.await(
-        task, Optional.of(new Volume.Sync("/", machine.host.volume()::sync)), 0);
+        task, Optional.of(new Volume.Sync("/", machine.host.volume()::syncAll)), 0);
   }
 
   private long sync(Task task, boolean withAttributes) {
@@ -169,9 +169,7 @@ final class FileCalls {
       names =
           Stream.of(
                   List.of(".", ".."),
-                  folder.node() instanceof RealFile
-                      ? machine.host.volume().inListingOrder(folder.node().names())
-                      : folder.node().names(),
+                  machine.disk.tree.list(folder.node()),
                   machine.disk.software.rootsIn(folder.node()))
               .flatMap(List::stream)
               .distinct()

@@ -1,5 +1,6 @@
 package dev.cascade.engine.host;
 
+import java.util.function.Predicate;
 import dev.cascade.node.Disk;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Disks {
   private final Map<String, FileTable> containers = new TreeMap<>();
   private final Map<String, HostFiles> containerFiles = new TreeMap<>();
+  private final Map<String, HostFiles> podFiles = new TreeMap<>();
   private final FileTable volume;
   private FileTable machine = new FileTable();
   private Space space = new Space();
@@ -53,12 +55,22 @@ public final class Disks {
     return files;
   }
 
+  /** The file system that the containers of a pod share. Its first caller creates it. */
+  public HostFiles filesOfPod(String pod, Supplier<HostFiles> first) {
+    return podFiles.computeIfAbsent(pod, any -> first.get());
+  }
+
+  public void eraseFilesOfPods(Predicate<String> isGone) {
+    podFiles.keySet().removeIf(isGone);
+  }
+
   /** See {@link HostFiles#slow}. */
   public void slowFiles(long latencyNanos, long nowNanos) {
     if (files != null) {
       files.slow(latencyNanos, nowNanos);
     }
     containerFiles.values().forEach(own -> own.slow(latencyNanos, nowNanos));
+    podFiles.values().forEach(shared -> shared.slow(latencyNanos, nowNanos));
   }
 
   public void eraseFiles(@Nullable String container) {
@@ -122,6 +134,8 @@ public final class Disks {
     disks.machine = machine;
     disks.space = space;
     disks.files = files;
+    disks.podFiles.putAll(podFiles);
+    podFiles.values().forEach(HostFiles::reboot);
     return disks;
   }
 
@@ -132,6 +146,7 @@ public final class Disks {
     if (files != null) {
       files.sync();
     }
+    podFiles.values().forEach(HostFiles::sync);
   }
 
   /** Returns the content of a file that outlasts a crash; null if there is none. */
@@ -147,6 +162,7 @@ public final class Disks {
     if (files != null) {
       losses.addAll(files.crash(random.fork("files"), nowNanos));
     }
+    podFiles.forEach((pod, shared) -> losses.addAll(shared.crash(random.fork(pod), nowNanos)));
     return losses;
   }
 }

@@ -13,4 +13,7 @@ public interface HostFiles {
 
   /** Undoes some of the changes that are not safe at this time, and returns them. */
   List<FileTable.LostWrites> crash(RandomStream random, long nowNanos);
+
+  /** Drops the files that were only in memory. */
+  default void reboot() {}
 }

@@ -47,7 +47,7 @@ final class FileHandle implements Descriptor {
   /** Returns the next name of a folder; null at the end. */
   @Nullable String nextName() {
     if (listing == null) {
-      listing = ProcessFiles.call(files -> file.node.names()).iterator();
+      listing = ProcessFiles.call(files -> files.tree.list(file.node)).iterator();
     }
     return listing.hasNext() ? listing.next() : null;
   }

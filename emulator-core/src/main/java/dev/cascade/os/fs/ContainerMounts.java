@@ -16,9 +16,28 @@ public record ContainerMounts(EmptyDirs shared, String container, List<Mount> mo
    * @param emptyDir a volume's name, and any subPath after a slash; null for the container's own
    *     files at this path
    * @param modes the rights of such files, by their paths
+   * @param rights the part of those modes that applies to the program
    */
   public record Mount(
-      String path, @Nullable String emptyDir, boolean isReadOnly, Map<String, Integer> modes) {}
+      String path, @Nullable String emptyDir, boolean isInMemory, boolean isReadOnly, Map<String, Integer> modes, Rights rights) {}
+
+  /** The three parts of a file's mode. */
+  public enum Rights {
+    OWNER(6),
+    GROUP(3),
+    OTHERS(0);
+
+    private final int shift;
+
+    Rights(int shift) {
+      this.shift = shift;
+    }
+
+    /** Returns its bits to read (4), write (2) and execute (1). */
+    public int in(int mode) {
+      return (mode >> shift) & 7;
+    }
+  }
 
   /**
    * Mounts them over the files of a new container.

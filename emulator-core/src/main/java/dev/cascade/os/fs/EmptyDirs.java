@@ -1,5 +1,10 @@
 package dev.cascade.os.fs;
 
+import java.util.List;
+import dev.cascade.engine.host.HostFiles;
+import dev.cascade.engine.host.FileTable.LostWrites;
+import dev.cascade.random.RandomStream;
+import dev.cascade.os.fs.ContainerMounts.Mount;
 import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Inode.Folder;
 import java.util.LinkedHashMap;
@@ -10,23 +15,68 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The emptyDir volumes of a pod: a file system that its containers share, and that outlasts them.
- * Their kernels are apart, so only one of them can lock or map a file, or use a socket or a pipe.
+ * The emptyDir volumes of a pod: a file system that its containers share, and that outlasts them
+ * and a reboot of their node. Their kernels are apart, so only one of them can lock or map a file, or use a socket or a pipe.
  */
-public final class EmptyDirs {
+public final class EmptyDirs implements HostFiles {
   /** Keeps the numbers of its files apart from those of a container's own. */
   private static final long FIRST_NUMBER = 1L << 30;
 
   final Volume volume = new Volume(HostDisk.START_NANOS, 1, FIRST_NUMBER);
 
-  /** The containers that have put their files into it. */
-  final Set<String> started = new LinkedHashSet<>();
+  /** The containers that have put their files into each volume. */
+  private final Map<String, Set<String>> fillers = new LinkedHashMap<>();
+
+  /** The volumes with the medium Memory. */
+  private final Set<String> inMemory = new LinkedHashSet<>();
 
   /** The growth that each container has caused, which counts as its use of the disk. */
   private final Map<String, Long> charges = new LinkedHashMap<>();
 
   private long chargedBytes;
   private @Nullable MountTable caller;
+
+  /** Notes a container's mounts, and returns those of the volumes that it has yet to fill. */
+  List<Mount> add(String container, List<Mount> mounts) {
+    List<Mount> unfilled =
+        mounts.stream()
+            .filter(mount -> mount.emptyDir() != null && !fillersOf(mount).contains(container))
+            .toList();
+    unfilled.forEach(mount -> fillersOf(mount).add(container));
+    unfilled.stream().filter(Mount::isInMemory).map(EmptyDirs::nameOf).forEach(inMemory::add);
+    return unfilled;
+  }
+
+  private Set<String> fillersOf(Mount mount) {
+    return fillers.computeIfAbsent(nameOf(mount), any -> new LinkedHashSet<>());
+  }
+
+  private static String nameOf(Mount mount) {
+    return FileTree.namesIn(Objects.requireNonNull(mount.emptyDir())).getFirst();
+  }
+
+  @Override
+  public void sync() {
+    volume.sync();
+  }
+
+  @Override
+  public void slow(long latencyNanos, long nowNanos) {
+    volume.slow(latencyNanos, nowNanos);
+  }
+
+  @Override
+  public List<LostWrites> crash(RandomStream random, long nowNanos) {
+    return volume.crash(random, nowNanos);
+  }
+
+  @Override
+  public void reboot() {
+    for (String name : inMemory) {
+      fillers.remove(name);
+      volume.root.removeAll(name);
+    }
+  }
 
   /** Gives its folders the paths that a container knows them by. */
   void enter(MountTable table) {

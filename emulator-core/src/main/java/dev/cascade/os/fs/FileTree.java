@@ -16,6 +16,7 @@ import static dev.cascade.os.Errno.EROFS;
 import static dev.cascade.os.Errno.EXDEV;
 import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
 
+import dev.cascade.os.fs.ContainerMounts.Rights;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.cascade.os.fs.Inode.Folder;
 import dev.cascade.os.fs.OpenFile.Flag;
@@ -180,8 +181,9 @@ public final class FileTree {
   private void requireRights(Inode node, int rights) {
     // The images of a pod are taken to have one user.
     boolean isOwner = node.attributes.user() == user || !volume.equals(volume.of(node));
-    int mode = node.attributes.mode() >> (isOwner ? 6 : 0);
-    EACCES.failIf(user != 0 && (mode & rights) != rights);
+    Rights part = Objects.requireNonNullElse(node.rights, isOwner ? Rights.OWNER : Rights.OTHERS);
+    EACCES.failIf(
+        (user != 0 || node.rights != null) && (part.in(node.attributes.mode()) & rights) != rights);
   }
 
   /** Makes a path absolute and removes its dots, without a look at any file. */
@@ -338,6 +340,16 @@ public final class FileTree {
   /** Looks up one name in a folder, and follows no link. */
   public Inode findIn(Inode folder, String name) {
     return step(folder, name).existing();
+  }
+
+  /** Lists a folder. A real one gets the order of this disk, and the mount points in it. */
+  public List<String> list(Inode folder) {
+    return folder instanceof RealFile
+        ? volume.inListingOrder(
+            Stream.concat(folder.names().stream(), points.namesIn(folder.path()))
+                .distinct()
+                .toList())
+        : folder.names();
   }
 
   public String realPath(String path) {

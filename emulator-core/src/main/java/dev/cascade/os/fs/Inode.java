@@ -89,6 +89,9 @@ public abstract class Inode {
   /** The container that has locked or mapped it, or uses it as a socket or pipe. */
   @Nullable String claimant;
 
+  /** The part of its mode that applies to a container, whatever the user; null if that decides. */
+  ContainerMounts.@Nullable Rights rights;
+
   Inode(Kind kind, Volume volume, int mode) {
     this(kind, "/", volume.nextNumber(), mode, volume.wallNanos);
     this.home = volume;
@@ -249,6 +252,14 @@ public abstract class Inode {
         node.links++;
         volume.count(node);
       }
+    }
+
+    /** Deletes a name with all that is below it, outside the journal. */
+    void removeAll(String entry) {
+      if (entries.get(entry) instanceof Folder inner) {
+        List.copyOf(inner.entries.keySet()).forEach(inner::removeAll);
+      }
+      put(entry, null, volume);
     }
 
     String pathOf(String entry) {

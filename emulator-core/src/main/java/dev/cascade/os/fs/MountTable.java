@@ -1,5 +1,9 @@
 package dev.cascade.os.fs;
 
+import java.util.List;
+import java.util.ArrayList;
+import dev.cascade.os.fs.ContainerMounts.Rights;
+import java.util.stream.Stream;
 import dev.cascade.os.Errno;
 import dev.cascade.os.fs.ContainerMounts.Mount;
 import dev.cascade.os.fs.Inode.Folder;
@@ -60,16 +64,18 @@ final class MountTable {
     FileTree tree = new FileTree(own, FileTree.INSTALLER, FileTree.Mounts.NONE, user);
     Map<String, Point> found = new TreeMap<>();
     Map<Inode, Inode> covers = new LinkedHashMap<>();
+    List<Mount> unfilled = pod.add(container, given.mounts());
+    List<Runnable> fills = new ArrayList<>();
     for (Mount mount : given.mounts()) {
       try {
         tree.makeFolders(mount.path());
-        mount
-            .modes()
-            .forEach(
-                (path, mode) -> tree.setAttributes(tree.find(path), old -> old.withMode(mode)));
+        mount.modes().forEach((path, mode) -> protect(tree.find(path), mode, mount.rights(), user));
         Inode covered = tree.find(mount.path());
         Inode node = mount.emptyDir() == null ? covered : pod.find(mount.emptyDir(), user);
         covers.put(covered, node);
+        if (unfilled.contains(mount)) {
+          fills.add(() -> fill(pod.volume, covered, node, covers));
+        }
         found.put(covered.path(), new Point(covered, node, mount.isReadOnly()));
         for (Folder up = covered.parent; up != null; up = up.parent) {
           above.put(up.path(), up);
@@ -81,12 +87,18 @@ final class MountTable {
             failure);
       }
     }
-    if (pod.started.add(container)) {
-      pod.volume.withoutCharge(
-          () -> covers.forEach((covered, node) -> fill(pod.volume, covered, node, covers)));
-    }
+    fills.forEach(pod.volume::withoutCharge);
     points.putAll(found);
     attach();
+  }
+
+  /** A kubelet's files belong to root, and to the pod's fsGroup if it has one. */
+  private static void protect(Inode file, int mode, Rights rights, int user) {
+    file.attributes = file.attributes.withMode(mode);
+    if (rights != Rights.OWNER) {
+      file.attributes = file.attributes.withOwner(0, rights == Rights.GROUP ? user : 0);
+      file.rights = rights;
+    }
   }
 
   /**
@@ -94,7 +106,7 @@ final class MountTable {
    * A further mount leaves only its empty mount point there.
    */
   private static void fill(Volume pod, Inode source, Inode target, Map<Inode, Inode> covers) {
-    if (source instanceof Folder from && target instanceof Folder to && !from.equals(to)) {
+    if (source instanceof Folder from && target instanceof Folder to) {
       from.entries.forEach(
           (name, original) -> {
             boolean isPoint = covers.containsKey(original);
@@ -141,6 +153,13 @@ final class MountTable {
 
   @Nullable Folder folderAbove(String path) {
     return above.get(path);
+  }
+
+  /** Returns the names in a folder that lead to points. */
+  Stream<String> namesIn(String folder) {
+    return points.keySet().stream()
+        .filter(path -> path.startsWith(folder + "/"))
+        .map(path -> FileTree.namesIn(path.substring(folder.length())).getFirst());
   }
 
   /** Returns the innermost point at or above a path. */

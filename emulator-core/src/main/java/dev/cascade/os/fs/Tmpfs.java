@@ -78,15 +78,6 @@ public final class Tmpfs {
 
   /** Deletes all its files. */
   public void clear() {
-    clear(root);
-  }
-
-  private void clear(Inode.Folder folder) {
-    for (String name : List.copyOf(folder.entries.keySet())) {
-      if (folder.entries.get(name) instanceof Inode.Folder inner) {
-        clear(inner);
-      }
-      folder.put(name, null, volume);
-    }
+    List.copyOf(root.entries.keySet()).forEach(root::removeAll);
   }
 }

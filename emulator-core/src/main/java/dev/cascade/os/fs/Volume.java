@@ -190,7 +190,7 @@ public final class Volume implements HostFiles {
   }
 
   /** Sorts the names of a folder as ext4 lists them. */
-  public List<String> inListingOrder(Collection<String> names) {
+  List<String> inListingOrder(Collection<String> names) {
     return names.stream()
         .sorted(Comparator.comparingLong(name -> Hash64.mix(hashSeed ^ Hash64.of(name))))
         .toList();
@@ -286,6 +286,15 @@ public final class Volume implements HostFiles {
     mapped.forEach(file -> file.collect(0, Long.MAX_VALUE));
     journal.commit(numbers);
     List.copyOf(dirty).forEach(this::writeBack);
+  }
+
+  /** Also syncs the emptyDirs of its container, as sync(2) does. */
+  public void syncAll() {
+    sync();
+    Volume shared = mountTable.sharedVolume();
+    if (shared != null) {
+      shared.sync();
+    }
   }
 
   @Override

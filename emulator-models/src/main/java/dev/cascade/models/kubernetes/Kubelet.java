@@ -239,6 +239,11 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     revision = assigned.revision();
     Map<String, PodSpec> wanted = new TreeMap<>();
     assigned.pods().forEach(spec -> wanted.put(spec.name(), spec));
+    ProgramPods.deleteVolumes( // of the pods that were deleted while the node was down
+        env,
+        process ->
+            Stream.concat(pods.keySet().stream(), wanted.keySet().stream())
+                .noneMatch(name -> process(name).equals(process)));
     boolean hasForgotten = evicted.retainAll(wanted.keySet());
     int before = pods.size();
     for (PodSpec spec : wanted.values()) {
@@ -295,6 +300,7 @@ final class Kubelet extends AbstractBehavior<Kubelet.Command> {
     ready.remove(ended.pod());
     ending.remove(ended.pod());
     host.disk().delete(spec);
+    ProgramPods.deleteVolumes(env, spec.process()::equals);
     for (SidecarConfig sidecar : spec.sidecars()) {
       if (sidecar.shipper() != null) {
         Shippers.forget(disk(), spec.process(sidecar.containerName()));

@@ -130,6 +130,12 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
   /** The request of the program's preStop hook has ended. */
   private record HookEnded(int run) implements Command {}
 
+  /** A preStop hook goes on with another request. */
+  record HookRedirected(PreStopRequest.Hook hook, PodCall next) implements Command {}
+
+  /** A preStop hook was redirected to HTTPS at an open port. */
+  record HookNeedsTls(int port) implements Command {}
+
   private enum Due implements Command {
     SIGTERM,
     READY,
@@ -223,6 +229,8 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
         .onMessage(Booted.class, this::onBooted)
         .onMessage(SidecarDue.class, this::onSidecarDue)
         .onMessage(HookEnded.class, this::onHookEnded)
+        .onMessage(HookRedirected.class, this::onHookRedirected)
+        .onMessage(HookNeedsTls.class, this::onHookNeedsTls)
         .onMessage(ProxyDue.class, this::onProxyDue)
         .onMessage(StartDue.class, this::onStartDue)
         .onMessage(Flushed.class, this::onFlushed)
@@ -513,6 +521,17 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
       return isCurrent ? onSigtermDue() : this;
     }
     return this;
+  }
+
+  private Behavior<Command> onHookRedirected(HookRedirected redirected) {
+    redirected.hook().send(env, redirected.next());
+    return this;
+  }
+
+  private Behavior<Command> onHookNeedsTls(HookNeedsTls hook) {
+    throw ProgramPods.refusal(
+        "A preStop hook of (%s) is redirected to HTTPS at the port (%d), but hooks send only plain HTTP here. Maybe exempt its path from the redirect?"
+            .formatted(spec.name(), hook.port()));
   }
 
   private Behavior<Command> onSidecarDue(SidecarDue due) {

@@ -25,6 +25,9 @@ record PodCall(
   /** The release that a kubelet names in its User-Agent. */
   private static final String VERSION = "1.33";
 
+  /** Redirects at which a kubelet gives up (RedirectChecker in pkg/probe/http/http.go). */
+  static final int REDIRECTS_MAX = 10;
+
   /** The statuses that Go's client follows (redirectBehavior in net/http/client.go). */
   private static final List<Integer> REDIRECTS = List.of(301, 302, 303, 307, 308);
 
@@ -45,6 +48,9 @@ record PodCall(
       return new PodCall(null, 0, path, stated, false);
     }
     Map<String, String> all = new TreeMap<>(stated);
+    for (String name : List.of("user-agent", Headers.HOST)) { // Go sends only the first of these
+      all.computeIfPresent(name, (_, lines) -> lines.split("\n", -1)[0]);
+    }
     all.putIfAbsent("user-agent", "kube-%s/%s".formatted(agent, VERSION));
     all.putIfAbsent("accept", "*/*");
     List.of("user-agent", "accept", Headers.HOST).forEach(name -> all.remove(name, ""));

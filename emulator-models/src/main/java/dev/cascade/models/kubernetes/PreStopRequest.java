@@ -1,5 +1,8 @@
 package dev.cascade.models.kubernetes;
 
+import dev.cascade.node.Outcome;
+import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.http.PortCheck;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.http.Headers;
 import dev.cascade.node.Address;
@@ -22,12 +25,39 @@ record PreStopRequest(
   }
 
   /** Sends it to a pod. Whatever the outcome, the hook is over then. */
-  <C> void send(Env<C> env, PodSpec pod, @Nullable String ip, Duration grace, C whenOver) {
-    env.request(
-        Purpose.HEALTH_CHECK,
-        Address.of(env.host().name(), pod.process()),
-        PodCall.of(pod, ip, "lifecycle", port, path, headers)::request,
-        grace,
-        outcome -> whenOver);
+  void send(Env<PodActor.Command> env, PodSpec pod, @Nullable String ip, Duration grace, PodActor.Command whenOver) {
+    new Hook(pod, 0, env.monotonicNanos() + grace.toNanos(), whenOver)
+        .send(env, PodCall.of(pod, ip, "lifecycle", port, path, headers));
+  }
+
+  /**
+   * A hook under way. It follows redirects as a probe does (insecureContainerLifecycleHTTPClient in
+   * pkg/kubelet/kubelet.go).
+   */
+  record Hook(PodSpec pod, int redirects, long deadlineNanos, PodActor.Command whenOver) {
+    void send(Env<PodActor.Command> env, PodCall call) {
+      env.request(
+          Purpose.HEALTH_CHECK,
+          Address.of(env.host().name(), pod.process()),
+          replyTo -> call.isTls() ? new PortCheck(call.port(), replyTo) : call.request(replyTo),
+          Duration.ofNanos(Math.max(1, deadlineNanos - env.monotonicNanos())),
+          outcome -> outcome instanceof Outcome.Reply reply ? after(call, reply) : whenOver);
+    }
+
+    private PodActor.Command after(PodCall call, Outcome.Reply reply) {
+      if (call.isTls()) {
+        return new PodActor.HookNeedsTls(call.port());
+      }
+      Hook further = new Hook(pod, redirects + 1, deadlineNanos, whenOver);
+      try {
+        return call.after(reply.message() instanceof HttpResponse answer ? answer : null)
+            .filter(next -> further.redirects < PodCall.REDIRECTS_MAX)
+            .filter(next -> !next.isTls() || next.port() != call.port()) // which speaks no TLS
+            .<PodActor.Command>map(next -> new PodActor.HookRedirected(further, next))
+            .orElse(whenOver);
+      } catch (IllegalArgumentException noUrl) {
+        return whenOver;
+      }
+    }
   }
 }

@@ -63,9 +63,6 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
       boolean isSpread,
       @Nullable Boolean before) {}
 
-  /** Redirects after which a kubelet gives up (RedirectChecker in pkg/probe/http/http.go). */
-  private static final int REDIRECTS_MAX = 10;
-
   private final Address pod;
   private final PodCall first;
   private final Purpose purpose;
@@ -203,7 +200,7 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
     }
     if (next.isEmpty()) {
       return judge(probed.succeeded());
-    } else if (++redirects == REDIRECTS_MAX
+    } else if (++redirects == PodCall.REDIRECTS_MAX
         || (next.get().isTls() && next.get().port() == call.port())) { // which speaks no TLS
       return judge(false);
     }

@@ -35,7 +35,7 @@ final class ContainerEnvironment {
 
   ContainerEnvironment(Reading reading, Node container, Mapping config) {
     this.reading = reading;
-    this.volumes = new VolumeMounts(reading);
+    this.volumes = new VolumeMounts(reading, container);
     this.ownVariables = Trees.below(config, "environment");
     this.ownFiles = Trees.below(config, "files");
     container.items("envFrom").forEach(this::addVariables);

@@ -184,9 +184,14 @@ final class ContainerReader {
   private static Mapping withHeaders(Mapping request, Node action) {
     Mapping all = request;
     for (Node header : action.items("httpHeaders")) {
-      Mapping headers =
-          put(Trees.below(all, "headers"), header.text("name"), header.text("value"), header);
-      all = put(all, "headers", headers, header);
+      Mapping headers = Trees.below(all, "headers");
+      String name =
+          headers.entries().keySet().stream()
+              .filter(header.text("name")::equalsIgnoreCase)
+              .findFirst()
+              .orElse(header.text("name"));
+      String earlier = headers.get(name) == null ? "" : headers.text(name) + "\n";
+      all = put(all, "headers", put(headers, name, earlier + header.text("value"), header), header);
     }
     return all;
   }

@@ -18,7 +18,7 @@ record ManifestKeys(
             "Values of Secrets, by name and key, in plain text. They override those of the manifest.")
         @Nullable Tree secrets,
     @JsonPropertyDescription(
-            "Parts of the pod to leave out: CONTAINER, CONTAINER.postStart, or CONTAINER.command with its args.")
+            "Parts of the pod to leave out: CONTAINER, CONTAINER.postStart, CONTAINER.command with its args, or CONTAINER.groups, which takes its user to have the group 0.")
         List<String> without) {
   static final String MANIFEST = "manifest";
 

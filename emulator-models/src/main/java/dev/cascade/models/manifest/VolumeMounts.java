@@ -2,6 +2,7 @@ package dev.cascade.models.manifest;
 
 import static dev.cascade.models.manifest.Trees.put;
 
+import dev.cascade.os.fs.ContainerMounts.Rights;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Sequence;
@@ -12,10 +13,12 @@ import java.util.Map;
 /** Writes the volumeMounts of a container as its key {@code mounts}. */
 final class VolumeMounts {
   private final Reading reading;
+  private final Node container;
   private final List<Tree> mounts = new ArrayList<>();
 
-  VolumeMounts(Reading reading) {
+  VolumeMounts(Reading reading, Node container) {
     this.reading = reading;
+    this.container = container;
   }
 
   /** Returns the volume that a mount names; it may not exist. */
@@ -37,8 +40,10 @@ final class VolumeMounts {
       reading.omissions.add("sizeLimit", limit);
     }
     String name = mount.text("name") + (subPath.isEmpty() ? "" : "/" + subPath);
+    Mapping keys = put(Trees.empty(mount), "emptyDir", name, mount);
+    Node medium = find(mount).get("emptyDir", "medium");
     add(
-        put(Trees.empty(mount), "emptyDir", name, mount),
+        medium.text().isEmpty() ? keys : put(keys, "inMemory", true, medium),
         path,
         mount.get("readOnly").is("true"),
         mount);
@@ -46,13 +51,23 @@ final class VolumeMounts {
 
   /** Adds a ConfigMap or Secret, which a kubelet always mounts read-only. */
   void addFiles(Node mount, String path, Map<String, Node> modes) {
-    Mapping stated = Trees.empty(mount);
-    for (Map.Entry<String, Node> file : modes.entrySet()) {
-      Node mode = file.getValue();
-      stated = mode.exists() ? put(stated, file.getKey(), octal(mode), mode) : stated;
-    }
     Mapping keys = Trees.empty(mount);
-    add(stated.entries().isEmpty() ? keys : put(keys, "modes", stated, mount), path, true, mount);
+    if (modes.values().stream().anyMatch(Node::exists)) {
+      ContainerUser user = new ContainerUser(reading, container);
+      Mapping stated = keys;
+      List<Integer> numbers = new ArrayList<>();
+      for (Map.Entry<String, Node> file : modes.entrySet()) {
+        Node mode = file.getValue();
+        if (mode.exists()) {
+          numbers.add(user.modeOf(number(mode)));
+          stated = put(stated, file.getKey(), Integer.toOctalString(numbers.getLast()), mode);
+        }
+      }
+      keys = put(keys, "modes", stated, mount);
+      Rights rights = user.rightsTo(mount, numbers);
+      keys = rights == Rights.OWNER ? keys : put(keys, "rights", rights, mount);
+    }
+    add(keys, path, true, mount);
   }
 
   private void add(Mapping keys, String path, boolean isReadOnly, Node mount) {
@@ -60,16 +75,16 @@ final class VolumeMounts {
   }
 
   /** For kubectl, as in YAML 1.1, a number with a leading zero is octal. */
-  private String octal(Node mode) {
+  private int number(Node mode) {
     String text = mode.text();
     if (text.matches("0o?[0-7]{1,3}")) {
-      return text.replaceFirst("0o?", "");
+      return Integer.parseInt(text.replaceFirst("0o?", ""), 8);
     } else if (!text.matches("0|[1-9][0-9]{0,2}") || Integer.parseInt(text) > 0777) {
       reading.refuse(
           mode, "The mode (%s) must be from 0 to 0777. Maybe it lacks its leading 0?", text);
-      return "0";
+      return 0;
     }
-    return Integer.toOctalString(Integer.parseInt(text));
+    return Integer.parseInt(text);
   }
 
   Mapping addTo(Mapping container) {

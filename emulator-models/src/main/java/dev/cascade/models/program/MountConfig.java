@@ -15,11 +15,17 @@ public record MountConfig(
             "Name of an emptyDir, and any subPath after a slash. The pod's containers share it, and it outlasts their restarts. If absent, the mount has the program's files at this path.")
         @Nullable String emptyDir,
     @JsonProperty(defaultValue = "false")
+        @JsonPropertyDescription("Whether a reboot of the node empties that emptyDir, as with medium: Memory.")
+        boolean inMemory,
+    @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription("Whether each change fails with EROFS, as in a ConfigMap.")
         boolean readOnly,
     @JsonPropertyDescription(
             "Rights of the program's files in octal, by their absolute paths, as {/bin/start: \"755\"}. Others have 644.")
-        Map<String, String> modes) {
+        Map<String, String> modes,
+    @JsonProperty(defaultValue = "owner")
+        @JsonPropertyDescription("Part of those modes that applies to the program. With group or others, their files belong to root.")
+        ContainerMounts.Rights rights) {
   public MountConfig {
     modes = Collections.unmodifiableMap(new TreeMap<>(modes));
     if (!path.matches("/+[^/].*") || hasDots(path)) {
@@ -31,6 +37,10 @@ public record MountConfig(
       throw new IllegalArgumentException(
           "The emptyDir (%s) must be a name, and any subPath without dots. Maybe cache, or cache/logs?"
               .formatted(emptyDir));
+    }
+    if (inMemory && emptyDir == null) {
+      throw new IllegalArgumentException(
+          "Only an emptyDir can be inMemory. Maybe give the mount (%s) one?".formatted(path));
     }
     for (String mode : modes.values()) {
       if (!mode.matches("0?[0-7]{1,3}")) {
@@ -47,6 +57,6 @@ public record MountConfig(
   ContainerMounts.Mount forFiles() {
     Map<String, Integer> numbers = new TreeMap<>();
     modes.forEach((file, mode) -> numbers.put(file, Integer.parseInt(mode, 8)));
-    return new ContainerMounts.Mount(path, emptyDir, readOnly, numbers);
+    return new ContainerMounts.Mount(path, emptyDir, inMemory, readOnly, numbers, rights);
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.models.program;
 
+import java.util.function.Predicate;
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.PodControl;
@@ -77,11 +78,16 @@ public final class ProgramPods {
   static void mount(Env<?> env, ContainerStart start) {
     if (!start.mounts().isEmpty()) {
       new ContainerMounts(
-              PodControl.filesOf(env, EmptyDirs.class, EmptyDirs::new),
+              (EmptyDirs) PodControl.filesOf(env, EmptyDirs::new),
               start.program(),
               start.mounts().stream().map(MountConfig::forFiles).toList())
           .installOn(new HostDisk(env).volume);
     }
+  }
+
+  /** Deletes the emptyDirs of some pods of the caller's node, given their main processes. */
+  public static void deleteVolumes(Env<?> env, Predicate<String> isGone) {
+    PodControl.eraseFiles(env, isGone);
   }
 
   /** Takes a pod's address away, after its containers have ended. */

@@ -192,6 +192,23 @@ class FileFaultsScenarioTest {
     Thread.sleep(Long.MAX_VALUE);
   }
 
+  static void listClassPath() throws Exception {
+    Path folder = Path.of(FileFaultsScenarioTest.class.getResource("").toURI());
+    try (Stream<Path> files = Files.list(folder)) {
+      List<String> names = files.map(file -> file.getFileName().toString()).toList();
+      System.out.printf(
+          "sorted: %s, alike: %s%n",
+          names.equals(names.stream().sorted().toList()),
+          names.equals(List.of(folder.toFile().list())));
+    }
+  }
+
+  @Test
+  void foldersOfTheClassPathAreNotSortedEither() {
+    assertThat(Programs.log(Programs.of(1, getClass(), "listClassPath")))
+        .anyMatch(line -> line.endsWith("sorted: false, alike: true"));
+  }
+
   @Test
   void eachHostListsInItsOwnLastingOrder() {
     JvmProgram program = Programs.of(2, getClass(), "listAndCreate");

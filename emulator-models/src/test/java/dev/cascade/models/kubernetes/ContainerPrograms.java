@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
@@ -69,6 +70,15 @@ final class ContainerPrograms {
           exchange -> {
             exchange.getResponseHeaders().add("Location", "/health");
             end(exchange, 302);
+          });
+      web.createContext(
+          "/to",
+          exchange -> {
+            String query = Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), "/to");
+            exchange
+                .getResponseHeaders()
+                .add("Location", query.replace("OWN", InetAddress.getLocalHost().getHostAddress()));
+            end(exchange, 307);
           });
       new Thread(Server::tellName).start();
       sleep(Long.getLong("haltAfter", 1000));

@@ -102,13 +102,32 @@ class RealContainerScenarioTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      value = {"preStop: 2s | 2", "preStopRequest: {path: /drain} | 3"})
+      value = {
+        "preStop: 2s | 2",
+        "preStopRequest: {path: /drain} | 3",
+        "preStopRequest: {path: '/to?/drain'} | 3",
+        "preStopRequest: {path: /to} | 0",
+        "preStopRequest: {path: '/to?https://OWN/drain'} | 0"
+      })
   void sigtermFollowsTheHook(String hook, double seconds) {
     double plain = onePod(20, server(""), ROLLOUT).seconds("sigterm").get(0);
 
     RealPodRun run = onePod(20, hook + ", " + server(""), ROLLOUT);
 
     assertThat(run.seconds("sigterm").get(0) - plain).isCloseTo(seconds, within(0.1));
+  }
+
+  @Test
+  void hookThatIsRedirectedToHttpsAtAnOpenPortIsRefused() {
+    String keys = "preStopRequest: {path: '/to?https://OWN:9090/'}, " + server("");
+
+    assertThat(
+            String.valueOf(
+                RealPodRun.emulation(20, List.of(cluster(web(1, keys))), ROLLOUT)
+                    .run()
+                    .end()
+                    .failure()))
+        .contains("HTTPS at the port (9090)");
   }
 
   @ParameterizedTest

@@ -165,8 +165,8 @@ class ManifestProgramScenarioTest {
         greeter.with(
             """
             readiness: {path: /headers}
-            liveness: {path: /headers, period: 2s, headers: {Host: shop, Accept: ""}}
-            preStopRequest: {path: /headers, headers: {Token: t}}
+            liveness: {path: /headers, period: 2s, headers: {Host: "shop\\nother", Accept: ""}}
+            preStopRequest: {path: /headers, headers: {Token: "t\\nu"}}
             """);
     String delete = "{name: scale-in, at: 5s, action: scale, target: cluster/greeter, replicas: 1}";
 
@@ -177,7 +177,7 @@ class ManifestProgramScenarioTest {
         .contains(
             "{Accept=[*/*], Connection=[close], Host=[OWN:8080], User-agent=[kube-probe/1.33]}",
             "{Connection=[close], Host=[shop], User-agent=[kube-probe/1.33]}",
-            "Host=[OWN:8080], Token=[t], User-agent=[kube-lifecycle/1.33]}");
+            "Host=[OWN:8080], Token=[t, u], User-agent=[kube-lifecycle/1.33]}");
   }
 
   @Test

@@ -7,18 +7,26 @@ import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
+import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The containers of a pod get the volumes of their manifest. */
 @EnabledIf("dev.cascade.models.linux.LinuxProgram#isAvailable")
 @Slow
 class VolumesScenarioTest {
+  private static final Path KEEPER = Path.of("src/test/resources/manifests/keeper.yaml");
+
   /** Answers the worker's log through one mount of the volume, and tries to write to the other. */
   public static final class Reader {
     private Reader() {}
@@ -52,6 +60,7 @@ class VolumesScenarioTest {
     assertThat(run.end().failure()).isNull();
     assertThat(String.join("\n", run.recording().log()))
         .containsSubsequence(
+            "in /usr/share: worker logs",
             "777 /work",
             "550 /opt/tools/work",
             "400 key",
@@ -66,6 +75,69 @@ class VolumesScenarioTest {
             "starts: 2, own files: 0",
             "the reader saw hello",
             " /work");
+  }
+
+  private static String logOf(Deployment keeper, int seconds, String... steps) {
+    RunResult run =
+        Emulation.of(
+                Scenario.named("volumes")
+                    .duration(Duration.ofSeconds(seconds))
+                    .entry(keeper.entry()))
+            .with(DrawnSteps.adding(List.of(steps)))
+            .run();
+    assertThat(run.end().failure()).isNull();
+    return String.join("\n", run.recording().log());
+  }
+
+  @Test
+  void anEmptyDirOnDiskOutlastsACrashWithItsSyncedWrites() {
+    String script =
+        """
+        if [ -e /disk/one ]; then
+          echo "disk: $(cat /disk/one /disk/all), memory: $(ls /memory)"
+          [ "$(cat /disk/late* | wc -l)" -lt 9 ] && echo some late writes are lost
+        else
+          printf all > /disk/all; touch /memory/own; rm /memory/given; sync
+          printf one > /disk/one; sync /disk/one
+          for n in 1 2 3 4 5 6 7 8 9; do echo > /disk/late$n; done
+        fi
+        sleep 99
+        """;
+    Deployment keeper =
+        Deployment.fromManifest(KEEPER.toString())
+            .image("keeper", LinuxProgram.of("keeper", 1).script(script).file("/memory/given", ""));
+
+    assertThat(logOf(keeper, 30, "{at: 2s, action: crash, target: cluster, duration: 2s}"))
+        .contains("disk: oneall, memory: given", "some late writes are lost");
+  }
+
+  /** Reads its key, as the root of an emulated JVM. */
+  public static final class KeyReader {
+    private KeyReader() {}
+
+    public static void main(String[] arguments) throws Exception {
+      try {
+        System.out.println("read " + Files.readAllBytes(Path.of("/keys/key")).length);
+      } catch (AccessDeniedException denied) {
+        System.out.println("Permission denied");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"runAsGroup, Permission denied, 400 0 0", "fsGroup, read 6, 440 0 1000"})
+  void anotherUserThanRootNeedsAnFsGroupToReadAPrivateFile(
+      String field, String outcome, String status, @TempDir Path folder) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("keeper.yaml"), Files.readString(KEEPER).replace("runAsGroup", field));
+    Deployment keeper = Deployment.fromManifest(file.toString());
+    String script = "stat -c '%a %u %g' /keys/key; echo read $(wc -c < /keys/key)";
+
+    assertThat(logOf(keeper.image("keeper", LinuxProgram.of("keeper", 1).script(script)), 1))
+        .contains(status, outcome);
+    assertThat(logOf(keeper.image("keeper", JvmProgram.of("keeper", 1).main(KeyReader.class)), 1))
+        .contains(outcome);
   }
 
   @Test

@@ -1,0 +1,73 @@
+package dev.cascade.models.manifest;
+
+import dev.cascade.os.fs.ContainerMounts.Rights;
+import java.util.List;
+
+/**
+ * The rights that its securityContext gives a container to the files of ConfigMaps and Secrets.
+ * These belong to root, and to the pod's fsGroup or else to the group 0.
+ */
+final class ContainerUser {
+  /** The rights that an fsGroup adds (roMask in pkg/volume/volume_linux.go). */
+  private static final int GROUP_MASK = 0440;
+
+  /** The bits of a part of a mode that count on a read-only mount. */
+  private static final int READ_AND_EXECUTE = 5;
+
+  private final Reading reading;
+  private final String name;
+  private final Node own;
+  private final Node ofPod;
+
+  ContainerUser(Reading reading, Node container) {
+    this.reading = reading;
+    this.name = container.text("name");
+    this.own = container.get("securityContext");
+    this.ofPod = reading.pod().get("spec", "securityContext");
+  }
+
+  /** A container's field overrides that of its pod. */
+  private String field(String key) {
+    String usual = ofPod.text(key);
+    return own.get(key).exists() ? own.text(key) : usual;
+  }
+
+  private boolean hasFsGroup() {
+    return !ofPod.text("fsGroup").isEmpty();
+  }
+
+  /** Returns the mode that a kubelet gives a file. */
+  int modeOf(int stated) {
+    return hasFsGroup() ? stated | GROUP_MASK : stated;
+  }
+
+  /** Returns the part of these modes that applies. A user that only the image names may be root. */
+  Rights rightsTo(Node mount, List<Integer> modes) {
+    String user = field("runAsUser");
+    String group = field("runAsGroup");
+    boolean isNonRoot = field("runAsNonRoot").equals("true");
+    if (user.equals("0")) {
+      return Rights.OWNER;
+    } else if (user.isEmpty() && !isNonRoot) {
+      return hasFsGroup() && agree(Rights.OWNER, Rights.GROUP, modes) ? Rights.GROUP : Rights.OWNER;
+    } else if (hasFsGroup()
+        || group.equals("0")
+        || ofPod.items("supplementalGroups").stream().anyMatch(one -> one.is("0"))) {
+      return Rights.GROUP;
+    } else if (!group.isEmpty() || agree(Rights.GROUP, Rights.OTHERS, modes)) {
+      return Rights.OTHERS;
+    } else if (!reading.isLeftOut(name + ".groups")) {
+      reading.refuse(
+          mount,
+          "The modes of the volume (%s) need the group 0, and only its image says whether the container (%s) has it. Maybe add an fsGroup to the pod's securityContext, or %s if it has?",
+          mount.text("name"),
+          name,
+          reading.wording.without(name + ".groups"));
+    }
+    return Rights.GROUP;
+  }
+
+  private static boolean agree(Rights one, Rights other, List<Integer> modes) {
+    return modes.stream().allMatch(mode -> ((one.in(mode) ^ other.in(mode)) & READ_AND_EXECUTE) == 0);
+  }
+}
