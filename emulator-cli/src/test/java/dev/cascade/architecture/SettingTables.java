@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Markdown tables of settings. A nested record that has a slot is linked; any other is listed by
@@ -35,8 +36,11 @@ final class SettingTables {
     table.namesByLink.forEach(
         (link, names) -> elsewhere.add("- " + String.join(", ", names) + " as in " + link));
     return ModelTables.table("setting | default", table.rows, elsewhere)
-        + "\nDefined in %s (package `%s`).\n"
-            .formatted(String.join(", ", table.sources), type.getPackageName());
+        + table.sources.entrySet().stream()
+            .map(
+                one ->
+                    "%s (package `%s`)".formatted(String.join(", ", one.getValue()), one.getKey()))
+            .collect(Collectors.joining("; ", "\nDefined in ", ".\n"));
   }
 
   /** The record of a setting's value, or of each value where it has several. */
@@ -64,7 +68,7 @@ final class SettingTables {
     private final List<Row> rows = new ArrayList<>();
     private final List<String> included = new ArrayList<>();
     private final Map<String, List<String>> namesByLink = new LinkedHashMap<>();
-    private final Set<String> sources = new LinkedHashSet<>();
+    private final Map<String, Set<String>> sources = new LinkedHashMap<>();
     private final Deque<Class<?>> inside = new ArrayDeque<>();
 
     Table(TableSlot slot) {
@@ -80,7 +84,9 @@ final class SettingTables {
     }
 
     private void linkUnwrapped(RecordShape shape, List<RecordKey> keys, String prefix) {
-      sources.add("`" + shape.type().getNestHost().getSimpleName() + "`");
+      sources
+          .computeIfAbsent(shape.type().getPackageName(), any -> new LinkedHashSet<>())
+          .add("`" + shape.type().getNestHost().getSimpleName() + "`");
       for (RecordShape.Part part : shape.parts()) {
         RecordShape inner = part.unwrapped();
         TableSlot home = inner == null ? null : slotsByType.get(inner.type());
