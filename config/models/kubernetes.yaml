@@ -1765,8 +1765,8 @@ deployments: []
 #         Envoy. (a duration such as 500ms)
 #         retryAfter:
 
-#     Model of a real program that the sidecar runs: jvm or linux. It shares the address and ports
-#     of the pod's real program. (a text)
+#     Model of a real program that the sidecar runs: jvm, linux or postgres. It shares the address
+#     and ports of the pod's real program. (a text)
 #     model:
 
 #     Settings of that model, as for the pod's program. (a mapping with the keys of the model)
@@ -1929,12 +1929,19 @@ deployments: []
 #       outlasts their restarts. If absent, the mount has the program's files at this path. (a text)
 #       emptyDir:
 
+#       Whether a reboot of the node empties that emptyDir, as with medium: Memory. (true or false)
+#       inMemory: false
+
 #       Whether each change fails with EROFS, as in a ConfigMap. (true or false)
 #       readOnly: false
 
 #       Rights of the program's files in octal, by their absolute paths, as {/bin/start: "755"}.
 #       Others have 644. (a mapping by name, each a text)
 #       modes: {}
+
+#       Part of those modes that applies to the program. With group or others, their files belong to
+#       root. (one of owner, group, others)
+#       rights: owner
 
 #   Work of the program before it listens. Without it, the program listens at once. (a mapping)
 #   startup:

@@ -13,6 +13,9 @@ schema: []
 #   Text of the script. If absent, that of the file. (a text)
 #   sql:
 
+# Name of the database. If absent, that of the entry, deployment or sidecar. (a text)
+# database:
+
 # Superusers beside postgres. They exist before the scripts run. (a list, each a text)
 roles: []
 

@@ -1,6 +1,5 @@
 package dev.cascade.engine;
 
-import java.util.function.Predicate;
 import dev.cascade.engine.host.HostFiles;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** The engine's part in running real programs in pods; no API. */

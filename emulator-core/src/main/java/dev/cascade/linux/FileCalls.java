@@ -12,7 +12,6 @@ import dev.cascade.linux.ptrace.Call;
 import dev.cascade.linux.ptrace.Struct;
 import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Inode;
-import dev.cascade.os.fs.RealFile;
 import dev.cascade.os.fs.Volume;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

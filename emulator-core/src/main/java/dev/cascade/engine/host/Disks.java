@@ -1,6 +1,5 @@
 package dev.cascade.engine.host;
 
-import java.util.function.Predicate;
 import dev.cascade.node.Disk;
 import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

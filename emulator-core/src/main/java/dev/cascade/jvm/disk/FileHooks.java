@@ -165,7 +165,8 @@ public final class FileHooks {
 
   @Hook(at = INSTEAD, of = ANY + "list")
   public static String @Nullable [] list(Object system, File file) {
-    return attempt(files -> files.tree.list(files.tree.find(pathOf(file))).toArray(String[]::new)).orElse(null);
+    return attempt(files -> files.tree.list(files.tree.find(pathOf(file))).toArray(String[]::new))
+        .orElse(null);
   }
 
   @Hook(at = INSTEAD, of = ANY + "createDirectory")

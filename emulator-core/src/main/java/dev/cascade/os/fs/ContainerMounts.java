@@ -19,7 +19,12 @@ public record ContainerMounts(EmptyDirs shared, String container, List<Mount> mo
    * @param rights the part of those modes that applies to the program
    */
   public record Mount(
-      String path, @Nullable String emptyDir, boolean isInMemory, boolean isReadOnly, Map<String, Integer> modes, Rights rights) {}
+      String path,
+      @Nullable String emptyDir,
+      boolean isInMemory,
+      boolean isReadOnly,
+      Map<String, Integer> modes,
+      Rights rights) {}
 
   /** The three parts of a file's mode. */
   public enum Rights {

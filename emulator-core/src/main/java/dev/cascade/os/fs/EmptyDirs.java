@@ -1,14 +1,14 @@
 package dev.cascade.os.fs;
 
-import java.util.List;
-import dev.cascade.engine.host.HostFiles;
 import dev.cascade.engine.host.FileTable.LostWrites;
-import dev.cascade.random.RandomStream;
-import dev.cascade.os.fs.ContainerMounts.Mount;
+import dev.cascade.engine.host.HostFiles;
 import dev.cascade.os.Errno;
+import dev.cascade.os.fs.ContainerMounts.Mount;
 import dev.cascade.os.fs.Inode.Folder;
+import dev.cascade.random.RandomStream;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The emptyDir volumes of a pod: a file system that its containers share, and that outlasts them
- * and a reboot of their node. Their kernels are apart, so only one of them can lock or map a file, or use a socket or a pipe.
+ * and a reboot of their node. Their kernels are apart, so only one of them can lock or map a file,
+ * or use a socket or a pipe.
  */
 public final class EmptyDirs implements HostFiles {
   /** Keeps the numbers of its files apart from those of a container's own. */

@@ -16,8 +16,8 @@ import static dev.cascade.os.Errno.EROFS;
 import static dev.cascade.os.Errno.EXDEV;
 import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
 
-import dev.cascade.os.fs.ContainerMounts.Rights;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.cascade.os.fs.ContainerMounts.Rights;
 import dev.cascade.os.fs.Inode.Folder;
 import dev.cascade.os.fs.OpenFile.Flag;
 import java.nio.charset.StandardCharsets;

@@ -1,16 +1,16 @@
 package dev.cascade.os.fs;
 
-import java.util.List;
-import java.util.ArrayList;
-import dev.cascade.os.fs.ContainerMounts.Rights;
-import java.util.stream.Stream;
 import dev.cascade.os.Errno;
 import dev.cascade.os.fs.ContainerMounts.Mount;
+import dev.cascade.os.fs.ContainerMounts.Rights;
 import dev.cascade.os.fs.Inode.Folder;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**

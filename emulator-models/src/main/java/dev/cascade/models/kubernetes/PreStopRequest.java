@@ -1,12 +1,12 @@
 package dev.cascade.models.kubernetes;
 
-import dev.cascade.node.Outcome;
-import dev.cascade.models.http.HttpResponse;
-import dev.cascade.models.http.PortCheck;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.http.Headers;
+import dev.cascade.models.http.HttpResponse;
+import dev.cascade.models.http.PortCheck;
 import dev.cascade.node.Address;
 import dev.cascade.node.Env;
+import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
 import java.time.Duration;
 import java.util.Map;
@@ -25,7 +25,12 @@ record PreStopRequest(
   }
 
   /** Sends it to a pod. Whatever the outcome, the hook is over then. */
-  void send(Env<PodActor.Command> env, PodSpec pod, @Nullable String ip, Duration grace, PodActor.Command whenOver) {
+  void send(
+      Env<PodActor.Command> env,
+      PodSpec pod,
+      @Nullable String ip,
+      Duration grace,
+      PodActor.Command whenOver) {
     new Hook(pod, 0, env.monotonicNanos() + grace.toNanos(), whenOver)
         .send(env, PodCall.of(pod, ip, "lifecycle", port, path, headers));
   }

@@ -23,7 +23,7 @@ record SidecarExtras(
             "Makes it the proxy of a service mesh, through which the pod's inbound and outbound requests pass.")
         @Nullable MeshProxy proxy,
     @JsonPropertyDescription(
-            "Model of a real program that the sidecar runs: jvm or linux. It shares the address and ports of the pod's real program.")
+            "Model of a real program that the sidecar runs: jvm, linux or postgres. It shares the address and ports of the pod's real program.")
         @Nullable String model,
     @JsonPropertyDescription("Settings of that model, as for the pod's program.")
         @Nullable WorkloadConfig<?> config,
@@ -56,7 +56,7 @@ record SidecarExtras(
       model = config.model().name();
       if (!(config.model() instanceof Containerized) || proxy != null) {
         throw new IllegalArgumentException(
-            "The model (%s) of a sidecar must be jvm or linux, and such a sidecar is no proxy of a modelled mesh."
+            "The model (%s) of a sidecar must be jvm, linux or postgres, and such a sidecar is no proxy of a modelled mesh."
                 .formatted(model));
       }
       config.checkPods(1);

@@ -28,12 +28,12 @@ final class ContainerCommand {
   private static final List<String> OPTION_VARIABLES =
       List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
+  final Deque<String> words = new ArrayDeque<>();
   private final Reading reading;
   private final ContainerEnvironment environment;
   private final String name;
   private final Node command;
   private final Node arguments;
-  private final Deque<String> words = new ArrayDeque<>();
   private Mapping config;
   private Mapping properties;
 

@@ -40,7 +40,6 @@ final class ContainerEnvironment {
     this.ownFiles = Trees.below(config, "files");
     container.items("envFrom").forEach(this::addVariables);
     container.items("env").forEach(this::addVariable);
-    container.items("volumeMounts").forEach(this::mount);
   }
 
   /** The variables that the program gets. */
@@ -212,8 +211,8 @@ final class ContainerEnvironment {
             : "add a file that has it to those of the manifest");
   }
 
-  private void mount(Node mount) {
-    String folder = ("/" + mount.text("mountPath")).replaceAll("/+", "/").replaceFirst("/$", "");
+  void mount(Node mount) {
+    String folder = VolumeMounts.folderOf(mount);
     String part = mount.text("subPath").replaceFirst("/$", "");
     List<DataSource> sources =
         DataSource.ofMount(mount, reading).stream()

@@ -58,15 +58,19 @@ final class ContainerReader {
           reading.wording.image(Reading.repository(image.text())),
           reading.wording.without(name));
       return keys;
-    } else if (!model.matches("jvm|linux")) {
+    } else if (!model.matches("jvm|linux|postgres")) {
       reading.refuse(
           Node.of(program).get("model"),
-          "The model (%s) cannot stand for an image. Maybe jvm or linux? The command import makes models of a manifest.",
+          "The model (%s) cannot stand for an image. Maybe jvm, linux or postgres? The command import makes models of a manifest.",
           model);
       return keys;
     }
     Mapping config = Trees.below(program, "config");
     ContainerEnvironment environment = new ContainerEnvironment(reading, container, config);
+    PostgresContainer postgres = new PostgresContainer(reading, container, environment);
+    container
+        .items("volumeMounts")
+        .forEach(model.equals("postgres") ? postgres::mount : environment::mount);
     ContainerCommand command = new ContainerCommand(reading, container, environment, config);
     keys = program;
     if (!(program.get("config") instanceof Tree.Scalar)) { // which the binder reports
@@ -74,7 +78,11 @@ final class ContainerReader {
           keys.with(
               "config",
               program.keyLocation("config"),
-              model.equals("jvm") ? command.ofJvm() : command.ofLinux());
+              switch (model) {
+                case "jvm" -> command.ofJvm();
+                case "linux" -> command.ofLinux();
+                default -> postgres.addTo(config, command.words);
+              });
     }
     keys = environment.volumes.addTo(keys);
     stopSignal(container.get("lifecycle", "stopSignal"), model);
@@ -103,7 +111,8 @@ final class ContainerReader {
 
   private void stopSignal(Node signal, String model) {
     Mapping config = Trees.below(keys, "config");
-    if (signal.text().matches("(SIGTERM)?") || config.get("stopSignal") != null) {
+    String usual = model.equals("postgres") ? "SIGINT" : "SIGTERM";
+    if (signal.text().isEmpty() || signal.is(usual) || config.get("stopSignal") != null) {
       signal.accept();
     } else if (model.equals("linux")) {
       keys =
@@ -115,7 +124,9 @@ final class ContainerReader {
     } else if (!reading.isLeftOut(name + ".stopSignal")) {
       reading.refuse(
           signal,
-          "A JVM gets only SIGTERM here, but the container (%s) has another stopSignal. Maybe %s?",
+          "The model (%s) gets only %s here, but the container (%s) has another stopSignal. Maybe %s?",
+          model,
+          usual,
           name,
           reading.wording.without(name + ".stopSignal"));
     }

@@ -68,6 +68,7 @@ final class ContainerUser {
   }
 
   private static boolean agree(Rights one, Rights other, List<Integer> modes) {
-    return modes.stream().allMatch(mode -> ((one.in(mode) ^ other.in(mode)) & READ_AND_EXECUTE) == 0);
+    return modes.stream()
+        .allMatch(mode -> ((one.in(mode) ^ other.in(mode)) & READ_AND_EXECUTE) == 0);
   }
 }

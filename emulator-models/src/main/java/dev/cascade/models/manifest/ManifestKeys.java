@@ -27,7 +27,7 @@ record ManifestKeys(
 
   /** The program that stands for an image. */
   record Image(
-      @JsonPropertyDescription("Model of the program: jvm or linux.") String model,
+      @JsonPropertyDescription("Model of the program: jvm, linux or postgres.") String model,
       @JsonPropertyDescription("Settings of that model. They override those of the manifest.")
           @Nullable Tree config) {}
 }

@@ -29,6 +29,10 @@ final class VolumeMounts {
         .orElse(new Node(null, mount.location()));
   }
 
+  static String folderOf(Node mount) {
+    return ("/" + mount.text("mountPath")).replaceAll("/+", "/").replaceFirst("/$", "");
+  }
+
   /** A volume without a source is one too. */
   static boolean isEmptyDir(Node volume) {
     return volume.exists() && List.of("name", "emptyDir").containsAll(volume.entries().keySet());

@@ -84,6 +84,10 @@ record Cluster(String database, PostgresConfig config) {
       "rm -f $PGDATA/postmaster.pid $PGHOST/.s.PGSQL.%d.lock; exec postgres \"$@\""
           .formatted(Postgres.PORT);
 
+  Cluster {
+    database = Objects.requireNonNullElse(config.database(), database);
+  }
+
   /** The whole server as one program, for a host or a pod. */
   LinuxProgram program() {
     return filling(server("", Map.of()), INITIALIZE);

@@ -23,6 +23,9 @@ public record PostgresConfig(
     @JsonPropertyDescription(
             "Scripts for psql, such as the output of pg_dump, that run before the first start.")
         List<Script> schema,
+    @JsonPropertyDescription(
+            "Name of the database. If absent, that of the entry, deployment or sidecar.")
+        @Nullable String database,
     @JsonPropertyDescription("Superusers beside postgres. They exist before the scripts run.")
         List<String> roles,
     @JsonPropertyDescription("Installed extensions that the database has before the scripts run.")
@@ -69,6 +72,9 @@ public record PostgresConfig(
     roles = List.copyOf(roles);
     extensions = List.copyOf(extensions);
     settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+    if (database != null && database.isBlank()) {
+      throw new IllegalArgumentException("The name of the database is empty. Maybe leave it out?");
+    }
     if (restartAfter.toNanos() <= 0) {
       throw new IllegalArgumentException("The restartAfter must be longer than zero.");
     }

@@ -2,24 +2,31 @@ package dev.cascade.models.postgres;
 
 import dev.cascade.engine.UsedBinaries;
 import dev.cascade.linux.LinuxPlatform;
+import dev.cascade.models.jvm.HttpBridge;
+import dev.cascade.models.program.ContainerStart;
+import dev.cascade.models.program.Containerized;
+import dev.cascade.models.program.PodBridges;
 import dev.cascade.models.program.ProgramKind;
 import dev.cascade.models.program.RestartAction;
-import dev.cascade.models.program.SupervisedModel;
 import dev.cascade.models.program.Supervisor;
 import dev.cascade.node.Action;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.HostSpec;
+import dev.cascade.node.ImmutableValue;
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Operation;
 import dev.cascade.node.Placement;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.Reconfigurable;
+import dev.cascade.node.Reference;
 import dev.cascade.node.Surroundings;
 import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.net.ModelBridge;
 import dev.cascade.random.Hash64;
 import dev.cascade.run.UnsupportedScenarioException;
+import dev.cascade.scenario.Settings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -29,14 +36,18 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The installed PostgreSQL on the hosts of an entry.
+ * The installed PostgreSQL on the hosts of an entry, or in each pod of a deployment.
  *
  * @param lines a test's consumer of printed lines
  */
+@ImmutableValue // a kubelet keeps it on disk, in the settings of its pods
 public record PostgresModel(String name, @Nullable Consumer<String> lines)
-    implements SupervisedModel<PostgresConfig>, Reconfigurable<PostgresConfig> {
+    implements Containerized<PostgresConfig>, Reconfigurable<PostgresConfig> {
   /** PostgreSQL sizes nothing by them. */
   private static final int CORES = 2;
+
+  /** A guess at a container's start until the server runs; its initdb is not counted. */
+  private static final Duration START_TIME = Duration.ofSeconds(1);
 
   private static final String TEMPLATE = "node";
   private static final ProgramKind KIND = new ProgramKind("postgres", "PostgreSQL", "SIGINT");
@@ -102,8 +113,56 @@ public record PostgresModel(String name, @Nullable Consumer<String> lines)
   }
 
   @Override
+  public ProcessSpec<?> container(PostgresConfig config, ContainerStart start) {
+    String name = start.program().replaceFirst(".*[/.]", "");
+    return Supervisor.spec(
+        KIND,
+        config.lifecycle(),
+        start,
+        supervisor ->
+            new PostgresServer(
+                supervisor, new Replication(name, 1, false), new Cluster(name, config)));
+  }
+
+  @Override
+  public void checkPods(PostgresConfig config, int pods) {
+    if (config.synchronous()) {
+      throw new IllegalArgumentException(
+          "Each pod is a server of its own, without a standby. Maybe leave out synchronous, or make it an entry of the topology?");
+    } else if (!config.restartAfter().equals(Settings.defaultOf(configType(), "restartAfter"))) {
+      throw new IllegalArgumentException(
+          "In a pod, the kubelet restarts the server. Maybe leave out its restartAfter?");
+    }
+  }
+
+  @Override
+  public PodBridges bridges(Surroundings others) {
+    return HttpBridge.forPods(others);
+  }
+
+  @Override
+  public @Nullable Integer httpPort(PostgresConfig config) {
+    return null;
+  }
+
+  @Override
+  public boolean hasCosts(PostgresConfig config) {
+    return false;
+  }
+
+  @Override
+  public Duration startTime() {
+    return START_TIME;
+  }
+
+  @Override
+  public void checkCode(PostgresConfig config) {
+    var unused = Cluster.on("", new Cluster("db", config).program());
+  }
+
+  @Override
   public void check(String entry, PostgresConfig config, Surroundings others) {
-    int hosts = others.replicas(entry);
+    int hosts = Reference.service(entry) == null ? others.replicas(entry) : 1;
     if (hosts < 1 || hosts > Replication.HOSTS_MAX) {
       others.problem(
           entry,
@@ -121,7 +180,7 @@ public record PostgresModel(String name, @Nullable Consumer<String> lines)
       refusalOf(key, hosts).ifPresent(refusal -> others.problem(entry, key, refusal));
     }
     try {
-      var unused = Cluster.on("", new Cluster(entry, config).program());
+      checkCode(config);
     } catch (IllegalArgumentException wrong) {
       others.problem(entry, KIND.prefix(), String.valueOf(wrong.getMessage()));
     }

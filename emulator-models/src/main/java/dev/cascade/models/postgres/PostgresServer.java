@@ -45,6 +45,9 @@ final class PostgresServer extends LinuxProcess {
     running =
         new LinuxLaunch(
             supervisor.env(), cluster.image(), Collections.emptyMap(), commandOf(server), this);
+    if (supervisor.podAddress() != null) {
+      running.runAsInit();
+    }
     if (known != null && known.term() > 0 && isPrimary) {
       running.startBeside(commandOf(cluster.shell(Replication.PROMOTE)));
     }
@@ -88,10 +91,12 @@ final class PostgresServer extends LinuxProcess {
   }
 
   private @Nullable MovingName nameNow() {
-    return HostNetwork.of(supervisor.env()).movingName(replication.entry());
+    return replication.hosts() == 1
+        ? null
+        : HostNetwork.of(supervisor.env()).movingName(replication.entry());
   }
 
   private String host() {
-    return supervisor.env().host().name();
+    return supervisor.hostName();
   }
 }

@@ -15,7 +15,8 @@ public record MountConfig(
             "Name of an emptyDir, and any subPath after a slash. The pod's containers share it, and it outlasts their restarts. If absent, the mount has the program's files at this path.")
         @Nullable String emptyDir,
     @JsonProperty(defaultValue = "false")
-        @JsonPropertyDescription("Whether a reboot of the node empties that emptyDir, as with medium: Memory.")
+        @JsonPropertyDescription(
+            "Whether a reboot of the node empties that emptyDir, as with medium: Memory.")
         boolean inMemory,
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription("Whether each change fails with EROFS, as in a ConfigMap.")
@@ -24,7 +25,8 @@ public record MountConfig(
             "Rights of the program's files in octal, by their absolute paths, as {/bin/start: \"755\"}. Others have 644.")
         Map<String, String> modes,
     @JsonProperty(defaultValue = "owner")
-        @JsonPropertyDescription("Part of those modes that applies to the program. With group or others, their files belong to root.")
+        @JsonPropertyDescription(
+            "Part of those modes that applies to the program. With group or others, their files belong to root.")
         ContainerMounts.Rights rights) {
   public MountConfig {
     modes = Collections.unmodifiableMap(new TreeMap<>(modes));

@@ -1,6 +1,5 @@
 package dev.cascade.models.program;
 
-import java.util.function.Predicate;
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.PodControl;
@@ -19,6 +18,7 @@ import dev.cascade.os.net.Ipv4;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** Lets the pods of a cluster run real programs. No API. */
 public final class ProgramPods {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,6 +92,98 @@ class ManifestShorthandTest {
         .isEqualTo(
             "{THREADS: 20, POD: {host}, PASSWORD: hunter2, URL: db:hunter2/$(NONE)/$(POD)/${POD}}");
     assertThat(read.text("config", "relativeTo")).isEqualTo(folder.toString());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          0400 |                                         |               | 400 |
+          0400 | runAsNonRoot: true                      |               | 400 | others
+          0400 | runAsUser: 7                            | runAsUser: 0  | 400 |
+          0400 | fsGroup: 7                              |               | 440 | group
+          0400 | runAsUser: 7                            | fsGroup: 7    | 400 | others
+          0700 | fsGroup: 7                              |               | 740 |
+          0700 | fsGroup: 7                              | runAsUser: 7  | 740 | group
+          0440 | runAsUser: 7, runAsGroup: 0             |               | 440 | group
+          0440 | runAsUser: 7, runAsGroup: 0             | runAsGroup: 7 | 440 | others
+          0440 | runAsUser: 7, supplementalGroups: [5, 0] | runAsGroup: 7 | 440 | group
+          """)
+  void theSecurityContextDecidesWhichPartOfAModeApplies(
+      String mode,
+      @Nullable String pod,
+      @Nullable String own,
+      String result,
+      @Nullable String rights)
+      throws IOException {
+    Node mount =
+        read(secured(mode, Objects.toString(pod, ""), Objects.toString(own, "")), "")
+            .items("mounts")
+            .getFirst();
+
+    assertThat(problems.errors()).isEmpty();
+    assertThat(mount.text("modes", "/config/THREADS")).isEqualTo(result);
+    assertThat(mount.text("rights")).isEqualTo(Objects.toString(rights, ""));
+  }
+
+  private String secured(String mode, String pod, String own) {
+    return web.replace(
+            "configMap: {name: web}", "configMap: {name: web, defaultMode: %s}".formatted(mode))
+        .replace(
+            "      containers:", "      securityContext: {%s}\n      containers:".formatted(pod))
+        .replace(
+            "          envFrom:",
+            "          securityContext: {%s}\n          envFrom:".formatted(own));
+  }
+
+  @Test
+  void aModeThatNeedsTheImagesGroupIsRefused() throws IOException {
+    String manifest = secured("0440", "runAsUser: 7", "");
+
+    read(manifest, "");
+    assertThat(problems.errors().toString()).contains("fsGroup", "without: [web.groups]");
+
+    assertThat(line(read(manifest, "without: [web.groups]"), "mounts")).contains("rights: group");
+    assertThat(problems.all()).isEmpty();
+  }
+
+  @Test
+  void repeatedHeadersKeepAllTheirValues() throws IOException {
+    String headers = "/ready, httpHeaders: [{name: Tag, value: a}, {name: tag, value: b}],";
+
+    assertThat(read(web.replace("/ready,", headers), "").text("readiness", "headers", "Tag"))
+        .isEqualTo("a\nb");
+  }
+
+  @Test
+  void postgresTakesTheArgumentsVariablesAndDataVolumeOfItsImage() throws IOException {
+    String manifest =
+        """
+        kind: Deployment
+        metadata: {name: web}
+        spec:
+          template:
+            spec:
+              volumes: [{name: data, emptyDir: {}}]
+              containers:
+                - name: db
+                  image: registry:5000/shop/web
+                  args: [postgres, -c, fsync=off, --max-connections=9]
+                  env: [{name: POSTGRES_USER, value: shop}, {name: TZ, value: UTC}]
+                  volumeMounts: [{name: data, mountPath: /var/lib/postgresql}]
+        """;
+
+    Node read = read(manifest, "model: postgres");
+
+    assertThat(line(read, "config", "settings")).isEqualTo("{fsync: off, max_connections: 9}");
+    assertThat(line(read, "config", "roles")).isEqualTo("[shop]");
+    assertThat(read.text("config", "database")).isEqualTo("shop");
+    assertThat(line(read, "mounts")).contains("emptyDir: data, path: /data");
+    assertThat(problems.notices().toString()).contains("here: the variable TZ (line 11).");
+
+    read(manifest.replace("-c,", "-N,"), "model: postgres");
+    assertThat(problems.errors().toString()).contains("without: [db.command]");
   }
 
   @Test

@@ -9,7 +9,11 @@ import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.manifest.Deployment;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.DrawnSteps;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.TopologyEntry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -104,6 +108,53 @@ class PostgresProgramScenarioTest {
                 Emulation.of(
                     Scenario.named("pods").duration(Duration.ofSeconds(10)).entry(db.entry(app)))))
         .containsExactly("{host}", "17");
+  }
+
+  private static Emulation cluster(Path folder, String db) {
+    String text =
+        """
+        apiVersion: cascade/v1alpha1
+        kind: Scenario
+        metadata: {name: pods}
+        spec:
+          duration: 40s
+          topology:
+            - name: cluster
+              model: kubernetes
+              replicas: 2
+              config:
+                warmStart: true
+                deployments:
+                  - {name: store, replicas: 1, model: postgres, %s}
+                  - name: app
+                    replicas: 1
+                    model: linux
+                    config:
+                      software: [%s]
+                      script: |
+                        until psql -h store -U clerk -d shop -Atc "insert into note values (1)" \\
+                          -c "select '> ' || count(*) from note" 2>/dev/null; do sleep 3; done; sleep 99
+        """
+            .formatted(db, PostgresModel.installation());
+    return Emulation.of(
+        new ScenarioReader(ModelCatalog.load())
+            .read(new ScenarioSource("pods.yaml", text, folder), Overrides.NONE),
+        List.of(),
+        1);
+  }
+
+  @Test
+  void modelRunsInAPodWhoseEmptyDirKeepsItsCommitsThroughACrash(@TempDir Path folder)
+      throws IOException {
+    Files.writeString(folder.resolve("a.sql"), "create table note (n int);");
+    String db =
+        "mounts: [{path: /data, emptyDir: data}], config: {database: shop, roles: [clerk], schema: [{file: a.sql}]}";
+    String crash = "{at: 6s, action: crash, target: cluster, duration: 2s}";
+
+    assertThat(answersOf(cluster(folder, db).with(DrawnSteps.adding(List.of(crash)))))
+        .containsExactly("1", "2");
+    assertThatThrownBy(() -> cluster(folder, "config: {synchronous: true}"))
+        .hasMessageContaining("without a standby");
   }
 
   @Test
