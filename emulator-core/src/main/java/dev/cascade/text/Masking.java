@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -19,6 +20,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,9 @@ public final class Masking {
 
   /** The secrets, by each of their spellings in lower case. */
   private static final NavigableMap<String, String> SECRETS = new ConcurrentSkipListMap<>();
+
+  /** Marks the hashes of their starts, which spares the look-up at nearly each place of a text. */
+  private static final boolean[] STARTS = new boolean[1 << 16];
 
   /** Texts in lower case that are shown anyway, such as the working directory in most paths. */
   private static final Set<String> NAMES =
@@ -108,7 +113,19 @@ public final class Masking {
         .map(Masking::folded)
         .filter(spelling -> spelling.length() >= LENGTH_MIN && !SECRETS.containsKey(spelling))
         .filter(spelling -> NAMES.stream().noneMatch(name -> name.contains(spelling)))
-        .forEach(spelling -> SECRETS.putIfAbsent(spelling, secret));
+        .forEach(
+            spelling -> {
+              STARTS[startAt(spelling, 0)] = true;
+              SECRETS.putIfAbsent(spelling, secret);
+            });
+  }
+
+  private static int startAt(String folded, int at) {
+    int hash = 0;
+    for (int i = at; i < at + LENGTH_MIN; i++) {
+      hash = 31 * hash + folded.charAt(i);
+    }
+    return hash & (STARTS.length - 1);
   }
 
   /** Masks those values of the real environment that a program gets, except for existing paths. */
@@ -136,7 +153,8 @@ public final class Masking {
     }
   }
 
-  private static boolean isDistinct(String value) {
+  /** Whether a value is too long to occur in other text by chance. */
+  public static boolean isDistinct(String value) {
     return value.length() >= WORD_LENGTH_MIN
         || (value.length() >= LENGTH_MIN && LETTERS_AND_DIGITS.matcher(value).matches());
   }
@@ -151,17 +169,29 @@ public final class Masking {
   }
 
   private static Stream<String> spellingsOf(String value) {
-    String inQuery = URLEncoder.encode(value, UTF_8);
-    String inPath = inQuery.replace("+", "%20");
-    List<String> all = new ArrayList<>(List.of(value, inQuery, inPath, inPath.replace("%2F", "/")));
-    all.add(Base64.getEncoder().encodeToString(value.getBytes(UTF_8)));
+    byte[] bytes = value.getBytes(UTF_8);
+    List<String> all = new ArrayList<>(List.of(value, HexFormat.of().formatHex(bytes)));
+    all.add(Base64.getEncoder().encodeToString(bytes));
+    all.add(Base64.getEncoder().withoutPadding().encodeToString(bytes));
     // Inside longer Base64, a value has three spellings. Their ends depend on its neighbours.
     for (int offset = 0; offset < 3; offset++) {
       byte[] shifted = (" ".repeat(offset) + value).getBytes(UTF_8);
       String encoded = Base64.getEncoder().encodeToString(shifted);
       all.add(encoded.substring(Math.ceilDiv(offset * 4, 3), shifted.length * 4 / 3));
     }
-    return all.stream();
+    return all.stream().flatMap(Masking::inUrls);
+  }
+
+  /** A text itself, with the letters of Base64url, and as a query and a path have it. */
+  private static Stream<String> inUrls(String text) {
+    String inQuery = URLEncoder.encode(text, UTF_8);
+    String inPath = inQuery.replace("+", "%20");
+    return Stream.of(
+        text,
+        text.replace('+', '-').replace('/', '_'),
+        inQuery,
+        inPath,
+        inPath.replace("%2F", "/"));
   }
 
   /** Lower case of the same length, since decoders change the case of names. */
@@ -178,6 +208,9 @@ public final class Masking {
   private static List<Match> matchesIn(String folded) {
     List<Match> matches = new ArrayList<>();
     for (int at = 0; at + LENGTH_MIN <= folded.length(); at++) {
+      if (!STARTS[startAt(folded, at)]) {
+        continue;
+      }
       String start = folded.substring(at, at + LENGTH_MIN);
       for (Map.Entry<String, String> next = SECRETS.ceilingEntry(start);
           next != null && next.getKey().startsWith(start);
@@ -206,11 +239,15 @@ public final class Masking {
     BitSet hidden = new BitSet();
     matchesIn(folded).forEach(one -> hidden.set(one.start, one.start + one.spelling.length()));
     ELLIPSIS.matcher(text).results().forEach(cut -> markAround(cut, folded, hidden));
-    for (Pattern part : List.of(SEGMENT, TOKEN)) {
-      URL.matcher(text)
-          .results()
-          .flatMap(url -> part.matcher(text).region(url.start(1), url.end(1)).results())
-          .forEach(segment -> markEnd(segment, hidden));
+    if (!SEGMENTS.isEmpty() && text.contains("/")) {
+      for (Matcher url = URL.matcher(text); url.find(); ) {
+        for (Pattern part : List.of(SEGMENT, TOKEN)) {
+          part.matcher(text)
+              .region(url.start(1), url.end(1))
+              .results()
+              .forEach(segment -> markEnd(segment, hidden));
+        }
+      }
     }
     StringBuilder shown = new StringBuilder();
     int at = 0;
@@ -232,16 +269,26 @@ public final class Masking {
   }
 
   private static void markAround(MatchResult cut, String folded, BitSet hidden) {
+    String before = folded.substring(Math.max(0, cut.start() - LENGTH_MIN), cut.start());
+    String after = folded.substring(cut.end(), Math.min(folded.length(), cut.end() + LENGTH_MIN));
     for (String spelling : SECRETS.keySet()) {
-      for (int length = LENGTH_MIN; length < spelling.length(); length++) {
+      for (int at = find(before, spelling, 0); at >= 0; at = find(before, spelling, at + 1)) {
+        int length = at + LENGTH_MIN;
         if (folded.regionMatches(cut.start() - length, spelling, 0, length)) {
           hidden.set(cut.start() - length, cut.start());
         }
-        if (folded.regionMatches(cut.end(), spelling, spelling.length() - length, length)) {
+      }
+      for (int at = find(after, spelling, 0); at >= 0; at = find(after, spelling, at + 1)) {
+        int length = spelling.length() - at;
+        if (folded.regionMatches(cut.end(), spelling, at, length)) {
           hidden.set(cut.end(), cut.end() + length);
         }
       }
     }
+  }
+
+  private static int find(String part, String spelling, int from) {
+    return part.length() < LENGTH_MIN ? -1 : spelling.indexOf(part, from);
   }
 
   /** The same for a metric's label, which must still differ from other labels. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URLEncoder;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,23 @@ class MaskingTest {
             base64(secret))) {
       assertThat(Masking.masked("GET /a/" + spelling + "/b")).isEqualTo("GET /a/***/b");
     }
+  }
+
+  @Test
+  void secretIsMaskedInBase64urlAndHex() {
+    String secret = "ash>>>key???7";
+    Masking.hide(secret);
+    byte[] bytes = secret.getBytes(UTF_8);
+
+    assertThat(base64(secret)).contains("+", "/", "=");
+    assertThat(
+            List.of(
+                Base64.getUrlEncoder().encodeToString(bytes),
+                Base64.getUrlEncoder().withoutPadding().encodeToString(bytes),
+                URLEncoder.encode(base64(secret), UTF_8),
+                HexFormat.of().withUpperCase().formatHex(bytes)))
+        .map(Masking::masked)
+        .containsOnly("***");
   }
 
   @Test
