@@ -1,8 +1,8 @@
 package dev.cascade.cli.live;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.MethodStep;
 import dev.cascade.scenario.ModelCatalog;
 import java.io.IOException;
@@ -180,7 +180,7 @@ public final class LiveServer implements AutoCloseable {
     if (exchange.getResponseCode() > 0) {
       throw new IOException("The answer had begun already: " + why);
     }
-    String json = JsonNodeFactory.instance.objectNode().put("error", why).toString();
+    String json = RunJson.line(RunJson.MAPPER.createObjectNode().put("error", why));
     send(exchange, status, "application/json", bytes(json));
   }
 
@@ -283,10 +283,10 @@ public final class LiveServer implements AutoCloseable {
         String news;
         boolean isBehind;
         synchronized (session) {
-          news = state.next().toString();
+          news = RunJson.line(state.next());
           isBehind = state.isBehind();
         }
-        out.write(bytes("data: " + news + "\n\n"));
+        out.write(bytes("data: " + news + "\n"));
         out.flush();
         if (!isBehind) {
           Thread.sleep(BETWEEN_MILLIS); // limits the page's redraw rate
