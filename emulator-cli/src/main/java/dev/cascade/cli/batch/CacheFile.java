@@ -68,6 +68,11 @@ final class CacheFile {
     if (log.reused() > 0 && !output.quiet) {
       tell("Took %s from the cache.".formatted(Figures.count(log.reused(), "run")));
     }
+    if (log.withheld() > 0 && !output.quiet) {
+      tell(
+          "The cache lacks %s with a secret in a name, such as a path."
+              .formatted(Figures.count(log.withheld(), "run")));
+    }
     IOException problem = log.problem();
     try (log) {
       if (isFinished

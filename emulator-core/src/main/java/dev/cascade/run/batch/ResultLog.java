@@ -1,6 +1,7 @@
 package dev.cascade.run.batch;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.cascade.mesh.ValueMapper;
 import dev.cascade.run.Emulation;
@@ -11,6 +12,7 @@ import dev.cascade.run.remote.ResultFormat;
 import dev.cascade.scenario.EntryProgram;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.text.Masking;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -57,6 +59,7 @@ public final class ResultLog implements AutoCloseable {
 
   private int reused;
   private int saved;
+  private int withheld;
   private @Nullable IOException problem;
 
   /** The part of a run that is saved: its brief result and its evaluation. */
@@ -114,6 +117,11 @@ public final class ResultLog implements AutoCloseable {
   /** The number of runs that were added to it. */
   public synchronized int saved() {
     return saved;
+  }
+
+  /** The number of runs that were not added, as they name a secret. */
+  public synchronized int withheld() {
+    return withheld;
   }
 
   /** The first failure to write, after which runs go on without being saved; null if none. */
@@ -184,15 +192,32 @@ public final class ResultLog implements AutoCloseable {
       return;
     }
     try {
-      Content content =
-          new Content(
-              ByteBuffer.wrap(ResultFormat.write(entry.result())),
-              ByteBuffer.wrap(MAPPER.writeValueAsBytes(entry.value())));
+      byte[] result = ResultFormat.write(entry.result());
+      byte[] value = MAPPER.writeValueAsBytes(entry.value());
+      if (namesSecret(result) || namesSecret(value)) { // with a mask, it would be another result
+        synchronized (this) {
+          withheld++;
+        }
+        return;
+      }
+      Content content = new Content(ByteBuffer.wrap(result), ByteBuffer.wrap(value));
       String text = Base64.getEncoder().encodeToString(MAPPER.writeValueAsBytes(content));
       // The line break comes first, so that a line that was cut off does not spoil the next.
       append("\n" + key(variant, emulation) + " " + digest(text) + " " + text);
-    } catch (JsonProcessingException defect) {
+    } catch (IOException defect) {
       throw new IllegalStateException("The evaluation of a run cannot be saved.", defect);
+    }
+  }
+
+  private static boolean namesSecret(byte[] cbor) throws IOException {
+    try (JsonParser parser = MAPPER.createParser(cbor)) {
+      for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+        if ((token == JsonToken.VALUE_STRING || token == JsonToken.FIELD_NAME)
+            && !Masking.masked(parser.getText()).equals(parser.getText())) {
+          return true;
+        }
+      }
+      return false;
     }
   }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Stage;
 import dev.cascade.scenario.patch.ScenarioPatch;
+import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,23 @@ class ResultLogTest {
 
     assertThat(run("a", true, "2s")).isEqualTo(first).doesNotHaveDuplicates();
     assertThat(ran).isEmpty();
+  }
+
+  @Test
+  void runThatNamesASecretIsNotSaved() throws IOException {
+    Masking.hide("larch-cone-19");
+    try (ResultLog log = ResultLog.open(file(), "a", false);
+        Runner runner = Runner.inCallingThread().log(log)) {
+      Variant base = Variant.of("base", Emulation.of(Stage.file(), List.of(), 1));
+      runner.run(
+          List.of(base),
+          Runner.seeds(19, 2),
+          Evaluation.of(String.class, (_, run) -> "/larch-cone-" + run.scenario().timing().seed()),
+          Finished::value);
+
+      assertThat(List.of(log.withheld(), log.saved())).containsExactly(1, 1);
+    }
+    assertThat(Files.readString(file()).strip()).hasLineCount(1);
   }
 
   @Test
