@@ -14,6 +14,7 @@ import dev.cascade.cli.text.Figures;
 import dev.cascade.cli.text.Screen;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Shell;
+import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.study.sweep.Levels;
 import dev.cascade.study.sweep.Sweep;
 import dev.cascade.study.sweep.SweepPlan;
@@ -82,21 +83,25 @@ public final class SweepCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    SweepPlan plan = plan();
+    List<Levels> varied = which.settings.stream().flatMap(one -> Levels.of(one).stream()).toList();
+    SweepPlan typed = plan(varied);
     ScenarioOptions fixed =
         which.with(which.settings.stream().filter(one -> Levels.of(one).isEmpty()).toList());
     // The file may need a value for what is varied.
-    Emulation base = how.emulation(fixed.read(output, plan.settings(plan.first())));
+    ScenarioFile file = fixed.read(output, typed.settings(typed.first()));
+    Emulation base = how.emulation(file);
+    SweepPlan plan = plan(varied.stream().map(levels -> levels.withheldIn(file)).toList());
+    String command = command(fixed.with(which.settings));
     fixed.warnOfOverridden(how.mitigations.names, output);
     SweepFolder folder = new SweepFolder(how.runs.folder(), base.scenario());
-    Sweeper sweeper = new Sweeper(base, plan, command()).onRun(folder::append);
+    Sweeper sweeper = new Sweeper(base, plan, command).onRun(folder::append);
 
     Sweep sweep;
     CommandRunner runs = new CommandRunner(how.pool(output), output);
     try (runs) {
       runs.reportMissedFaults();
-      runs.saveIn(how.runs.folder(base.scenario()), command(), how.resume);
-      runs.reportFailures(run -> down ? command() : how.repeat(fixed, run));
+      runs.saveIn(how.runs.folder(base.scenario()), command, how.resume);
+      runs.reportFailures(run -> down ? command : how.repeat(fixed, run));
       runs.reportProgress(run -> "");
       sweep = runs.run(sweeper::run);
     }
@@ -105,8 +110,7 @@ public final class SweepCommand implements Callable<Integer> {
     return runs.gravest().or(sweep.hasAnswer() ? ExitCode.AS_EXPECTED : ExitCode.INCONCLUSIVE).code;
   }
 
-  private SweepPlan plan() {
-    List<Levels> varied = which.settings.stream().flatMap(one -> Levels.of(one).stream()).toList();
+  private SweepPlan plan(List<Levels> varied) {
     if (down && which.duration != null) {
       throw new UsageException(
           "With --down a run lasts as long as its levels. Maybe --hold in place of --duration?");
@@ -115,8 +119,8 @@ public final class SweepCommand implements Callable<Integer> {
         varied, how.seeds.all(), measures, chosen, until, down, TypedTime.orNull(hold));
   }
 
-  private String command() {
-    StringBuilder text = new StringBuilder("./cascade sweep ").append(which.typed());
+  private String command(ScenarioOptions read) {
+    StringBuilder text = new StringBuilder("./cascade sweep ").append(read.typed());
     measures.forEach(measure -> text.append(" --measure ").append(Shell.quoted(measure)));
     chosen.forEach(property -> text.append(" --property ").append(Shell.quoted(property)));
     if (until != null) {

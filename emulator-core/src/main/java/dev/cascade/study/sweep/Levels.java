@@ -1,6 +1,8 @@
 package dev.cascade.study.sweep;
 
+import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.study.StudyException;
+import dev.cascade.text.Masking;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -12,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +40,26 @@ public final class Levels {
   private final @Nullable Amount last;
   private final boolean hasStep;
 
+  /** The values of a list, if its levels only number them. */
+  private final List<String> withheld;
+
   private Levels(
       String path,
       List<SweptValue> all,
       @Nullable Amount first,
       @Nullable Amount last,
       boolean step) {
+    this(path, all, first, last, step, List.of());
+  }
+
+  private Levels(
+      String path,
+      List<SweptValue> all,
+      @Nullable Amount first,
+      @Nullable Amount last,
+      boolean step,
+      List<String> withheld) {
+    this.withheld = withheld;
     this.path = path;
     this.all = List.copyOf(all);
     this.first = first;
@@ -221,6 +238,34 @@ public final class Levels {
     Amount amount = amount(level, level);
     requireSameKind(own + ", " + level, own, amount);
     return new Levels(path, List.of(new SweptValue(level, amount.value())), null, null, true);
+  }
+
+  /**
+   * The same levels, numbered in their order if this list may give a program a secret. Short words
+   * and amounts with a unit are none.
+   */
+  public Levels withheldIn(ScenarioFile file) {
+    List<String> texts = all.stream().map(SweptValue::text).toList();
+    boolean mayHaveSecret =
+        !isRange()
+            && texts.stream()
+                .filter(Masking::isDistinct)
+                .filter(text -> Amount.parse(text).filter(one -> !one.unit().isEmpty()).isEmpty())
+                .map(text -> path + "=" + text)
+                .anyMatch(setting -> !file.withheld(setting).equals(setting));
+    if (!mayHaveSecret) {
+      return this;
+    }
+    List<SweptValue> numbered =
+        IntStream.range(0, texts.size())
+            .mapToObj(i -> new SweptValue(Masking.MASK + "#" + (i + 1), i))
+            .toList();
+    return new Levels(path, numbered, null, null, true, texts);
+  }
+
+  /** Returns the {@code path=value} that sets a level. */
+  String setting(SweptValue level) {
+    return path + "=" + (withheld.isEmpty() ? level.text() : withheld.get(all.indexOf(level)));
   }
 
   /** Returns the path of the varied setting. */

@@ -93,7 +93,7 @@ public record SweepPlan(
   /** The {@code path=value} settings for a level of each varied setting. */
   public List<String> settings(List<SweptValue> levels) {
     return IntStream.range(0, varied.size())
-        .mapToObj(i -> varied.get(i).path() + "=" + levels.get(i))
+        .mapToObj(i -> varied.get(i).setting(levels.get(i)))
         .toList();
   }
 

@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,16 @@ public final class Sweeper {
   }
 
   private Scenario scenario(List<SweptValue> levels) {
-    return Variant.with(base, plan.settings(levels)).emulation().apply(0).scenario();
+    return variant(levels).emulation().apply(0).scenario();
+  }
+
+  private Variant variant(List<SweptValue> levels) {
+    Variant variant = Variant.with(base, plan.settings(levels));
+    String name =
+        IntStream.range(0, levels.size())
+            .mapToObj(i -> plan.varied().get(i).path() + "=" + levels.get(i))
+            .collect(Collectors.joining(" "));
+    return new Variant(name, variant.settings(), variant.emulation());
   }
 
   private List<String> properties() {
@@ -107,8 +117,7 @@ public final class Sweeper {
   /** Runs levels with all seeds; levels without a run are omitted. */
   private List<Point> points(Runner runner, List<List<SweptValue>> grid) {
     // All levels are read before the first run, so that an invalid one fails early.
-    List<Variant> variants =
-        grid.stream().map(levels -> Variant.with(base, plan.settings(levels))).toList();
+    List<Variant> variants = grid.stream().map(this::variant).toList();
     planned += variants.size() * plan.seeds().size();
     List<List<RunOutcome>> outcomes =
         runner.run(
