@@ -132,7 +132,13 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
    *
    * @param changes new values by their path, as YAML; null for a restart
    */
-  record RollOutDeployment(String deployment, @Nullable String changes) implements Wire {}
+  record RollOutDeployment(String deployment, @Nullable String changes) implements Wire {
+    /** Diagrams show this, and the changes may have a program's values. */
+    @Override
+    public String toString() {
+      return "RollOutDeployment[deployment=%s, …]".formatted(deployment);
+    }
+  }
 
   /** An operator wants the previous pod template of a deployment. */
   record RollBackDeployment(String deployment) implements Wire {}

@@ -334,6 +334,12 @@ public record DeploymentConfig(
     return terminationGracePeriod == null ? usual : terminationGracePeriod;
   }
 
+  /** Diagrams show the messages that carry it, so this has none of its programs' values. */
+  @Override
+  public String toString() {
+    return "DeploymentConfig[name=%s, replicas=%d, …]".formatted(name, replicas);
+  }
+
   /** The paths that its pods answer, themselves or through others. */
   public List<String> paths() {
     if (server != null) {
