@@ -152,11 +152,20 @@ final class GivenValues {
             .forEach(
                 (key, entry) -> {
                   Tree value = replaced(entry.value(), path + stepOf(keys, key) + ".", change);
-                  all.put(key, new Mapping.Entry(entry.key(), value));
+                  all.put(keyOf(key, keys, change), new Mapping.Entry(entry.key(), value));
                 });
         yield new Mapping(keys.location(), all);
       }
     };
+  }
+
+  /** A key with a URL's path, as of a route, may have a secret too, or stand for one. */
+  private static String keyOf(String key, Mapping keys, Function<Leaf, Tree> change) {
+    return (key.contains("/") || key.startsWith("$("))
+            && change.apply(new Leaf(".key.", Scalar.of(keys.location(), key, Tree.Kind.TEXT)))
+                instanceof Scalar changed
+        ? changed.text()
+        : key;
   }
 
   private static String stepOf(Mapping keys, String key) {

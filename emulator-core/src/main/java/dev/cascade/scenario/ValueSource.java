@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,8 +45,7 @@ record ValueSource(
 
     private record Found(ValueSource source, Scalar value) {}
 
-    private final Map<ValueSource, Scalar> bySource =
-        new TreeMap<>(Comparator.comparing(ValueSource::toString));
+    private final Map<ValueSource, Scalar> bySource = new LinkedHashMap<>();
     private final Map<String, List<Found>> byText = new TreeMap<>();
 
     /** Reads those of the files that exist. */
@@ -68,8 +68,17 @@ record ValueSource(
 
     private void add(String file, List<String> at, Tree tree) {
       switch (tree) {
-        case Mapping keys ->
-            keys.entries().forEach((key, entry) -> add(file, with(at, key), entry.value()));
+        case Mapping keys -> {
+          int number = 0;
+          for (Map.Entry<String, Mapping.Entry> entry : keys.entries().entrySet()) {
+            String key = entry.getKey();
+            add(file, with(at, key), entry.getValue().value());
+            if (key.contains("/")) { // it may be withheld itself
+              Scalar path = Scalar.of(keys.location(), key, Tree.Kind.TEXT);
+              add(file, with(at, "path " + ++number), path, false);
+            }
+          }
+        }
         case Sequence list -> {
           for (int i = 0; i < list.items().size(); i++) {
             Tree item = list.items().get(i);

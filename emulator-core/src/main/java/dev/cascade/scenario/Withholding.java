@@ -66,12 +66,14 @@ public final class Withholding {
    * The places of a file's withheld values.
    *
    * @param digest of all values; names their file in the {@link ValueStore}
+   * @param scenarioDigest of the scenario with them, which only who knows them can make
    * @param checkout the folder from which the sources' paths have started
    * @param sourcesDigest of those with a source. Without it, a scenario could read any file
    * @param sources by the names of the values; those from code or an option have none
    */
   record Table(
       String digest,
+      @Nullable String scenarioDigest,
       @Nullable String checkout,
       @Nullable String sourcesDigest,
       Map<String, ValueSource> sources) {
@@ -120,7 +122,7 @@ public final class Withholding {
             GivenValues.replaced(
                 bare, ".", leaf -> given.has(leaf) ? reference(leaf, withheld) : leaf.value());
     if (!withheld.isEmpty()) {
-      Table table = kept(withheld, filesOf(root).map(Path::of).toList(), file);
+      Table table = kept(bare, withheld, filesOf(root).map(Path::of).toList(), file);
       saved = saved.with(KEY, root.location(), RecordWriter.record(table));
     } else if (root.get(KEY) == null) {
       return text;
@@ -141,7 +143,8 @@ public final class Withholding {
     return Scalar.of(leaf.value().location(), "$(withheld:" + name + ")", Tree.Kind.TEXT);
   }
 
-  private static Table kept(Map<String, Leaf> withheld, List<Path> files, Path saved) {
+  private static Table kept(
+      Mapping whole, Map<String, Leaf> withheld, List<Path> files, Path saved) {
     Path checkout = checkoutOf(files, saved);
     var index =
         new ValueSource.Index(
@@ -158,7 +161,7 @@ public final class Withholding {
           index.sourceOf(leaf).ifPresent(source -> sources.put(name, source));
         });
     try {
-      ValueStore.keep(values);
+      ValueStore.keep(values, saved);
     } catch (IOException failed) {
       if (sources.size() < values.size()) {
         Wrapping.ofMessage(
@@ -170,8 +173,13 @@ public final class Withholding {
     String digest = ValueStore.digestOf(values);
     values.keySet().retainAll(sources.keySet());
     return sources.isEmpty()
-        ? new Table(digest, null, null, sources)
-        : new Table(digest, checkout.toString(), ValueStore.digestOf(values), sources);
+        ? new Table(digest, ValueStore.digestOf(whole), null, null, sources)
+        : new Table(
+            digest,
+            ValueStore.digestOf(whole),
+            checkout.toString(),
+            ValueStore.digestOf(values),
+            sources);
   }
 
   /** The top of the repository, or else the working directory, or else a folder above the file. */
@@ -240,21 +248,39 @@ public final class Withholding {
         restored(ScenarioDocument.parse(saved.name(), saved.text()).root(), saved));
   }
 
+  /**
+   * The same for an audit's baseline, which need not be a saved scenario. A stranger may have
+   * written it, so it gets values only if it is as it was saved with them.
+   */
+  public static String restoredIfUnchanged(ScenarioSource saved) {
+    if (!REFERENCE.matcher(saved.text()).find()) {
+      return saved.text();
+    }
+    Mapping root = ScenarioDocument.parse(saved.name(), saved.text()).root();
+    return YamlWriter.write(withValues(root, saved, true));
+  }
+
   /** The same for a document, which need not be a saved one. */
   static Mapping restored(Mapping root, ScenarioSource saved) {
+    String command = System.getProperty(ProgramModel.ONLY_NAMED_JARS);
+    if (command != null && root.get(KEY) instanceof Mapping table && table.get(FILES) == null) {
+      Problems problems = new Problems();
+      problems.error(
+          root.keyLocation(KEY),
+          "The command %s reads no withheld values, as its scenario may be a stranger's. Maybe give it the original scenario?"
+              .formatted(command));
+      problems.throwIfAny();
+    }
+    return withValues(root, saved, false);
+  }
+
+  private static Mapping withValues(Mapping root, ScenarioSource saved, boolean onlyUnchanged) {
     if (!(root.get(KEY) instanceof Mapping written)) {
       return root;
     } else if (written.get(FILES) != null) { // no file may name others for a look-up
       return saved.directory() == null ? root : root.without(List.of(KEY));
     }
     Problems problems = new Problems();
-    String command = System.getProperty(ProgramModel.ONLY_NAMED_JARS);
-    if (command != null) {
-      problems.error(
-          root.keyLocation(KEY),
-          "The command %s reads no withheld values, as its scenario may be a stranger's. Maybe give it the original scenario?"
-              .formatted(command));
-    }
     Optional<Table> bound = new RecordBinder(problems).bind(written, Table.class);
     problems.throwIfAny();
     Table table = bound.orElseThrow();
@@ -267,29 +293,34 @@ public final class Withholding {
     Map<String, Tree> values =
         ValueStore.find(table.digest).or(() -> checkout.map(Checkout::values)).orElse(Map.of());
     Map<String, Location> missing = new LinkedHashMap<>();
-    Mapping whole =
-        (Mapping)
-            GivenValues.replaced(
-                root.without(List.of(KEY)),
-                ".",
-                leaf -> {
-                  Matcher name = REFERENCE.matcher(leaf.value().text());
-                  if (!name.matches()) {
-                    return checkout.map(found -> found.moved(leaf)).orElse(leaf.value());
-                  }
-                  Tree value = values.get(name.group(1));
-                  if (value == null) {
-                    missing.put(name.group(1), leaf.value().location());
-                    return leaf.value();
-                  }
-                  return Relocation.of(value, _ -> Location.of(saved.name()));
-                });
+    Tree whole =
+        GivenValues.replaced(
+            root.without(List.of(KEY)),
+            ".",
+            leaf -> {
+              Matcher name = REFERENCE.matcher(leaf.value().text());
+              if (!name.matches()) {
+                return leaf.value();
+              }
+              Tree value = values.get(name.group(1));
+              if (value == null) {
+                missing.put(name.group(1), leaf.value().location());
+                return leaf.value();
+              }
+              return Relocation.of(value, _ -> Location.of(saved.name()));
+            });
     if (!missing.isEmpty()) {
       problems.error(
           missing.values().iterator().next(), lack(List.copyOf(missing.keySet()), table));
-      problems.throwIfAny();
+    } else if (onlyUnchanged && !ValueStore.digestOf(whole).equals(table.scenarioDigest)) {
+      problems.error(
+          root.keyLocation(KEY),
+          "This saved scenario was edited, so it gets no withheld values. Maybe name the original scenario?");
     }
-    return withFiles(whole, checkout.stream().flatMap(Checkout::files));
+    problems.throwIfAny();
+    Tree moved =
+        checkout.map(found -> GivenValues.replaced(whole, ".", found::moved)).orElse(whole);
+    return withFiles((Mapping) moved, checkout.stream().flatMap(Checkout::files));
   }
 
   /** A folder whose files have the values that a table expects there. */
@@ -341,8 +372,9 @@ public final class Withholding {
                 ? ""
                 : "\nSome (%s) are from a test's code or an option. Maybe repeat that test or command, or write them in place of their references?"
                     .formatted(some(ofCode)))
-            + "\nOr copy %s from the run's machine into %s."
-                .formatted(ValueStore.nameOf(table.digest), ValueStore.folder());
+            + "\nOr copy %s from the run's machine into %s. It stays there for %d days, and while the run is where it was saved."
+                .formatted(
+                    ValueStore.nameOf(table.digest), ValueStore.folder(), ValueStore.KEPT.toDays());
     return text.lines()
         .flatMap(line -> Wrapping.of(line, 0, Wrapping.COLUMNS - 2).stream())
         .collect(Collectors.joining("\n  "));

@@ -64,14 +64,14 @@ public record AuditFolder(Path path, AuditReport report) {
       Finding finding = report.findings().get(rank - 1);
       files.add(path.resolve(scenarioName(rank)), Withholding.saved(finding.scenarioText(), path));
       for (Remedy remedy : finding.remedies()) {
-        files.add(path.resolve(remedyName(rank)), remedy.valuesText());
+        files.add(path.resolve(remedyName(rank)), Masking.masked(remedy.valuesText()));
         if (!diff(remedy).isEmpty()) {
           files.add(path.resolve(patchName(rank)), diff(remedy));
         }
       }
       String experiment = experiments.get(rank - 1).text();
       if (experiment != null) {
-        files.add(path.resolve(chaosName(rank)), experiment);
+        files.add(path.resolve(chaosName(rank)), Masking.masked(experiment));
       }
     }
     return files
@@ -86,7 +86,7 @@ public record AuditFolder(Path path, AuditReport report) {
   public ObjectNode json() {
     ObjectNode json = RunJson.MAPPER.valueToTree(report);
     List<ChaosMesh> experiments = ChaosMesh.of(report);
-    json.put(SYSTEM, Withholding.saved(report.systemText(), path));
+    json.set(SYSTEM, RunJson.unmasked(Withholding.saved(report.systemText(), path)));
     json.put("folder", path.toString());
     json.put("page", path.resolve(PAGE).toString());
     json.put("markdown", path.resolve(MARKDOWN).toString());

@@ -6,12 +6,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
 import dev.cascade.run.Ending;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
@@ -57,6 +59,11 @@ public final class RunJson {
         super.writeString(text == null ? null : Masking.masked(text));
       }
     };
+  }
+
+  /** Returns a string that is written without masks: a saved scenario, whose keys must stay. */
+  public static JsonNode unmasked(String text) {
+    return new POJONode(text.toCharArray());
   }
 
   /**

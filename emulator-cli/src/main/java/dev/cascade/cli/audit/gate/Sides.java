@@ -19,6 +19,7 @@ import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.Withholding;
 import dev.cascade.study.audit.Audit;
 import dev.cascade.study.audit.result.AuditReport;
 import dev.cascade.study.audit.result.AuditReportCopy;
@@ -272,11 +273,18 @@ public final class Sides implements AutoCloseable {
 
   private static ScenarioSource scenarioAt(Path old) throws IOException {
     ScenarioSource source = ScenarioSource.file(old);
-    return source.text().stripLeading().startsWith("{")
-            && source.text().contains('"' + AuditFolder.SYSTEM + '"')
-        ? new ScenarioSource(
-            source.name(), RunJson.MAPPER.readTree(source.text()).path(AuditFolder.SYSTEM).asText())
-        : source;
+    boolean isReport =
+        source.text().stripLeading().startsWith("{")
+            && source.text().contains('"' + AuditFolder.SYSTEM + '"');
+    String text =
+        isReport
+            ? RunJson.MAPPER.readTree(source.text()).path(AuditFolder.SYSTEM).asText()
+            : source.text();
+    return new ScenarioSource(
+        source.name(),
+        Withholding.restoredIfUnchanged(
+            new ScenarioSource(source.name(), text, source.directory())),
+        isReport ? null : source.directory());
   }
 
   static Emulation emulation(ScenarioFile file) {
