@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.cli.live.LiveServer;
+import dev.cascade.cli.live.Session;
 import dev.cascade.cli.process.Models;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.models.jvm.JvmProgram;
@@ -18,15 +20,24 @@ import dev.cascade.scenario.Withholding;
 import dev.cascade.scenario.config.RecordShape;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.study.audit.Audit;
+import dev.cascade.study.sweep.Levels;
+import dev.cascade.study.sweep.SweepPlan;
+import dev.cascade.study.sweep.SweptValue;
 import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -37,6 +48,8 @@ import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Saved scenarios refer to the values that programs get. Each of those has a mark. */
 @EnabledOnOs(OS.LINUX)
@@ -51,7 +64,7 @@ class WithheldValuesTest {
       ---
       kind: Secret
       metadata: {name: of-mailer}
-      stringData: {pin: mArK1, a: violated, b: requests, c: completed, d: latencies}
+      stringData: {pin: mArK1, a: violated, b: requests, c: completed, d: latencies, e: password}
       ---
       kind: ConfigMap
       metadata: {name: options}
@@ -102,13 +115,14 @@ class WithheldValuesTest {
             model: linux
             config:
               command: [sh, -c, "exec sleep 99", mArK-zero]
-              environment: {LOGIN: $(login)}
-              files: {/etc/key: "mArK-a\\nmArK-b\\n"}
+              environment: {LOGIN: $(login), password: mArK-plain}
+              files: {/etc/key: "mArK-a\\nmArK-b\\n", /etc/password: mArK-c}
           - {name: api, model: service, config: {threads: 1, queue: {capacity: 5}, endpoints: [{path: /hooks/mArK-hook-1, hold: 1ms}]}}
         load:
           - {name: users, executor: constant-arrival-rate, target: api, path: /hooks/mArK-hook-1, rate: 5/s, timeout: 1s}
         method:
           - {name: cut, at: 3s, action: pause, target: api, duration: 3s}
+          - {name: release, at: 4s, action: rollout, target: cluster/till, set: {config.environment.A: mArK-step}}
         properties:
           - name: low-latencies
             always: quantile(0.95, 'http_client_request_duration_seconds', '2s') < 0.5
@@ -265,6 +279,7 @@ class WithheldValuesTest {
     assertThat(Masking.masked("GET /mArK-java-3/mArK-java-4")).isEqualTo("GET /***/***");
     assertThat(built.merged()).contains("mArK-java-3");
     assertUnmarked("the text", Withholding.saved(built.merged()));
+    assertUnmarked("a message in a diagram", built.topology().getFirst().config().toString());
   }
 
   @Test
@@ -365,17 +380,179 @@ class WithheldValuesTest {
     Cli.Said run = cli.keeping("run", scenario.toString(), typed, "--no-causes", "-v");
     Cli.Said why = cli.call("why", latest, "low-latencies", "-o", "yaml");
     Cli.Said replay = cli.call("replay", latest);
+    Cli.Said rescue = cli.call("rescue", latest, "--seeds=1", "--from=7s");
     Cli.Said shrink = cli.call("shrink", latest, "--shrink-runs=3", small.toString());
     Cli.Said again = cli.keeping("run", small.toString(), "--no-causes", "--no-why", "-o", "json");
     Cli.Said compare = cli.keeping("compare", scenario.toString(), typed, "--seed=1");
 
-    assertThat(List.of(run, why, replay, shrink, again, compare))
+    Cli.Said explore =
+        cli.keeping("explore", scenario.toString(), "--runs=1", "--keep=" + cli.runs());
+
+    assertThat(List.of(run, why, replay, rescue, shrink, again, compare, explore))
         .allSatisfy(said -> assertUnmarked("the output", said.out() + said.err()))
         .map(Cli.Said::code)
         .as("%s", List.of(why.err(), replay.err(), shrink.err(), again.err()))
-        .containsExactly(1, 0, 0, 0, 1, 1);
+        .containsExactly(1, 0, 0, 0, 0, 1, 1, 1);
     assertThat(Path.of(latest, "metrics.csv")).content().contains("/hooks/***");
-    try (Stream<Path> files = Files.walk(cli.runs())) {
+    assertUnmarked(cli.runs());
+  }
+
+  @Test
+  @Tag("incident")
+  @EnabledIf("dev.cascade.models.linux.LinuxProgram#isAvailable")
+  void sweepNumbersTheValuesThatMayBeSecret() throws IOException {
+    Cli cli = new Cli(project);
+
+    Cli.Said said =
+        cli.keeping(
+            "sweep",
+            scenario.toString(),
+            "--seeds=1",
+            "--set=topology.job.environment.TOKEN=mArK-typed",
+            "--set=configuration.word=mArK-one-1,mArK-two-2");
+
+    assertUnmarked("the output", said.out() + said.err());
+    assertThat(said.out()).contains("***#1", "***#2");
+    assertUnmarked(cli.runs());
+  }
+
+  @Test
+  void withheldLevelsStillSetTheirValues() {
+    var file = new ScenarioReader(Models.catalog()).read(scenario);
+    Levels levels = Levels.of("configuration.word=mArK-one-1,b").orElseThrow().withheldIn(file);
+    var plan = new SweepPlan(List.of(levels), List.of(1L), List.of(), List.of(), null, false, null);
+
+    assertThat(levels.all()).map(SweptValue::text).containsExactly("***#1", "***#2");
+    assertThat(levels.all())
+        .flatMap(level -> plan.settings(List.of(level)))
+        .containsExactly("configuration.word=mArK-one-1", "configuration.word=b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "configuration.word=5,10,20",
+        "configuration.word=1000ms,30000ms",
+        "configuration.word=on,off",
+        "configuration.word=1048576..16777216:x4",
+        "topology.api.pick=round-robin,least-requests"
+      })
+  void sweepShowsAmountsShortWordsAndTheSettingsOfModels(String setting) {
+    Levels levels = Levels.of(setting).orElseThrow();
+
+    assertThat(levels.withheldIn(new ScenarioReader(Models.catalog()).read(scenario)))
+        .isSameAs(levels);
+  }
+
+  @Test
+  @Tag("incident")
+  @EnabledIf("dev.cascade.models.linux.LinuxProgram#isAvailable")
+  void livePageGetsNoSecret() throws IOException, InterruptedException {
+    ScenarioReader reader = new ScenarioReader(Models.catalog());
+    String text =
+        reader
+            .read(
+                ScenarioSource.file(scenario),
+                Overrides.set("mitigations.by-set.description=for mArK-hook-1"))
+            .text();
+    try (Session session = new Session(reader, text, List.of(), 1, null);
+        LiveServer server = new LiveServer(session, Models.catalog(), _ -> "", 0);
+        HttpClient client = HttpClient.newHttpClient()) {
+      session.start();
+      String[] address = server.address().split("#", 2);
+      Function<String, HttpRequest.Builder> to =
+          path ->
+              HttpRequest.newBuilder(URI.create(address[0] + path))
+                  .header("Authorization", "Bearer " + address[1]);
+      StringBuilder all = new StringBuilder();
+
+      for (String command : List.of("\"mArK-hook-1\"", "\"play\", \"speed\": 0")) {
+        var body = BodyPublishers.ofString("{\"do\": " + command + "}");
+        all.append(
+            client.send(to.apply("commands").POST(body).build(), BodyHandlers.ofString()).body());
+      }
+      try (var lines = client.send(to.apply("events").build(), BodyHandlers.ofLines()).body()) {
+        assertThat(lines.peek(all::append).anyMatch(line -> line.contains("\"hash\":"))).isTrue();
+      }
+      for (String path : List.of("scenario", "map?at=5")) {
+        all.append(client.send(to.apply(path).build(), BodyHandlers.ofString()).body());
+      }
+
+      assertThat(all).contains("no command (***)", "for ***", "$(withheld:LOGIN)", "<svg");
+      assertUnmarked("the answers", all.toString());
+    }
+  }
+
+  @Test
+  @Tag("incident")
+  @EnabledIf("dev.cascade.models.linux.LinuxProgram#isAvailable")
+  void auditsJsonIsABaseline() throws IOException {
+    Function<Path, Cli.Said> against =
+        baseline ->
+            new Cli(project)
+                .keeping(
+                    "audit",
+                    scenario.toString(),
+                    "--allow-binaries=/usr",
+                    "--output=json",
+                    "--baseline=" + baseline);
+    String report = against.apply(scenario).out();
+    System.setProperty(STORE, folder.resolve("of-another-machine").toString());
+
+    Cli.Said said = against.apply(Files.writeString(project.resolve("audit.json"), report));
+
+    assertUnmarked("audit.json", report);
+    assertThat(said.code()).as(said.out()).isZero();
+    assertThat(said.out()).contains("\"changes\" : [ ]");
+  }
+
+  @Test
+  void baselineGetsNoValuesOnceItIsEdited() throws IOException {
+    String saved = Files.readString(save());
+    String edited = saved.replace("name: tills", "name: $(withheld:note)");
+
+    assertThat(Withholding.restoredIfUnchanged(new ScenarioSource("a", saved))).contains(MARK);
+    assertThatThrownBy(() -> Withholding.restoredIfUnchanged(new ScenarioSource("a", edited)))
+        .hasMessageContaining("was edited");
+  }
+
+  @Test
+  void keyWithASecretInItsPathIsWithheld() {
+    Masking.hide("mArK-route-5");
+    String text =
+        OTHER_PROGRAMS + "  mitigations: [{set: {topology.edge.routes./mArK-route-5: a}}]";
+
+    String saved = Withholding.saved(text);
+
+    assertUnmarked("the text", saved);
+    assertThat(Withholding.restored(new ScenarioSource("saved", saved)))
+        .contains("topology.edge.routes./mArK-route-5");
+  }
+
+  @Test
+  void oldValuesGoOnceNoScenarioIsWhereItWasSaved() throws IOException {
+    Path values = folder.resolve("values");
+    String kept = Withholding.saved(OTHER_PROGRAMS, scenario);
+    Withholding.saved(OTHER_PROGRAMS, project.resolve("a-later-run"));
+    String gone = Withholding.saved(OTHER_PROGRAMS.replace(MARK, "gone"), project.resolve("gone"));
+    try (Stream<Path> files = Files.list(values)) {
+      files.forEach(file -> file.toFile().setLastModified(0));
+    }
+    String moved =
+        Withholding.saved(OTHER_PROGRAMS.replace(MARK, "moved"), project.resolve("moved"));
+    // A JVM looks for old files once in each folder.
+    System.setProperty(STORE, Files.move(values, folder.resolve("later")).toString());
+
+    Withholding.saved(OTHER_PROGRAMS.replace(MARK, "new"));
+
+    assertThat(Withholding.restored(new ScenarioSource("kept", kept))).contains(MARK);
+    assertThat(Withholding.restored(new ScenarioSource("recent", moved))).contains("moved");
+    assertThatThrownBy(() -> Withholding.restored(new ScenarioSource("old", gone)))
+        .hasMessageContaining("90");
+  }
+
+  private static void assertUnmarked(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
         assertUnmarked(file.toString(), contentOf(file));
       }
