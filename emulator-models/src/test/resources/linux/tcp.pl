@@ -68,15 +68,15 @@ probe connect_follows_a_refusal => sub {
 sub port { (unpack_sockaddr_in getsockname $_[0])[0] }
 sub chosen { my ($s, $holder) = @_; my $at = getsockname $holder; close $holder; bind $s, $at or die $!; $s }
 probe failed_connect_frees_a_port_that_the_kernel_has_chosen => sub {
-  my ($closed, $l) = (bound(tcp()), listener());
-  map {
+  my ($closed, $l, $unbound) = (bound(tcp()), listener(), tcp());    # the port of that one may have further users
+  ok(connect $unbound, getsockname $closed), ok(bound($unbound)), map {
     my @refused = (ok(connect $_, getsockname $closed), yes(my $port = port($_)));
     my $other = tcp();
     @refused, ok(bind $other, pack_sockaddr_in($port, INADDR_LOOPBACK)), ok(connect $_, getsockname $l), yes(port($_) == $port);
-  } tcp(), bound(tcp()), chosen(tcp(), bound(tcp()));
+  } bound(tcp()), chosen(tcp(), bound(tcp()));
 };
 probe other_ends_free_that_port_too => sub {
-  my ($x, $y, $l, $u) = (linked(), listener(), udp());
+  my ($x, $y, $l, $u) = (linked(bound(tcp())), listener(), udp());
   socket my $fixed, AF_INET, SOCK_DGRAM, 0;
   close lingering($y, 0);
   (map { ok(bind tcp(), getsockname $_) } readable($x), $l), ok(shutdown $l, 0), ok(bind tcp(), getsockname $l), ok(bound($l)),
