@@ -15,7 +15,7 @@ public final class TcpTimers {
   public static final int ORPHAN_RESENDS = 9;
 
   /** Time for which a server remembers a SYN: tcp_synack_retries = 5 doublings of 1 s. */
-  static final long HALF_OPEN_NANOS = 63_000_000_000L;
+  public static final long HALF_OPEN_NANOS = 63_000_000_000L;
 
   private static final long RTO_MIN_NANOS = 200_000_000; // TCP_RTO_MIN
   private static final long RTO_MAX_NANOS = 120_000_000_000L; // TCP_RTO_MAX

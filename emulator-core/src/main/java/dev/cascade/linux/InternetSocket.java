@@ -195,7 +195,7 @@ final class InternetSocket extends Socket {
   int outputBytes() {
     EINVAL.failIf(isListening());
     return socket instanceof TcpSocket stream
-        ? stream.findConnection().map(one -> (int) one.unconfirmedBytes()).orElse(0)
+        ? stream.findConnection().map(one -> (int) one.output.unconfirmedBytes()).orElse(0)
         : 0;
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.os.net;
 
+import dev.cascade.engine.TcpTimers;
 import dev.cascade.node.Address;
 import dev.cascade.os.Timers;
 import dev.cascade.os.tcp.IpPort;
@@ -19,9 +20,6 @@ import org.jspecify.annotations.Nullable;
 final class Backlog {
   /** Linux's somaxconn. */
   private static final int LENGTH_MAX = 4096;
-
-  /** The time until a server forgets a handshake: tcp_synack_retries = 5 doublings of 1 s. */
-  private static final long HALF_OPEN_NANOS = 63_000_000_000L;
 
   private final TcpSocket listener;
   private final Set<Connection> halfOpen = new LinkedHashSet<>();
@@ -50,7 +48,7 @@ final class Backlog {
   /** Linux holds one more than the length. It drops further SYNs, which their clients repeat. */
   void arrived(Packet.Syn syn) {
     HostNetwork network = listener.network;
-    if (ready.size() > length || halfOpen.size() == LENGTH_MAX) {
+    if (isFull()) {
       network.env().discard(syn, "backlog-full");
       return;
     }
@@ -59,6 +57,10 @@ final class Backlog {
     Connection connection = new Connection(socket, syn.from(), syn.to());
     listener.sizeBuffers(socket);
     establish(connection, listener.namespace.isOwn(syn.from().ip()));
+  }
+
+  private boolean isFull() {
+    return ready.size() > length || halfOpen.size() == LENGTH_MAX;
   }
 
   private boolean isFromOwnProcess(Packet.Syn syn) {
@@ -80,7 +82,7 @@ final class Backlog {
     halfOpen.add(connection);
     Timers.Timer expiry =
         listener.network.tcp.afterJiffies(
-            Math.max(HALF_OPEN_NANOS, 2 * deferNanos),
+            Math.max(TcpTimers.HALF_OPEN_NANOS, 2 * deferNanos),
             () -> {
               halfOpen.remove(connection);
               socket.fail(Socket.Failure.TIMED_OUT);
@@ -102,7 +104,7 @@ final class Backlog {
    * Completes a modelled client's connection, and returns that client's end; null if it is full.
    */
   @Nullable Socket admit(Address client, IpPort from, IpPort to) {
-    if (ready.size() > length || halfOpen.size() == LENGTH_MAX) {
+    if (isFull()) {
       return null;
     }
     Kernel.Pair pair = listener.network.tcp.pair(client, false);

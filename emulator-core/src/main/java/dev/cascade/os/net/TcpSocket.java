@@ -29,8 +29,8 @@ public final class TcpSocket extends IpSocket {
   /** Linux's TCP_TIMEOUT_INIT. No user timeout ends a connect before that. */
   private static final long FIRST_SYN_NANOS = 1_000_000_000;
 
-  /** The seconds after which Linux 6.12 gives up a connect, for a TCP_SYNCNT of 1 to 5. */
-  private static final List<Integer> CONNECT_SECONDS = List.of(3, 7, 19, 35, 67);
+  /** The seconds after which Linux 6.12 gives up a connect, for a TCP_SYNCNT of 1 to 6. */
+  private static final List<Integer> CONNECT_SECONDS = List.of(3, 7, 19, 35, 67, 131);
 
   private Conversation conversation;
   private @Nullable Socket connection;
@@ -203,10 +203,7 @@ public final class TcpSocket extends IpSocket {
       throw new NotEmulatedException(
           "The program connects with a TCP_SYNCNT above 6. Maybe use the default?");
     }
-    long nanos =
-        count > CONNECT_SECONDS.size()
-            ? Socket.CONNECT_NANOS
-            : TimeUnit.SECONDS.toNanos(CONNECT_SECONDS.get(count - 1));
+    long nanos = TimeUnit.SECONDS.toNanos(CONNECT_SECONDS.get(count - 1));
     return userTimeoutNanos() == 0
         ? nanos
         : Math.min(nanos, Math.max(FIRST_SYN_NANOS, userTimeoutNanos()));
@@ -226,7 +223,7 @@ public final class TcpSocket extends IpSocket {
     noteUse(Phase.UNUSED);
     socket.labelFin(this::finLabel);
     if (!process.caller.readsPieces()) {
-      socket.joinPieces();
+      socket.input.joinPieces();
     }
     configure();
     changed(events());
@@ -271,7 +268,7 @@ public final class TcpSocket extends IpSocket {
                     phaseOf(socket),
                     lastUseNanos,
                     lastUserId,
-                    socket.retransmission(),
+                    socket.output.retransmission(),
                     socket.unreadBytes(),
                     conversation.openRequest().orElse("")));
   }
@@ -326,15 +323,15 @@ public final class TcpSocket extends IpSocket {
   @Override
   void apply(Option option) {
     if (connection != null && option == Option.TCP_QUICKACK) {
-      connection.setQuickAck(isOn(option));
+      connection.input.setQuickAck(isOn(option));
     } else if (connection != null && option == Option.TCP_NODELAY && isOn(option)) {
-      connection.joinWrites(false, false); // it pushes corked bytes too
+      connection.output.joinWrites(false, false); // it pushes corked bytes too
     }
     configure();
   }
 
   private void joinWrites() {
-    connection().joinWrites(!isOn(Option.TCP_NODELAY), isOn(Option.TCP_CORK) || expectsMore);
+    connection().output.joinWrites(!isOn(Option.TCP_NODELAY), isOn(Option.TCP_CORK) || expectsMore);
   }
 
   private void configure() {
@@ -342,8 +339,8 @@ public final class TcpSocket extends IpSocket {
     if (socket != null) {
       sizeBuffers(socket);
       joinWrites();
-      socket.setUserTimeout(userTimeoutNanos());
-      socket.limitUnsent(
+      socket.output.setUserTimeout(userTimeoutNanos());
+      socket.output.limitUnsent(
           isOn(Option.TCP_NOTSENT_LOWAT)
               ? Integer.toUnsignedLong(get(Option.TCP_NOTSENT_LOWAT))
               : Long.MAX_VALUE);
@@ -451,7 +448,7 @@ public final class TcpSocket extends IpSocket {
 
   /** Does the same as {@link #read}, but leaves the bytes unread. */
   public byte @Nullable [] peek(int length) {
-    return available() == 0 ? readNothing() : connection().peek(length);
+    return available() == 0 ? readNothing() : connection().input.peek(length);
   }
 
   private byte @Nullable [] readNothing() {
@@ -464,7 +461,7 @@ public final class TcpSocket extends IpSocket {
 
   /** The most that a write takes now, so that its caller need not copy more. */
   public int roomBytes() {
-    return connection == null || !connection.isConnected() ? 0 : connection.roomBytes();
+    return connection == null || !connection.isConnected() ? 0 : connection.output.roomBytes();
   }
 
   /**
@@ -510,7 +507,7 @@ public final class TcpSocket extends IpSocket {
     HostKernel.sendAsEffect(
         process.env,
         socket.peer(),
-        socket.segment(Packet.Part.DATA, payload, whole),
+        socket.output.segment(Packet.Part.DATA, payload, whole),
         passage.meaning(),
         () -> {
           if (isAtRest && passage.beginsHttpRequest()) {
@@ -594,7 +591,7 @@ public final class TcpSocket extends IpSocket {
 
   /** Whether the peer has yet to confirm something. The listener runs when that ends. */
   public boolean isLingering() {
-    return connection != null && !connection.isFlushed() && connection.error() == null;
+    return connection != null && !connection.output.isFlushed() && connection.error() == null;
   }
 
   @Override

@@ -33,12 +33,12 @@ public final class Keepalive {
       return;
     }
     long idle = TimeUnit.SECONDS.toNanos(times.idleSeconds());
-    long quiet = socket.isFlushed() ? socket.idleNanos() : 0;
+    long quiet = socket.output.isFlushed() ? socket.idleNanos() : 0;
     if (quiet < idle) {
       cancel = kernel.afterJiffies(idle - quiet, () -> check(0))::cancel;
-    } else if (socket.userTimeoutNanos() == 0
+    } else if (socket.output.userTimeoutNanos() == 0
         ? unanswered >= times.probes()
-        : unanswered > 0 && quiet >= socket.userTimeoutNanos()) {
+        : unanswered > 0 && quiet >= socket.output.userTimeoutNanos()) {
       socket.fail(Socket.Failure.TIMED_OUT);
     } else {
       socket.probe();

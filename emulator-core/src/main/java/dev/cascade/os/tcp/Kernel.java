@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** The TCP connections of a host. They live as long as the actor that holds them. */
 public final class Kernel {
@@ -104,7 +105,11 @@ public final class Kernel {
   public Socket accept(Syn syn, boolean skipsLoopback) {
     Socket socket = open(new End(syn.replyTo(), true), syn.replyTo().client());
     find(new End(syn.replyTo(), false))
-        .ifPresent(client -> socket.shareHostWith(client, skipsLoopback));
+        .ifPresent(
+            client -> {
+              socket.loopback.join(client, skipsLoopback);
+              client.loopback.join(socket, skipsLoopback);
+            });
     socket.write(Part.ACCEPT, "", Label.NONE);
     return socket;
   }
@@ -113,7 +118,7 @@ public final class Kernel {
   public Pair pair(Address peer, boolean isPeerServer) {
     End client = new End(new ReplyTo(peer, - ++pairs), false);
     Pair pair = new Pair(open(client, peer), open(client.other(), peer));
-    (isPeerServer ? pair.server : pair.client).standsForPeer = true;
+    (isPeerServer ? pair.server : pair.client).middlebox.standsForPeer = true;
     return pair;
   }
 
@@ -180,6 +185,12 @@ public final class Kernel {
         TcpTimers.expiryNanos(nowNanos(), nanos, self().hostKey()) - nowNanos(), task);
   }
 
+  static void cancel(Timers.@Nullable Timer timer) {
+    if (timer != null) {
+      timer.cancel();
+    }
+  }
+
   void dropped(Packet packet, String reason) {
     env.dropped(packet, reason);
   }
@@ -201,22 +212,18 @@ public final class Kernel {
   public void meetOutages() {
     sockets.forEach(
         (end, socket) -> {
-          if (end.isServer() && socket.hasWritten()) {
-            socket.meetOutage();
+          if (end.isServer() && socket.output.hasWritten()) {
+            socket.middlebox.meetOutage();
           }
         });
   }
 
   /** Those whose client's end it keeps, the oldest first. */
   public List<HostKernel.IdleConnection> idleConnections() {
-    return sockets.entrySet().stream()
-        .filter(one -> !one.getKey().isServer() && !isDropped(one.getKey()))
-        .map(Map.Entry::getValue)
-        .filter(Socket::isIdle)
-        .map(
-            socket ->
-                new HostKernel.IdleConnection(
-                    socket.ownHost(), socket.otherHost(), socket::breakOff))
+    return sockets.values().stream()
+        .map(socket -> socket.middlebox)
+        .filter(Middlebox::isIdleClient)
+        .map(one -> new HostKernel.IdleConnection(one.ownHost(), one.otherHost(), one::breakOff))
         .toList();
   }
 

@@ -94,6 +94,5 @@ final class HttpSocket {
 
   void close() {
     socket.close();
-    socket.limitFinWait();
   }
 }
