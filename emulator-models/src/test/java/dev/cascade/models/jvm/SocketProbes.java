@@ -66,7 +66,7 @@ final class SocketProbes {
     return task;
   }
 
-  private record Pair(Socket client, Socket server) implements Closeable {
+  record Pair(Socket client, Socket server) implements Closeable {
     static Pair of(Socket client) throws IOException {
       try (ServerSocket listener = new ServerSocket()) {
         listener.bind(anyPort());
