@@ -1,13 +1,16 @@
 package dev.cascade.run.folder;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.cascade.node.RealClients.Arrival;
 import dev.cascade.node.RealClients.Kind;
 import dev.cascade.run.result.RunJson;
+import dev.cascade.text.Masking;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,6 +18,9 @@ import java.util.Locale;
 /** The arrivals of real clients, one JSON object a line. */
 final class ArrivalsFile {
   static final String NAME = "arrivals.jsonl";
+
+  /** The field of a line whose path was saved without its secret. */
+  private static final String MASKED = "masked";
 
   private ArrivalsFile() {}
 
@@ -35,7 +41,24 @@ final class ArrivalsFile {
       if (!arrival.method().isEmpty()) {
         line.put("method", arrival.method());
       }
+      if (!Masking.masked(arrival.path()).equals(arrival.path())) {
+        line.put(MASKED, true);
+      }
       out.write(RunJson.line(line));
+    }
+  }
+
+  /** Whether a path still has the mask of a secret. A client's own stars are none. */
+  static boolean lacksSecret(Path file) throws IOException {
+    try (MappingIterator<JsonNode> lines =
+        RunJson.MAPPER.readerFor(JsonNode.class).readValues(file.toFile())) {
+      while (lines.hasNextValue()) {
+        JsonNode line = lines.nextValue();
+        if (line.path(MASKED).asBoolean() && line.path("path").asText().contains(Masking.MASK)) {
+          return true;
+        }
+      }
+      return false;
     }
   }
 

@@ -121,7 +121,7 @@ public final class RunFolder {
                   argument(), about.command().replaceFirst(" --time real( --shards \\d+)?", "")));
     }
     if (Files.exists(path.resolve(ArrivalsFile.NAME))
-        && read(ArrivalsFile.NAME, file -> Files.readString(file).contains(Masking.MASK))) {
+        && read(ArrivalsFile.NAME, ArrivalsFile::lacksSecret)) {
       throw new RunFolderException(
           """
           The run (%s) cannot be repeated.

@@ -1,10 +1,13 @@
 package dev.cascade.run.folder;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.cascade.analysis.AnswerSearch;
+import dev.cascade.node.RealClients;
+import dev.cascade.node.RealClients.Arrival;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.run.Stage;
@@ -15,7 +18,9 @@ import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.graph.SystemGraph;
+import dev.cascade.text.Masking;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -86,9 +91,23 @@ class RunFolderTest {
   @Test
   void runWithAMaskedArrivalIsNotRepeatedWithAnotherPath() throws IOException {
     RunFolder folder = keep(Emulation.of(FILE, List.of(), 77).run());
-    Files.writeString(folder.path().resolve(ArrivalsFile.NAME), "{\"path\":\"/hooks/***\"}\n");
+    Masking.hide("quince-hook-7");
+    Path file = writeArrival(folder, "/hooks/quince-hook-7");
 
     assertThatThrownBy(folder::requireRepeatable).hasMessageContaining("in place of ***");
+
+    Files.writeString(file, Files.readString(file).replace("***", "quince-hook-7"));
+    assertThatCode(folder::requireRepeatable).doesNotThrowAnyException();
+
+    writeArrival(folder, "/search/***");
+    assertThatCode(folder::requireRepeatable).doesNotThrowAnyException();
+  }
+
+  private static Path writeArrival(RunFolder folder, String path) throws IOException {
+    StringWriter text = new StringWriter();
+    ArrivalsFile.write(
+        List.of(new Arrival(1, "users", RealClients.Kind.REQUEST, 1, path, "GET")), text);
+    return Files.writeString(folder.path().resolve(ArrivalsFile.NAME), text.toString());
   }
 
   @Test
