@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 
@@ -65,10 +66,11 @@ public final class LatencyLog {
   }
 
   private void write() {
+    UnaryOperator<String> shown = store.shownLabels();
     List<Intervals> all = new ArrayList<>();
     for (Series series : store.series()) {
       if (series instanceof HistogramSeries histogram) {
-        all.add(new Intervals(histogram));
+        all.add(new Intervals(histogram, tag(histogram.key(), shown)));
       }
     }
     long interval = intervalNanos();
@@ -85,9 +87,9 @@ public final class LatencyLog {
     private final String tag;
     private int change;
 
-    Intervals(HistogramSeries series) {
+    Intervals(HistogramSeries series, String tag) {
       this.series = series;
-      this.tag = tag(series.key());
+      this.tag = tag;
     }
 
     boolean hasNext() {
@@ -125,8 +127,8 @@ public final class LatencyLog {
   }
 
   /** The series' tag, without commas or whitespace, which the log reader treats as separators. */
-  private static String tag(SeriesKey key) {
-    String labels = MetricsCsv.labels(key);
+  private static String tag(SeriesKey key, UnaryOperator<String> shown) {
+    String labels = MetricsCsv.labels(key, shown);
     String text = labels.isEmpty() ? key.name() : key.name() + "{" + labels + "}";
     return text.replaceAll("[,\\s]", "_");
   }

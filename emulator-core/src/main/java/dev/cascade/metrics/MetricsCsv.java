@@ -1,10 +1,10 @@
 package dev.cascade.metrics;
 
-import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.function.UnaryOperator;
 
 /**
  * Writes {@code metrics.csv}, for spreadsheets and data frames: one number a row, only where a
@@ -47,8 +47,10 @@ public final class MetricsCsv {
     out.append("time_seconds,name,labels,field,value\n");
     String[] times = new String[store.ticks()];
     Arrays.setAll(times, tick -> NumberText.seconds(store.timeNanos(tick)));
+    UnaryOperator<String> shown = store.shownLabels();
     for (Series series : store.series()) {
-      String columns = "," + quoted(series.key().name()) + "," + quoted(labels(series.key())) + ",";
+      String columns =
+          "," + quoted(series.key().name()) + "," + quoted(labels(series.key(), shown)) + ",";
       boolean isInCrowd = store.isInCrowd(series);
       for (int change = 0; change < series.changes(); change++) {
         int tick = series.tickOf(change);
@@ -95,13 +97,13 @@ public final class MetricsCsv {
   }
 
   /** Formats labels as {@code a=x;b=y}, which usually needs no quoting. */
-  static String labels(SeriesKey key) {
+  static String labels(SeriesKey key, UnaryOperator<String> shown) {
     StringBuilder text = new StringBuilder();
     for (int i = 0; i < key.labelCount(); i++) {
       text.append(i == 0 ? "" : ";")
           .append(key.labelKey(i))
           .append('=')
-          .append(Masking.maskedLabel(key.labelValue(i)));
+          .append(shown.apply(key.labelValue(i)));
     }
     return text.toString();
   }

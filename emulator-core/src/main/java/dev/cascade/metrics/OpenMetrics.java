@@ -1,7 +1,6 @@
 package dev.cascade.metrics;
 
 import dev.cascade.node.MetricInfo;
-import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -12,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -72,12 +72,14 @@ public final class OpenMetrics {
   private final Map<String, MetricInfo> infos = new LinkedHashMap<>();
   private final Instant start;
   private final TextBlocks out;
+  private final UnaryOperator<String> shown;
   private final @Nullable String[] times; // by tick
 
   private OpenMetrics(SeriesStore store, List<MetricInfo> infos, Instant start, TextBlocks out) {
     this.store = store;
     this.start = start;
     this.out = out;
+    this.shown = store.shownLabels();
     this.times = new @Nullable String[store.ticks()];
     infos.forEach(info -> this.infos.putIfAbsent(info.name(), info));
   }
@@ -322,14 +324,14 @@ public final class OpenMetrics {
     return known;
   }
 
-  private static String bound(SeriesKey key, long micros) {
+  private String bound(SeriesKey key, long micros) {
     // The canonical form of a bound has a point: 1.0, not 1.
     String text = NumberText.seconds(micros * 1_000);
     return braces(key, "le=\"" + (text.contains(".") ? text : text + ".0") + "\"");
   }
 
-  private static String braces(SeriesKey key, String... more) {
-    String text = key.text(Masking::maskedLabel).substring(key.name().length());
+  private String braces(SeriesKey key, String... more) {
+    String text = key.text(shown).substring(key.name().length());
     if (more.length == 0) {
       return text;
     }

@@ -2,7 +2,6 @@ package dev.cascade.metrics;
 
 import dev.cascade.node.MetricInfo;
 import dev.cascade.node.Vital;
-import dev.cascade.text.Masking;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,10 +83,12 @@ public final class SeriesFile {
   private static final class Writer {
     private final SeriesStore store;
     private final DataOutputStream out;
+    private final UnaryOperator<String> shown;
 
     Writer(SeriesStore store, DataOutputStream out) {
       this.store = store;
       this.out = out;
+      this.shown = store.shownLabels();
     }
 
     void write(List<MetricInfo> infos) throws IOException {
@@ -132,7 +134,7 @@ public final class SeriesFile {
       put(series.key().labelCount());
       for (int i = 0; i < series.key().labelCount(); i++) {
         out.writeUTF(series.key().labelKey(i));
-        out.writeUTF(Masking.maskedLabel(series.key().labelValue(i)));
+        out.writeUTF(shown.apply(series.key().labelValue(i)));
       }
       out.writeUTF(series.kind().name());
       if (series instanceof GaugeSeries gauge) {

@@ -2,14 +2,18 @@ package dev.cascade.metrics;
 
 import dev.cascade.metrics.LiveGauges.Beginning;
 import dev.cascade.node.MetricInfo;
+import dev.cascade.text.Masking;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -139,6 +143,17 @@ public final class SeriesStore {
     List<Series> all = new ArrayList<>();
     families.values().forEach(family -> all.addAll(family.values()));
     return Collections.unmodifiableList(all);
+  }
+
+  /** Returns how files show the values of labels: without secrets, and alike in each file. */
+  UnaryOperator<String> shownLabels() {
+    SequencedSet<String> labels = new LinkedHashSet<>();
+    for (Series one : series()) {
+      for (int i = 0; i < one.key().labelCount(); i++) {
+        labels.add(one.key().labelValue(i));
+      }
+    }
+    return Masking.ofLabels(labels);
   }
 
   /** The series of one metric, by labels. */

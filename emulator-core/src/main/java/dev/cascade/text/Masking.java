@@ -10,15 +10,18 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -291,10 +294,19 @@ public final class Masking {
     return part.length() < LENGTH_MIN ? -1 : spelling.indexOf(part, from);
   }
 
-  /** The same for a metric's label, which must still differ from other labels. */
-  public static String maskedLabel(String label) {
-    String masked = masked(label);
-    return masked.equals(label) ? label : masked + "#%04x".formatted(label.hashCode() & 0xffff);
+  /** Returns how to show these labels. Masked ones get a number, so that they still differ. */
+  public static UnaryOperator<String> ofLabels(SequencedSet<String> labels) {
+    Map<String, String> shown = new HashMap<>();
+    int number = 0;
+    for (String label : labels) {
+      String masked = masked(label);
+      if (!masked.equals(label)) {
+        do {
+          shown.put(label, masked + "#" + ++number);
+        } while (labels.contains(shown.get(label)));
+      }
+    }
+    return label -> shown.getOrDefault(label, label);
   }
 
   /** Returns a text without secrets, and with a question mark for each terminal control. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.URLEncoder;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -143,10 +144,10 @@ class MaskingTest {
   void labelsStillDiffer() {
     Masking.hide("damson-one-1");
     Masking.hide("damson-two-2");
+    var labels = new LinkedHashSet<>(List.of("/damson-one-1", "/***#2", "/damson-two-2", "/a"));
 
-    assertThat(Masking.maskedLabel("/damson-one-1"))
-        .startsWith("/***#")
-        .isNotEqualTo(Masking.maskedLabel("/damson-two-2"));
+    assertThat(labels.stream().map(Masking.ofLabels(labels)))
+        .containsExactly("/***#1", "/***#2", "/***#3", "/a");
   }
 
   @Test
