@@ -3,6 +3,8 @@ package dev.cascade.models.call;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.breaker.BreakerConfig;
+import dev.cascade.node.Meaning;
+import dev.cascade.node.Means;
 import dev.cascade.node.Ratio;
 import dev.cascade.node.Scales;
 import dev.cascade.node.Scaling;
@@ -29,7 +31,7 @@ public record CircuitBreaker(
         @JsonProperty(defaultValue = "10")
         @JsonPropertyDescription(BreakerConfig.PERMITTED)
         int permittedNumberOfCallsInHalfOpenState,
-    @JsonPropertyDescription(BreakerConfig.NAME) @Nullable String name,
+    @Means(Meaning.LABEL) @JsonPropertyDescription(BreakerConfig.NAME) @Nullable String name,
     @JsonPropertyDescription(BreakerConfig.STATUSES) @Nullable List<Integer> failureStatuses,
     @JsonProperty(defaultValue = "false") @JsonPropertyDescription(BreakerConfig.LIMITED)
         boolean countsLimited) {

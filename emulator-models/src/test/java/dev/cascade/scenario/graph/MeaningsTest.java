@@ -71,6 +71,13 @@ class MeaningsTest {
   }
 
   @Test
+  void nameOfABreakerLimitsNothing() {
+    assertThat(scaledKeys())
+        .hasEntrySatisfying(
+            "CircuitBreaker.name", key -> assertThat(key.meaning()).isEqualTo(Meaning.LABEL));
+  }
+
+  @Test
   void onlyARecordWithoutAnnotationsGoesByNames() {
     assertThat(RecordShape.of(Plain.class).keys())
         .extracting(RecordKey::meaning)
