@@ -10,6 +10,7 @@ import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.config.Tree.Scalar;
 import dev.cascade.scenario.config.Tree.Sequence;
 import dev.cascade.scenario.config.YamlParser;
+import dev.cascade.text.Masking;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,7 @@ record ValueSource(
             if (key.contains("/")) { // it may be withheld itself
               Scalar path = Scalar.of(keys.location(), key, Tree.Kind.TEXT);
               add(file, with(at, "path " + ++number), path, false);
+              add(file, with(at, "below path " + number), entry.getValue().value());
             }
           }
         }
@@ -118,6 +120,10 @@ record ValueSource(
       return Stream.concat(keys.stream(), Stream.of(key)).toList();
     }
 
+    private static boolean isWithheld(String key) {
+      return key.contains("/") && !Masking.secretsIn(key).isEmpty();
+    }
+
     Optional<Scalar> valueAt(ValueSource source) {
       return Optional.ofNullable(bySource.get(source));
     }
@@ -129,6 +135,7 @@ record ValueSource(
           .filter(one -> !one.value.isNull())
           .filter(one -> kind == Tree.Kind.TEXT || kind == one.value.scalarKind())
           .map(Found::source)
+          .filter(one -> one.at.stream().noneMatch(Index::isWithheld))
           .max(
               Comparator.comparingLong(
                   one ->

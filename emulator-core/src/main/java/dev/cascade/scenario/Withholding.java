@@ -135,7 +135,7 @@ public final class Withholding {
   }
 
   private static Scalar reference(Leaf leaf, Map<String, Leaf> withheld) {
-    String key = leaf.path().replaceAll("(?s).*[./](?=.)|[^\\w-]", "");
+    String key = Masking.masked(leaf.path()).replaceAll("(?s).*[./](?=.)|[^\\w-]", "");
     String name = key.isEmpty() ? "value" : key;
     for (int number = 2; withheld.putIfAbsent(name, leaf) != null; number++) {
       name = key + "." + number;
