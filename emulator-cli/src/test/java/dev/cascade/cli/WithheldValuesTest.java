@@ -11,6 +11,8 @@ import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.manifest.Deployment;
 import dev.cascade.run.Emulation;
+import dev.cascade.run.folder.RunFolder;
+import dev.cascade.run.result.RunInfo;
 import dev.cascade.run.result.RunJson;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.Scenario;
@@ -238,7 +240,7 @@ class WithheldValuesTest {
   }
 
   @Test
-  void printedCommandKeepsOnlySmallNumbersOfAProgram() {
+  void savedCommandKeepsOnlySmallNumbersOfAProgram() {
     var file = new ScenarioReader(Models.catalog()).read(scenario);
 
     assertThat(
@@ -253,6 +255,13 @@ class WithheldValuesTest {
             "topology.job.environment.A=***",
             "topology.job.environment.A=1,2,4",
             "duration=9s");
+  }
+
+  @Test
+  void commandWithAMaskIsRefused() {
+    for (String setting : List.of("configuration.word=***", "topology.job.files./a/***=b")) {
+      assertThatThrownBy(() -> read(scenario, setting)).hasMessageContaining("withheld value");
+    }
   }
 
   @Test
@@ -373,11 +382,18 @@ class WithheldValuesTest {
   void noFileAndNoMessageOfACommandHasAValue() throws IOException {
     forgetStore(); // the JVM of a replay has only the variable
     Cli cli = new Cli(project);
-    String typed = "--set=topology.job.environment.TOKEN=mArK-typed";
+    String setting = "topology.job.environment.TOKEN=mArK-typed";
+    String typed = "--set=" + setting;
     String latest = cli.runs().resolve("tills/latest").toString();
     Path small = cli.runs().resolve("small.yaml");
+    String secret = "--set=topology.job.environment.URL=/a/mArK-hook-1";
 
-    Cli.Said run = cli.keeping("run", scenario.toString(), typed, "--no-causes", "-v");
+    Cli.Said run = cli.keeping("run", scenario.toString(), typed, secret, "--no-causes", "-v");
+    RunInfo about = RunFolder.at(Path.of(latest)).about();
+    Cli.Said saved =
+        cli.keeping(
+            (about.command().replace("./cascade ", "") + " --no-causes --no-report -o json")
+                .split(" "));
     Cli.Said why = cli.call("why", latest, "low-latencies", "-o", "yaml");
     Cli.Said replay = cli.call("replay", latest);
     Cli.Said rescue = cli.call("rescue", latest, "--seeds=1", "--from=7s");
@@ -389,11 +405,14 @@ class WithheldValuesTest {
         cli.keeping("explore", scenario.toString(), "--runs=1", "--keep=" + cli.runs());
 
     assertThat(List.of(run, why, replay, rescue, shrink, again, compare, explore))
-        .allSatisfy(said -> assertUnmarked("the output", said.out() + said.err()))
+        .allSatisfy(
+            said -> assertUnmarked("the output", (said.out() + said.err()).replace(setting, "")))
         .map(Cli.Said::code)
         .as("%s", List.of(why.err(), replay.err(), shrink.err(), again.err()))
         .containsExactly(1, 0, 0, 0, 0, 1, 1, 1);
-    assertThat(Path.of(latest, "metrics.csv")).content().contains("/hooks/***");
+    assertThat(run.out()).contains("--set " + setting, "environment.URL=***'");
+    assertThat(saved.out()).contains(about.traceHash());
+    assertThat(Path.of(latest, "metrics.csv")).content().contains("/hooks/***#1");
     assertUnmarked(cli.runs());
   }
 
@@ -527,6 +546,16 @@ class WithheldValuesTest {
     assertUnmarked("the text", saved);
     assertThat(Withholding.restored(new ScenarioSource("saved", saved)))
         .contains("topology.edge.routes./mArK-route-5");
+  }
+
+  @Test
+  void referenceAndSourceDoNotNameAKeyWithASecret() throws IOException {
+    Files.writeString(scenario, SCENARIO.replace("/etc/key", "/etc/mArK-hook-1"));
+    assertUnmarked("scenario.yaml", Files.readString(save()));
+    moveToOtherMachine();
+
+    assertThat(read(project.resolve("run/scenario.yaml")).hash())
+        .isEqualTo(read(project.resolve("tills.yaml")).hash());
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -260,10 +261,19 @@ public final class ScenarioFile {
    * small numbers, over which a sweep may range.
    */
   public String withheld(String setting) {
+    return without(GivenValues.ALL, setting);
+  }
+
+  /** The same for a printed command, which lacks only a value with a secret. */
+  public String printed(String setting) {
+    return without(GivenValues.OF_SECRETS, setting);
+  }
+
+  private String without(Pattern settings, String setting) {
     if (setting.matches("[^=]*=(?!.*\\d{6})[\\d.,:]+")) {
       return setting;
     }
-    GivenValues values = new GivenValues(given.root(), GivenValues.ALL);
+    GivenValues values = new GivenValues(given.root(), settings);
     String path = setting.split("=", 2)[0];
     String keys = ".spec." + path.replaceFirst("^spec\\.", "") + ".";
     return PatchFormat.valuesOf(PatchFormat.option(setting, new Problems())).stream()

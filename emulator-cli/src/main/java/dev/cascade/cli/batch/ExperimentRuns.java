@@ -44,7 +44,7 @@ public final class ExperimentRuns {
     this.which = which;
     this.how = how;
     this.output = output;
-    this.batch = new SavedBatch(how, many, output);
+    this.batch = new SavedBatch(which, how, many, output);
   }
 
   /** Runs and saves all experiments, and prints a line for each. */
@@ -216,7 +216,10 @@ public final class ExperimentRuns {
     }
     if (experiment.verdict() != Verdict.PASS) {
       reasons.add(
-          List.of("      " + Repeat.command(which.experiment(name), how, experiment.scenario())));
+          List.of(
+              "      "
+                  + which.printed(
+                      Repeat.command(which.experiment(name), how, experiment.scenario()))));
     }
     return reasons;
   }

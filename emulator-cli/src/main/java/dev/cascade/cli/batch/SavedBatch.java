@@ -6,6 +6,7 @@ import dev.cascade.cli.option.BatchOptions;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.PageKind;
 import dev.cascade.cli.option.RunningOptions;
+import dev.cascade.cli.option.ScenarioOptions;
 import dev.cascade.cli.process.ExitCode;
 import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.report.ComparePage;
@@ -46,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Variants that are run with the same seeds, each run saved in its folder as it ends. */
 final class SavedBatch {
+  private final ScenarioOptions which;
   private final RunningOptions how;
   private final BatchOptions batch;
   private final OutputOptions output;
@@ -75,10 +77,11 @@ final class SavedBatch {
     }
   }
 
-  SavedBatch(RunningOptions how, BatchOptions batch, OutputOptions output) {
+  SavedBatch(ScenarioOptions which, RunningOptions how, BatchOptions batch, OutputOptions output) {
     if (batch.noRunFolders && how.why) {
       throw new UsageException("--why adds to a run's report, and --no-run-folders writes none.");
     }
+    this.which = which;
     this.how = how;
     this.batch = batch;
     this.output = output;
@@ -113,7 +116,8 @@ final class SavedBatch {
       } else {
         runs.saveIn(folder, command, batch.resume);
       }
-      runs.reportFailures(run -> repeat.apply(run.variant(), run.result().scenario()));
+      runs.reportFailures(
+          run -> which.printed(repeat.apply(run.variant(), run.result().scenario())));
       runs.reportProgress(run -> ", " + run.result().verdict().word());
       comparison = runs.run(runner -> Comparison.of(runner, variants, seeds, saving, this::keep));
       code = runs.gravest().or(ExitCode.of(comparison.verdict()));

@@ -1,6 +1,7 @@
 package dev.cascade.cli.batch;
 
 import dev.cascade.cli.option.PageKind;
+import dev.cascade.cli.option.Repeat;
 import dev.cascade.cli.report.RunPage;
 import dev.cascade.cli.report.TraceFile;
 import dev.cascade.cli.text.FolderSize;
@@ -22,6 +23,7 @@ import dev.cascade.run.folder.RunFolderWriter;
 import dev.cascade.run.folder.RunLog;
 import dev.cascade.run.folder.SideBySide;
 import dev.cascade.run.result.Answer;
+import dev.cascade.text.Masking;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,13 +87,18 @@ public record SavedRun(
             }
             beside.await();
           };
-      RunFolder folder = begun.finish(result, answer, command, more);
+      RunFolder folder = begun.finish(result, answer, saved(command, begun.path(), result), more);
       return new SavedRun(result, answer, folder.path().toString(), null, waits);
     } catch (WriteException full) {
       return new SavedRun(result, answer, null, full, waits);
     } finally {
       repetition.end();
     }
+  }
+
+  /** A command that lacks a value gives way to one that takes the values from the folder. */
+  private static String saved(String command, Path folder, RunResult result) {
+    return command.contains("=" + Masking.MASK + "'") ? Repeat.of(folder, result) : command;
   }
 
   private static @Nullable SpaceTime diagram(RunResult result, PageKind page) {

@@ -44,7 +44,7 @@ public final class VariantRuns {
     this.which = which;
     this.how = how;
     this.output = output;
-    this.batch = new SavedBatch(how, many, output);
+    this.batch = new SavedBatch(which, how, many, output);
   }
 
   /**

@@ -183,7 +183,7 @@ public final class AuditCommand implements Callable<Integer> {
       } else {
         runs.saveIn(how.runs.folder(system.scenario()), typed(), how.resume);
       }
-      runs.reportFailures(run -> "./cascade audit " + which.typed() + " -v");
+      runs.reportFailures(run -> which.printed("./cascade audit " + which.typed() + " -v"));
       Duration left = limit == null ? null : limit.minusNanos(System.nanoTime() - startNanos);
       report =
           runs.run(

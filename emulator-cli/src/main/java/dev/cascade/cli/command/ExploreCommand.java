@@ -127,7 +127,7 @@ public final class ExploreCommand implements Callable<Integer> {
       tellFailure(failed, search);
     }
     SearchRun hit = tally.hits().isEmpty() ? null : tally.hits().get(0);
-    String command = hit == null ? "" : command(search, hit);
+    String command = hit == null ? "" : which.printed(command(search, hit));
     SearchAnswer answer =
         new SearchAnswer(
             scenario,
@@ -353,7 +353,7 @@ public final class ExploreCommand implements Callable<Integer> {
       FailureReport.print(
           result,
           result.end().failure(),
-          command(search, look),
+          which.printed(command(search, look)),
           output.verbose,
           output.screen().err());
       if (!result.recording().log().isEmpty()) {

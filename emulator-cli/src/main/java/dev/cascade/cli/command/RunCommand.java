@@ -133,12 +133,12 @@ public final class RunCommand implements Callable<Integer> {
                 : causes;
         helps.conclude(
             () -> {
-              tell(result, answer, command);
+              tell(result, answer, which.printed(command));
               if (output.isOneScreen()) {
                 output
                     .screen()
                     .print(
-                        RunDigest.of(result, answer, command, output.paint()),
+                        RunDigest.of(result, answer, which.printed(command), output.paint()),
                         begun.path().resolve(RunPage.FILE).toString());
               }
               save(begun, result, answer, command, page);

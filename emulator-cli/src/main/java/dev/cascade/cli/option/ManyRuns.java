@@ -25,8 +25,9 @@ public final class ManyRuns extends StudyOptions {
   public String repeat(ScenarioOptions which, Finished<?> run) {
     List<String> settings = new ArrayList<>(which.settings);
     settings.addAll(run.variant().settings());
-    return "./cascade run %s%s --seed %d"
-        .formatted(which.with(settings).typed(), mitigations.typed(), run.seed());
+    ScenarioOptions one = which.with(settings);
+    return one.printed(
+        "./cascade run %s%s --seed %d".formatted(one.typed(), mitigations.typed(), run.seed()));
   }
 
   private static String words(List<Long> all) {

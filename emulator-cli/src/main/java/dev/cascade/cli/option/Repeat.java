@@ -1,8 +1,10 @@
 package dev.cascade.cli.option;
 
 import dev.cascade.cli.process.Models;
+import dev.cascade.run.RunResult;
 import dev.cascade.run.Shell;
 import dev.cascade.scenario.Scenario;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Builds the command line that repeats a run. Real-time runs do not repeat exactly. */
@@ -17,6 +19,20 @@ public final class Repeat {
     command
         .append(seeds.size() == 1 ? " --seed " : " --seeds ")
         .append(new SeedList(seeds).typed());
+    Models.arguments().forEach(word -> command.append(' ').append(Shell.quoted(word)));
+    return command.toString();
+  }
+
+  /** The command that repeats a run from its folder. Unlike replay, run takes further options. */
+  public static String of(Path folder, RunResult result) {
+    StringBuilder command = new StringBuilder("./cascade ");
+    if (result.recording().ports() != null) {
+      command.append("replay ").append(Shell.quoted(folder.toString()));
+    } else {
+      command.append("run ").append(Shell.quoted(folder.resolve("scenario.yaml").toString()));
+      command.append(" --seed ").append(result.scenario().timing().seed());
+      command.append(result.options().isRealTime() ? " --time real" : "");
+    }
     Models.arguments().forEach(word -> command.append(' ').append(Shell.quoted(word)));
     return command.toString();
   }

@@ -8,11 +8,13 @@ import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioProblem;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -153,12 +155,28 @@ public final class ScenarioOptions {
     return other;
   }
 
-  /** The options as they were typed, for the command that repeats a run. */
+  /** The options as they were typed, for a command that is saved: without programs' values. */
   public String typed() {
+    return typed(ScenarioFile::withheld);
+  }
+
+  /** Puts those values back into a command for the terminal, unless they have a secret. */
+  public String printed(String command) {
+    return command.replace(typed(), typed(ScenarioOptions::withoutSecret));
+  }
+
+  /** A mask within a value would let the command run with another one. */
+  private static String withoutSecret(ScenarioFile file, String setting) {
+    return Masking.masked(setting).equals(setting)
+        ? file.printed(setting)
+        : setting.split("=", 2)[0] + "=" + Masking.MASK;
+  }
+
+  private String typed(BiFunction<ScenarioFile, String, String> shown) {
     StringBuilder text = new StringBuilder(Shell.quoted(scenario));
     for (String setting : settings) {
       text.append(" --set ")
-          .append(Shell.quoted(whole == null ? setting : whole.withheld(setting)));
+          .append(Shell.quoted(whole == null ? setting : shown.apply(whole, setting)));
     }
     values.forEach(file -> text.append(" --values ").append(Shell.quoted(file.toString())));
     if (duration != null) {

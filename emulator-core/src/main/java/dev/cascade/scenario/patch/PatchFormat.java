@@ -15,6 +15,7 @@ import dev.cascade.scenario.config.Tree.Scalar;
 import dev.cascade.scenario.config.Tree.Sequence;
 import dev.cascade.scenario.config.YamlParser;
 import dev.cascade.scenario.patch.Change.Operation;
+import dev.cascade.text.Masking;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +52,11 @@ public final class PatchFormat {
     int equals = setting.indexOf('=');
     if (equals < 1) {
       problems.error(at, "A setting is path=value. Maybe configuration.rate=200/s?");
+      return ScenarioPatch.EMPTY;
+    } else if (setting.startsWith(Masking.MASK, equals + 1)
+        || setting.substring(0, equals).contains(Masking.MASK)) {
+      problems.error(
+          at, "The stars stand for a withheld value.\n  Maybe write that value in their place?");
       return ScenarioPatch.EMPTY;
     }
     Tree value = yaml(setting.substring(equals + 1), at, problems);
