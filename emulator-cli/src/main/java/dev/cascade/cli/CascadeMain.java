@@ -312,9 +312,12 @@ public final class CascadeMain implements Callable<Integer> {
           .forEach(err::println);
       code = ExitCode.USAGE;
     } else if (thrown instanceof InvalidPathException unspelt) {
+      String reason =
+          unspelt.getReason().contains("unmappable")
+              ? " in this locale. Maybe export LC_ALL=C.UTF-8?"
+              : ": %s.".formatted(unspelt.getReason());
       Wrapping.ofMessage(
-              "cascade: The name (%s) is no path in this locale. Maybe export LC_ALL=C.UTF-8?"
-                  .formatted(unspelt.getInput()))
+              "cascade: The name (%s) is no path%s".formatted(unspelt.getInput(), reason))
           .forEach(err::println);
       code = ExitCode.USAGE;
     } else if (isUsersOwn(thrown)) {

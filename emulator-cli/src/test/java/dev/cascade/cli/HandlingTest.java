@@ -172,6 +172,14 @@ class HandlingTest {
     assertThat(cli.call("init", path, "--junit").err()).contains("Maybe bank --dir ../a/?");
   }
 
+  @Test
+  void pathWithANulIsNotBlamedOnTheLocale() {
+    Cli.Said said = cli.call("replay", "a\0b");
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.err()).containsIgnoringCase("nul").doesNotContain("locale");
+  }
+
   // ---- schema, completion, doctor, list
 
   @Test
