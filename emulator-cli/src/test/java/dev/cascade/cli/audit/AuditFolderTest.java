@@ -15,7 +15,11 @@ import dev.cascade.study.audit.experiment.Trigger;
 import dev.cascade.study.audit.result.AuditReport.Row;
 import dev.cascade.study.audit.result.AuditReportCopy;
 import dev.cascade.study.audit.result.Comparison;
+import dev.cascade.study.audit.result.Finding;
 import dev.cascade.study.audit.result.FindingCopy;
+import dev.cascade.study.audit.result.Remedy;
+import dev.cascade.study.audit.result.RemedyCopy;
+import dev.cascade.text.Masking;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,6 +70,20 @@ class AuditFolderTest {
         .mapToObj(i -> (Element) cases.item(i))
         .map(one -> one.getAttribute("name") + " = " + one.getFirstChild().getNodeName())
         .toList();
+  }
+
+  @Test
+  void remedyAndChaosExperimentLackSecrets() throws IOException {
+    String secret = "sloe-hook-42";
+    Masking.hide(secret);
+    audit.systemText = ChaosMeshTest.SYSTEM.replace("app=db", "app=" + secret);
+    Finding finding = finding("db", null);
+    Remedy remedy =
+        RemedyCopy.of(finding.remedies().getFirst()).valuesText("path: /" + secret).build();
+    audit.findings = List.of(FindingCopy.of(finding).remedies(List.of(remedy)).build());
+
+    assertThat(List.of(written(AuditFolder.remedyName(1)), written(AuditFolder.chaosName(1))))
+        .allSatisfy(text -> assertThat(text).contains(Masking.MASK).doesNotContain(secret));
   }
 
   private void compareWithBaseline() {

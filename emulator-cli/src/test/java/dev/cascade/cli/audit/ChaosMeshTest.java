@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The experiments of findings, and the rules of Chaos Mesh v2.8.3 that its CRDs do not hold. */
 @Tag("incident")
 class ChaosMeshTest {
-  private static final String SYSTEM =
+  static final String SYSTEM =
       """
       apiVersion: cascade/v1alpha1
       kind: Scenario
