@@ -1,6 +1,7 @@
 package dev.cascade.models.pekko;
 
 import com.typesafe.config.ConfigFactory;
+import dev.cascade.models.pekko.store.plugin.StoreLease;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import javax.management.ObjectName;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
@@ -236,6 +238,12 @@ public final class Idioms {
 
   static void brokenGuardian() {
     PekkoNode.current().system().tell(1);
+  }
+
+  /** Names a plugin of Cascade, although its nodes have no store. */
+  static void leaseWithoutStore() {
+    var unused =
+        new StoreLease(null, (ExtendedActorSystem) PekkoNode.current().system().classicSystem());
   }
 
   static void brokenDriver() {

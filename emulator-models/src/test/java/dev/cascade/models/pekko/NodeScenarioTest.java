@@ -103,6 +103,7 @@ class NodeScenarioTest {
     "brokenMain, MODEL, no licence",
     "brokenGuardian, MODEL, guardian has failed",
     "brokenDriver, MODEL, no fuel",
+    "leaseWithoutStore, MODEL, plugins of Cascade need a store",
     "noSystem, MODEL, no ActorSystem"
   })
   void failureEndsTheRun(String idiom, RunFailure.Kind kind, String words) {
