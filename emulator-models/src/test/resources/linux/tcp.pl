@@ -82,6 +82,16 @@ probe other_ends_free_that_port_too => sub {
   (map { ok(bind tcp(), getsockname $_) } readable($x), $l), ok(shutdown $l, 0), ok(bind tcp(), getsockname $l), ok(bound($l)),
     map { connect $_, getsockname $u; connect $_, pack 'x16'; yes(port($_)) } udp(), chosen($fixed, udp());
 };
+probe both_fins_free_that_port_or_leave_it_to_time_wait => sub {
+  map {
+    my @ends = linked(bound(tcp()));
+    my $x = $ends[0];
+    shutdown $ends[$_], 1;
+    shutdown readable($ends[1 - $_]), 1;
+    nap(0.01) until info($x, 'C') == 7;
+    ok(bind tcp(), getsockname $x), ok(bound($x));
+  } 0, 1;
+};
 probe unspecified_address_resets_a_connection => sub {
   my ($x, $y, $l) = (linked(), listener());
   ok(connect $x, pack 'x16'), events($x), get($y), pending($x), ok(connect $x, getsockname $l), put($x, 'a'), get(accepted($l)),

@@ -46,6 +46,9 @@ public final class TcpSocket extends IpSocket {
   private boolean isConnecting;
   private boolean isErrorReported;
 
+  /** Whether both FINs have freed a port that the kernel chose, or left it to TIME_WAIT. */
+  private boolean hasLeftPort;
+
   /** Whether a disconnect has ended a connection, and no call has reported that. */
   private boolean isAborted;
 
@@ -220,6 +223,7 @@ public final class TcpSocket extends IpSocket {
 
   private void attach(Socket socket) {
     connection = socket;
+    hasLeftPort = false;
     noteUse(Phase.UNUSED);
     socket.labelFin(this::finLabel);
     if (!process.caller.readsPieces()) {
@@ -236,6 +240,10 @@ public final class TcpSocket extends IpSocket {
           }
           if (socket.error() != null) {
             namespace.tcpPorts.removeUnlessChosen(this);
+          } else if (socket.isOver() && bound.port() == 0 && !hasLeftPort) {
+            hasLeftPort = true;
+            namespace.tcpPorts.remove(this);
+            socket.onPortFree(namespace.tcpPorts.hold(this));
           }
           changed(
               switch (change) {
@@ -600,7 +608,9 @@ public final class TcpSocket extends IpSocket {
     cancelTimer.run();
     if (backlog != null) {
       backlog.close();
-    } else if (connection != null && connection.release(get(Option.SO_LINGER) == 0)) {
+    } else if (connection != null
+        && connection.release(get(Option.SO_LINGER) == 0)
+        && !hasLeftPort) {
       connection.onPortFree(namespace.tcpPorts.hold(this));
     }
   }
