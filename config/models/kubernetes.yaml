@@ -1939,8 +1939,8 @@ deployments: []
 #       Others have 644. (a mapping by name, each a text)
 #       modes: {}
 
-#       Part of those modes that applies to the program. With group or others, their files belong to
-#       root. (one of owner, group, others)
+#       Part of those modes that applies to the program. With any but owner, their files belong to
+#       root. (one of root, owner, group, others)
 #       rights: owner
 
 #   Work of the program before it listens. Without it, the program listens at once. (a mapping)

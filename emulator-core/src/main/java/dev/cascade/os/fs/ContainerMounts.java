@@ -26,8 +26,9 @@ public record ContainerMounts(EmptyDirs shared, String container, List<Mount> mo
       Map<String, Integer> modes,
       Rights rights) {}
 
-  /** The three parts of a file's mode. */
+  /** The three parts of a file's mode, and root, who overrides them (CAP_DAC_OVERRIDE). */
   public enum Rights {
+    ROOT(6),
     OWNER(6),
     GROUP(3),
     OTHERS(0);
@@ -40,6 +41,9 @@ public record ContainerMounts(EmptyDirs shared, String container, List<Mount> mo
 
     /** Returns its bits to read (4), write (2) and execute (1). */
     public int in(int mode) {
+      if (this == ROOT) {
+        return (mode & 0111) == 0 ? 6 : 7;
+      }
       return (mode >> shift) & 7;
     }
   }

@@ -213,29 +213,53 @@ final class ContainerEnvironment {
 
   void mount(Node mount) {
     String folder = VolumeMounts.folderOf(mount);
-    String part = mount.text("subPath").replaceFirst("/$", "");
-    List<DataSource> sources =
-        DataSource.ofMount(mount, reading).stream()
-            .filter(one -> one.reference().exists())
-            .toList();
+    List<DataSource> sources = sourcesOf(mount);
     Node volume = volumes.find(mount);
     if ((sources.isEmpty() && !VolumeMounts.isEmptyDir(volume))
         || mount.get("subPathExpr").exists()
         || folder.matches("(/dev/shm)?")) {
       reading.omissions.add("the volume at " + folder, mount);
-      return;
     } else if (sources.isEmpty()) {
-      volumes.addEmptyDir(mount, folder, part);
-      return;
+      volumes.addEmptyDir(mount, folder, partOf(mount));
+    } else {
+      volumes.addFiles(mount, folder, addFiles(mount));
     }
+  }
+
+  /** The ConfigMaps and Secrets of a mount. */
+  List<DataSource> sourcesOf(Node mount) {
+    return DataSource.ofMount(mount, reading).stream()
+        .filter(one -> one.reference().exists())
+        .toList();
+  }
+
+  Optional<Node> binaryDataOf(DataSource source) {
+    return reading
+        .manifest
+        .find(source.kind(), reading.namespace(), source.name())
+        .map(object -> object.get("binaryData"))
+        .filter(binary -> !binary.entries().isEmpty());
+  }
+
+  private static String partOf(Node mount) {
+    return mount.text("subPath").replaceFirst("/$", "");
+  }
+
+  /** Returns the files of a mount by their paths, for a program that gets no volume. */
+  Map<String, DataSource.Entry> filesOf(Node mount) {
+    Map<String, DataSource.Entry> own = new LinkedHashMap<>();
+    addFiles(mount).keySet().forEach(path -> own.computeIfAbsent(path, files::get));
+    return own;
+  }
+
+  /** Returns the modes of the added files. */
+  private Map<String, Node> addFiles(Node mount) {
+    String folder = VolumeMounts.folderOf(mount);
+    String part = partOf(mount);
+    Node volume = volumes.find(mount);
     Map<String, Node> modes = new LinkedHashMap<>();
-    for (DataSource source : sources) {
-      reading
-          .manifest
-          .find(source.kind(), reading.namespace(), source.name())
-          .map(object -> object.get("binaryData"))
-          .filter(binary -> !binary.entries().isEmpty())
-          .ifPresent(binary -> reading.omissions.add("binaryData", binary));
+    for (DataSource source : sourcesOf(mount)) {
+      binaryDataOf(source).ifPresent(binary -> reading.omissions.add("binaryData", binary));
       Map<String, String> keysByPath = new LinkedHashMap<>();
       Map<String, Node> ownModes = new LinkedHashMap<>();
       Node usual = source.reference().get("defaultMode").or(volume.get("projected", "defaultMode"));
@@ -259,7 +283,7 @@ final class ContainerEnvironment {
             }
           });
     }
-    volumes.addFiles(mount, folder, modes);
+    return modes;
   }
 
   private void addFile(String path, DataSource source, String key) {

@@ -68,9 +68,9 @@ final class ContainerReader {
     Mapping config = Trees.below(program, "config");
     ContainerEnvironment environment = new ContainerEnvironment(reading, container, config);
     PostgresContainer postgres = new PostgresContainer(reading, container, environment);
-    container
-        .items("volumeMounts")
-        .forEach(model.equals("postgres") ? postgres::mount : environment::mount);
+    if (!model.equals("postgres")) {
+      container.items("volumeMounts").forEach(environment::mount);
+    }
     ContainerCommand command = new ContainerCommand(reading, container, environment, config);
     keys = program;
     if (!(program.get("config") instanceof Tree.Scalar)) { // which the binder reports

@@ -46,10 +46,12 @@ final class ContainerUser {
     String user = field("runAsUser");
     String group = field("runAsGroup");
     boolean isNonRoot = field("runAsNonRoot").equals("true");
+    Rights ofRoot =
+        overridesModes() && !agree(Rights.OWNER, Rights.ROOT, modes) ? Rights.ROOT : Rights.OWNER;
     if (user.equals("0")) {
-      return Rights.OWNER;
+      return ofRoot;
     } else if (user.isEmpty() && !isNonRoot) {
-      return hasFsGroup() && agree(Rights.OWNER, Rights.GROUP, modes) ? Rights.GROUP : Rights.OWNER;
+      return hasFsGroup() && agree(ofRoot, Rights.GROUP, modes) ? Rights.GROUP : ofRoot;
     } else if (hasFsGroup()
         || group.equals("0")
         || ofPod.items("supplementalGroups").stream().anyMatch(one -> one.is("0"))) {
@@ -65,6 +67,15 @@ final class ContainerUser {
           reading.wording.without(name + ".groups"));
     }
     return Rights.GROUP;
+  }
+
+  private boolean overridesModes() {
+    return !namesOverride("drop") || namesOverride("add");
+  }
+
+  private boolean namesOverride(String list) {
+    return own.items("capabilities", list).stream()
+        .anyMatch(one -> one.text().matches("(?i)ALL|(CAP_)?DAC_OVERRIDE"));
   }
 
   private static boolean agree(Rights one, Rights other, List<Integer> modes) {

@@ -3,10 +3,12 @@ package dev.cascade.models.manifest;
 import static dev.cascade.models.manifest.Trees.put;
 
 import dev.cascade.linux.Command;
+import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,24 +17,66 @@ record PostgresContainer(Reading reading, Node container, ContainerEnvironment e
   /** The image's default, up to PostgreSQL 17; later ones lie beside it. */
   private static final String PGDATA = "/var/lib/postgresql/data";
 
+  private static final String SCRIPTS = "/docker-entrypoint-initdb.d/";
+
   private static final Pattern SETTING =
       Pattern.compile("(?:-c|--)([\\w.-]+)=(.*)", Pattern.DOTALL);
 
-  /** Only the emptyDir with the server's files has an effect. */
-  void mount(Node mount) {
+  /** Only the emptyDir with the server's files, and the initial scripts, have an effect. */
+  private void mount(Node mount, boolean hasSchema, Map<String, DataSource.Entry> scripts) {
     String folder = VolumeMounts.folderOf(mount);
     String data = environment.variables().getOrDefault("PGDATA", PGDATA);
     if (VolumeMounts.isEmptyDir(environment.volumes.find(mount))
         && (data + "/").startsWith(folder + "/")) {
       environment.volumes.addEmptyDir(mount, Command.HOME, mount.text("subPath"));
+    } else if ((folder + "/").startsWith(SCRIPTS) && !hasSchema) {
+      scripts.putAll(scriptsOf(mount));
     } else {
       reading.omissions.add("the volume at " + folder, mount);
     }
   }
 
-  /** Adds the container's variables and the words of its command to the user's settings. */
+  /** The entry point ignores folders, and files with other endings. */
+  private Map<String, DataSource.Entry> scriptsOf(Node mount) {
+    List<DataSource> sources = environment.sourcesOf(mount);
+    Map<String, DataSource.Entry> files = environment.filesOf(mount);
+    files
+        .keySet()
+        .removeIf(path -> !path.matches(SCRIPTS + "[^./][^/]*\\.(sh|sql(\\.(gz|xz|zst))?)"));
+    if (sources.isEmpty()
+        || mount.get("subPathExpr").exists()
+        || sources.stream().anyMatch(source -> environment.binaryDataOf(source).isPresent())
+        || !files.keySet().stream().allMatch(path -> path.endsWith(".sql"))) {
+      reading.refuse(
+          mount,
+          "The model postgres runs only .sql files of ConfigMaps and Secrets from %s. Maybe give the model a schema, which replaces the volume (%s)?",
+          SCRIPTS,
+          mount.text("name"));
+    }
+    return files;
+  }
+
+  private static Tree script(String path, DataSource.Entry sql) {
+    Node place = sql.place();
+    Mapping named = put(Trees.empty(place), "file", path.substring(SCRIPTS.length()), place);
+    return put(named, "sql", sql.text(), place);
+  }
+
+  /**
+   * Adds the container's variables, its scripts and the words of its command to the user's
+   * settings.
+   */
   Mapping addTo(Mapping config, Deque<String> words) {
     Mapping read = config.only(List.of());
+    Map<String, DataSource.Entry> scripts = new TreeMap<>();
+    container
+        .items("volumeMounts")
+        .forEach(mount -> mount(mount, config.get("schema") != null, scripts));
+    if (!scripts.isEmpty()) {
+      List<Tree> all =
+          scripts.entrySet().stream().map(one -> script(one.getKey(), one.getValue())).toList();
+      read = put(read, "schema", new Tree.Sequence(container.location(), all), container);
+    }
     Map<String, DataSource.Entry> variables = environment.ofManifest();
     variables.values().removeIf(entry -> entry.text().isEmpty());
     variables.forEach(

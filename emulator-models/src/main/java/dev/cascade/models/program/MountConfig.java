@@ -26,7 +26,7 @@ public record MountConfig(
         Map<String, String> modes,
     @JsonProperty(defaultValue = "owner")
         @JsonPropertyDescription(
-            "Part of those modes that applies to the program. With group or others, their files belong to root.")
+            "Part of those modes that applies to the program. With any but owner, their files belong to root.")
         ContainerMounts.Rights rights) {
   public MountConfig {
     modes = Collections.unmodifiableMap(new TreeMap<>(modes));

@@ -102,6 +102,8 @@ class ManifestShorthandTest {
           0400 |                                         |               | 400 |
           0400 | runAsNonRoot: true                      |               | 400 | others
           0400 | runAsUser: 7                            | runAsUser: 0  | 400 |
+          0040 | runAsUser: 0                            |               | 40  | root
+          0040 | runAsUser: 0 | capabilities: {drop: [ALL]}              | 40  |
           0400 | fsGroup: 7                              |               | 440 | group
           0400 | runAsUser: 7                            | fsGroup: 7    | 400 | others
           0700 | fsGroup: 7                              |               | 740 |
@@ -187,6 +189,44 @@ class ManifestShorthandTest {
   }
 
   @Test
+  void postgresRunsTheInitialScriptsOfItsImageOrRefusesThem() throws IOException {
+    String manifest =
+        """
+        kind: ConfigMap
+        metadata: {name: init}
+        data: {b.sql: select 2, a.sql: select $$(1)$$, notes.txt: none}
+        ---
+        kind: Deployment
+        metadata: {name: web}
+        spec:
+          template:
+            spec:
+              volumes: [{name: init, configMap: {name: init}}]
+              containers:
+                - name: db
+                  image: registry:5000/shop/web
+                  volumeMounts: [{name: init, mountPath: /docker-entrypoint-initdb.d/}]
+        """;
+
+    assertThat(read(manifest, "model: postgres").items("config", "schema"))
+        .map(script -> script.text("file") + ": " + script.text("sql"))
+        .containsExactly("a.sql: select $$(1)$$", "b.sql: select 2");
+    assertThat(problems.all()).isEmpty();
+
+    for (String other :
+        List.of(
+            manifest.replace("b.sql", "b.sh"),
+            manifest.replace("data: {b.sql", "binaryData: {c.sql.gz: YQ==}\ndata: {b.sql"),
+            manifest.replace("configMap: {name: init}", "hostPath: {path: /init}"))) {
+      read(other, "model: postgres, config: {schema: []}");
+      assertThat(problems.errors()).isEmpty();
+
+      read(other, "model: postgres");
+      assertThat(problems.errors().toString()).contains("give the model a schema");
+    }
+  }
+
+  @Test
   void bracesAfterADollarAreNoPlaceholder() throws IOException {
     Node read = read(web.replace("${POD}", "${host}"), "");
 
@@ -245,9 +285,11 @@ class ManifestShorthandTest {
     if (octal == null) {
       assertThat(problems.errors().toString()).contains("leading 0");
     } else {
+      String rights = octal.equals("0") ? "rights: root, " : "";
       assertThat(line(read, "mounts"))
           .isEqualTo(
-              "[{modes: {/config/THREADS: %s}, path: /config, readOnly: true}]".formatted(octal));
+              "[{modes: {/config/THREADS: %s}, %spath: /config, readOnly: true}]"
+                  .formatted(octal, rights));
     }
   }
 

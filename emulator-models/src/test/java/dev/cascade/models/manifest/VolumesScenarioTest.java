@@ -141,6 +141,20 @@ class VolumesScenarioTest {
   }
 
   @Test
+  void rootReadsAFileWhoseModeLeavesItsOwnerOut(@TempDir Path folder) throws IOException {
+    String manifest =
+        Files.readString(KEEPER)
+            .replaceFirst("runAsUser: \\d+", "runAsUser: 0")
+            .replace("0400", "0040");
+    String script = "stat -c '%a %u %g' /keys/key; echo read $(wc -c < /keys/key)";
+    Deployment keeper =
+        Deployment.fromManifest(Files.writeString(folder.resolve("a.yaml"), manifest).toString())
+            .image("keeper", LinuxProgram.of("keeper", 1).script(script));
+
+    assertThat(logOf(keeper, 1)).contains("40 0 0", "read 6");
+  }
+
+  @Test
   void aLockThatTwoContainersShareIsRefused() {
     Deployment worker =
         Deployment.fromManifest("src/test/resources/manifests/volumes.yaml")

@@ -111,6 +111,10 @@ class PostgresProgramScenarioTest {
   }
 
   private static Emulation cluster(Path folder, String db) {
+    return cluster(folder, "model: postgres, " + db, "store", "");
+  }
+
+  private static Emulation cluster(Path folder, String db, String host, String ofApp) {
     String text =
         """
         apiVersion: cascade/v1alpha1
@@ -125,17 +129,18 @@ class PostgresProgramScenarioTest {
               config:
                 warmStart: true
                 deployments:
-                  - {name: store, replicas: 1, model: postgres, %s}
+                  - {name: store, replicas: 1, %s}
                   - name: app
                     replicas: 1
                     model: linux
+                    %s
                     config:
                       software: [%s]
                       script: |
-                        until psql -h store -U clerk -d shop -Atc "insert into note values (1)" \\
+                        until psql -h %s -U clerk -d shop -Atc "insert into note values (1)" \\
                           -c "select '> ' || count(*) from note" 2>/dev/null; do sleep 3; done; sleep 99
         """
-            .formatted(db, PostgresModel.installation());
+            .formatted(db, ofApp, PostgresModel.installation(), host);
     return Emulation.of(
         new ScenarioReader(ModelCatalog.load())
             .read(new ScenarioSource("pods.yaml", text, folder), Overrides.NONE),
@@ -155,6 +160,43 @@ class PostgresProgramScenarioTest {
         .containsExactly("1", "2");
     assertThatThrownBy(() -> cluster(folder, "config: {synchronous: true}"))
         .hasMessageContaining("without a standby");
+  }
+
+  @Test
+  void podRunsTheInitialScriptsOfItsManifest(@TempDir Path folder) throws IOException {
+    Files.writeString(
+        folder.resolve("db.yaml"),
+        """
+        kind: ConfigMap
+        metadata: {name: init}
+        data:
+          2-rows.sql: do $$ begin insert into note values (length('$(a)')); end $$;
+          1-tables.sql: create table note (n int);
+        ---
+        kind: Deployment
+        metadata: {name: store}
+        spec:
+          template:
+            spec:
+              volumes: [{name: init, configMap: {name: init}}]
+              containers:
+                - name: db
+                  image: postgres:15
+                  env: [{name: POSTGRES_USER, value: clerk}, {name: POSTGRES_DB, value: shop}]
+                  volumeMounts: [{name: init, mountPath: /docker-entrypoint-initdb.d}]
+        """);
+    String db = "manifest: db.yaml, images: {postgres: {model: postgres}}";
+
+    assertThat(answersOf(cluster(folder, db, "store", ""))).containsExactly("2");
+  }
+
+  @Test
+  void sidecarServesItsPodOnLoopback(@TempDir Path folder) {
+    String other = "model: linux, config: {script: sleep 99}";
+    String sidecar =
+        "sidecars: [{name: shop, model: postgres, config: {roles: [clerk], schema: [{sql: create table note (n int)}]}}]";
+
+    assertThat(answersOf(cluster(folder, other, "localhost", sidecar))).containsExactly("1");
   }
 
   @Test
