@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -296,7 +296,7 @@ public final class Masking {
 
   /** Returns how to show these labels. Masked ones get a number, so that they still differ. */
   public static UnaryOperator<String> ofLabels(SequencedSet<String> labels) {
-    Map<String, String> shown = new HashMap<>();
+    Map<String, String> shown = new LinkedHashMap<>();
     int number = 0;
     for (String label : labels) {
       String masked = masked(label);
