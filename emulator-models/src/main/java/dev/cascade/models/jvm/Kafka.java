@@ -10,7 +10,7 @@ public final class Kafka {
   private static final int PORT = 9092;
   private static final String FILE = "/etc/server.properties";
 
-  /** Few internal partitions and a small buffer make runs cheap. */
+  /** Few threads and internal partitions, and a small buffer, make runs cheap. */
   private static final String SETTINGS =
       """
     process.roles=broker,controller
@@ -27,6 +27,9 @@ public final class Kafka {
     offsets.topic.num.partitions=3
     transaction.state.log.num.partitions=3
     log.cleaner.dedupe.buffer.size=2097152
+    num.io.threads=2
+    num.network.threads=1
+    background.threads=2
     """;
 
   private final String name;
