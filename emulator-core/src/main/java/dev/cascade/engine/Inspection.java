@@ -20,6 +20,7 @@ import dev.cascade.engine.copy.Copied;
 import dev.cascade.engine.copy.DeepCopy;
 import dev.cascade.engine.copy.UncopyableException;
 import dev.cascade.engine.dump.RunningProgram;
+import dev.cascade.engine.host.Disks;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.history.Invocation;
@@ -165,6 +166,17 @@ public final class Inspection {
   /** The time of the present turn or pause, or of the run's failure. */
   public long nowNanos() {
     return shard.nowNanos();
+  }
+
+  /** The time by which a host's wall clock is ahead. */
+  public long skewNanos(HostInfo host) {
+    HostRuntime runtime = shard.machines().host(host.name());
+    return runtime == null ? 0 : runtime.uncountedClockNanos() - shard.nowNanos();
+  }
+
+  /** The disks of a host, while the engine is paused. */
+  public Disks disksOf(String host) {
+    return Objects.requireNonNull(shard.machines().host(host)).disks();
   }
 
   /** Says which programs will never start, and why; see {@link FailingStarts}. */

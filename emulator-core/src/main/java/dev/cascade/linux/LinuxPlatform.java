@@ -7,6 +7,9 @@ import java.util.Optional;
 
 /** Tells whether Linux programs can run on this machine. */
 public final class LinuxPlatform {
+  /** How far a host's clock may run ahead of the engine's. More would need fewer turns. */
+  public static final long CLOCK_LEAD_NANOS = 200_000;
+
   /** It forks, uses a pipe, and takes a signal. */
   private static final Command SELF_TEST =
       new Command(

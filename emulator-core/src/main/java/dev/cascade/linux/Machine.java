@@ -32,8 +32,7 @@ final class Machine {
   /** The emulated time of a system call, and of a reading of a clock; a guess. */
   static final long CALL_NANOS = Vdso.READING_NANOS;
 
-  /** How far its clock may run ahead of the engine's. More would need fewer turns. */
-  private static final long LEAD_NANOS = 200_000;
+  private static final long LEAD_NANOS = LinuxPlatform.CLOCK_LEAD_NANOS;
 
   /** The calls after which another thread may run; a guess. */
   private static final int QUANTUM = 100;

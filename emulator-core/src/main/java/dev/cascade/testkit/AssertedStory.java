@@ -4,6 +4,7 @@ import dev.cascade.run.ProgramMishaps;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
 import dev.cascade.run.remote.Workers;
+import dev.cascade.study.story.Leak;
 import dev.cascade.study.story.Point;
 import dev.cascade.study.story.StoryLoop;
 import dev.cascade.study.story.StoryRun;
@@ -43,16 +44,27 @@ final class AssertedStory implements AutoCloseable {
   /** False in a rerun of failed tests, and if points are chosen. */
   private boolean hasRunFirst;
 
-  /** One line in JUnit's tree. */
-  record Test(String name, Runnable run) {}
+  /**
+   * One line in JUnit's tree.
+   *
+   * @param way says afterwards how a point was judged
+   */
+  record Test(String name, Runnable run, Supplier<Optional<String>> way) {
+    Test(String name, Runnable run) {
+      this(name, run, Optional::empty);
+    }
+  }
 
   /**
    * The points that a build asks for.
    *
-   * @param points as for {@link StoryLoop#begin}; null for all
    * @param isHiddenFromGradle whether Gradle runs the test, and does not know of this choice
    */
-  record Choice(@Nullable String points, boolean isHiddenFromGradle) {}
+  record Choice(StoryLoop.Selection selection, boolean isHiddenFromGradle) {
+    boolean takesAll() {
+      return selection.points() == null;
+    }
+  }
 
   /** Takes the test's name as Surefire has it. */
   AssertedStory(StoryMethod method, String test, Choice choice) {
@@ -82,15 +94,14 @@ final class AssertedStory implements AutoCloseable {
               shared -> warn("All points run in this JVM, as they share %s.".formatted(shared)),
               () -> loop.share(method.recipe(), workers.get()));
     }
-    StoryRun first = loop.list();
+    StoryRun first = loop.list(choice.selection, AssertedSearch.threadsFor(system.plain()));
     scenario = first.result().scenario().metadata().name();
     int all = loop.points().size();
     if (all == 0) {
-      close();
       return List.of(new Test(FIRST, () -> requireWithoutPoints(first)));
     }
     List<Test> tests = new ArrayList<>();
-    if (choice.points == null) {
+    if (choice.takesAll()) {
       tests.add(
           new Test(
               FIRST,
@@ -100,8 +111,12 @@ final class AssertedStory implements AutoCloseable {
               }));
     }
     try {
-      loop.begin(choice.points, AssertedSearch.threadsFor(first.result().scenario()))
-          .forEach(point -> tests.add(new Test(Masking.shown(point.name()), () -> run(point))));
+      loop.begin(choice.selection)
+          .forEach(
+              point ->
+                  tests.add(
+                      new Test(
+                          Masking.shown(point.name()), () -> run(point), () -> loop.wayOf(point))));
     } catch (IllegalArgumentException unknown) {
       throw new ExtensionConfigurationException(String.valueOf(unknown.getMessage()), unknown);
     }
@@ -111,12 +126,19 @@ final class AssertedStory implements AutoCloseable {
 
   /** A rerun has no limit, as Surefire would take a skipped point for one that has recovered. */
   private void run(Point point) {
-    boolean isRerun = choice.points == null && !hasRunFirst;
+    boolean isRerun = choice.takesAll() && !hasRunFirst;
     if (timeLimit != null && !isRerun && loop.elapsed().compareTo(timeLimit) >= 0) {
       throw new TestAbortedException("The story's time limit has passed.");
     }
     try {
-      loop.tryPoint(point).ifPresent(run -> require(run, point));
+      StoryLoop.Tried tried = loop.tryPoint(point);
+      if (!tried.alike().isEmpty()) {
+        AssertionError alike = new FailedRun.Failure(String.join("\n", tried.alike()), null);
+        alike.setStackTrace(new StackTraceElement[0]);
+        throw alike;
+      } else if (tried.run() != null) {
+        require(tried.run(), point);
+      }
     } finally {
       writePage();
     }
@@ -150,16 +172,19 @@ final class AssertedStory implements AutoCloseable {
     if (point != null) {
       lines.add("  story: " + page().toUri());
     }
-    Optional<Explanation> explanation =
-        run.violated()
-            .filter(any -> run.outcome() == Outcome.VIOLATED)
-            .map(name -> new Explanation(run.result(), name));
-    FailedRun.Failure failure =
-        new FailedRun(run.result(), test).saved(lines, explanation.orElse(null), false);
+    FailedRun.Failure failure = saved(run, lines);
     if (point != null) {
       loop.describe(point, String.valueOf(failure.getMessage()));
     }
     return failure;
+  }
+
+  private FailedRun.Failure saved(StoryRun run, List<String> lines) {
+    Optional<Explanation> explanation =
+        run.violated()
+            .filter(any -> run.outcome() == Outcome.VIOLATED)
+            .map(name -> new Explanation(run.result(), name));
+    return new FailedRun(run.result(), test).saved(lines, explanation.orElse(null), false);
   }
 
   private void requireWithoutPoints(StoryRun run) {
@@ -184,7 +209,11 @@ final class AssertedStory implements AutoCloseable {
   private Path page() {
     return FailedRun.folder()
         .resolve(scenario)
-        .resolve(shortName.replaceAll("[^\\w]+", "-") + (hasRunFirst ? ".html" : "-selected.html"));
+        .resolve(
+            shortName.replaceAll("[^\\w]+", "-")
+                + (!hasRunFirst
+                    ? "-selected.html"
+                    : choice.selection.isShort() ? "-short.html" : ".html"));
   }
 
   private void writePage() {
@@ -204,7 +233,13 @@ final class AssertedStory implements AutoCloseable {
     Wrapping.ofLines("%s: %s.".formatted(test, verdict.headline())).forEach(AssertedStory::print);
     verdict.text().forEach(AssertedStory::print);
     System.out.println("  page         " + page().toUri());
-    if (verdict.kind() == StoryVerdict.Kind.INCONCLUSIVE) {
+    verdict.causeLines().forEach(AssertedStory::print);
+    Leak leak = verdict.leak().orElse(null);
+    if (leak != null) {
+      List<String> lines = new ArrayList<>(leak.lines());
+      lines.add("Files:");
+      throw saved(leak.run(), lines);
+    } else if (verdict.kind() == StoryVerdict.Kind.INCONCLUSIVE) {
       failAsInconclusive(
           "%s. %sTo try the rest:\n  -D%s=%s"
               .formatted(

@@ -1,5 +1,6 @@
 package dev.cascade.testkit;
 
+import dev.cascade.study.story.StoryLoop;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -50,10 +52,20 @@ final class StoryExtension
   private static AssertedStory.Choice choiceIn(ExtensionContext context) {
     String points = StoryWorkers.setting(context, POINT).orElse(null);
     return new AssertedStory.Choice(
-        points,
+        new StoryLoop.Selection(
+            points, isSet(context, "cascade.short"), isSet(context, "cascade.alone")),
         points != null
             && System.getProperty("org.gradle.test.worker") != null
             && context.getConfigurationParameter(POINT).isEmpty());
+  }
+
+  private static boolean isSet(ExtensionContext context, String key) {
+    String value = context.getConfigurationParameter(key).orElse("false").strip();
+    if (!value.matches("true|false")) {
+      throw new ExtensionConfigurationException(
+          "%s (%s) must be true or false.".formatted(key, value));
+    }
+    return value.equals("true");
   }
 
   private static TestTemplateInvocationContext contextOf(AssertedStory.Test test) {
@@ -65,7 +77,11 @@ final class StoryExtension
               ReflectiveInvocationContext<Method> method,
               ExtensionContext context) {
             call.skip();
-            test.run().run();
+            try {
+              test.run().run();
+            } finally {
+              test.way().get().ifPresent(way -> context.publishReportEntry("judged", way));
+            }
           }
         };
     return new TestTemplateInvocationContext() {

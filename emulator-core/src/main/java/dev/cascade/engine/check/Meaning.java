@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param effects those of the client's messages that the write completes, in order, without NONE
  * @param outcome REFUSED if the write has bytes of any reply that is an error
- * @param isHttp whether the connection speaks HTTP/1.x
  * @param httpStatus of the final response to which the bytes belong, from the end of its head on;
  *     the highest of several, and 0 without one
  * @param gist what it asks for, free of the handles that depend on a session's past; null if its
@@ -19,14 +18,18 @@ import org.jspecify.annotations.Nullable;
 public record Meaning(
     List<MessageEffect> effects,
     MessageOutcome outcome,
-    boolean isHttp,
+    Protocol protocol,
     int httpStatus,
     @Nullable String gist) {
   /** That of bytes which no decoder knows. */
   public static final Meaning UNKNOWN =
-      new Meaning(List.of(MessageEffect.UNKNOWN), MessageOutcome.NONE, false, 0, null);
+      new Meaning(List.of(MessageEffect.UNKNOWN), MessageOutcome.NONE, Protocol.OTHER, 0, null);
 
   public Meaning {
     effects = List.copyOf(effects);
+  }
+
+  public boolean isHttp() {
+    return protocol == Protocol.HTTP;
   }
 }

@@ -167,6 +167,11 @@ public final class ProgramFaults {
         .orElse(0);
   }
 
+  /** The number of faults that have met something. */
+  public int met() {
+    return (int) all.stream().filter(one -> one.hits > 0).count();
+  }
+
   /** Lets the delayed writes go on. */
   public void endDelays() {
     all.stream()

@@ -70,6 +70,15 @@ public final class ProgramLife {
   /** Whether a fault has ended a first start that had not failed. */
   private boolean wasCutShort;
 
+  private @Nullable Stop stop;
+
+  /** The ways in which a program obeys the order to stay down. */
+  public enum Stop {
+    CLEAN,
+    /** Its grace has passed. */
+    KILLED
+  }
+
   private record Failure(
       long startNanos, long lifeNanos, boolean isError, Supplier<String> words) {}
 
@@ -280,6 +289,16 @@ public final class ProgramLife {
 
   public boolean isInfrastructure() {
     return isInfrastructure;
+  }
+
+  /** Notes that it stays down by an order. */
+  public void stopped(Stop way) {
+    stop = way;
+  }
+
+  /** Null unless it does. */
+  public @Nullable Stop stop() {
+    return stop;
   }
 
   public boolean wasReady() {

@@ -25,6 +25,17 @@ public final class Disks {
 
   private record InlineSync(FileTable table, long lastChange, long endNanos) {}
 
+  /** The machine's own disk after a clean shutdown. */
+  public static final class Saved {
+    private final FileTable machine;
+    private final @Nullable Supplier<HostFiles> files;
+
+    private Saved(FileTable machine, @Nullable Supplier<HostFiles> files) {
+      this.machine = machine;
+      this.files = files;
+    }
+  }
+
   /** Creates the disks of a new machine, reusing the volume of its predecessor, if any. */
   public Disks(@Nullable Disks before) {
     volume = before == null ? new FileTable() : before.volume;
@@ -137,6 +148,18 @@ public final class Disks {
     disks.podFiles.putAll(podFiles);
     podFiles.values().forEach(HostFiles::reboot);
     return disks;
+  }
+
+  /** Nobody may use these disks afterwards. */
+  public Saved saved() {
+    sync();
+    return new Saved(machine.copy(), files == null ? null : files.frozen());
+  }
+
+  /** Gives a machine that has used no file yet those of another run. */
+  public void restore(Saved saved) {
+    machine = saved.machine.copy();
+    files = saved.files == null ? null : saved.files.get();
   }
 
   /** Makes all changes safe, as a clean shutdown does. */

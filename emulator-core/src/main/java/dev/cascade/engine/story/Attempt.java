@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 public final class Attempt {
   private final Kind kind;
   private final boolean isOneOfTwo;
+  private final long begunNanos;
   private int status;
+  private int returnedStatus;
   private boolean awaitsResponse;
   private boolean mayHaveHttpError;
   private boolean hasFailedAssertion;
@@ -25,9 +27,10 @@ public final class Attempt {
     SECOND
   }
 
-  Attempt(Kind kind, boolean isOneOfTwo) {
+  Attempt(Kind kind, boolean isOneOfTwo, long begunNanos) {
     this.kind = kind;
     this.isOneOfTwo = isOneOfTwo;
+    this.begunNanos = begunNanos;
   }
 
   public Kind kind() {
@@ -99,6 +102,25 @@ public final class Attempt {
 
   public boolean hasFailedAssertion() {
     return hasFailedAssertion;
+  }
+
+  /** Takes the status that its client has returned, where the bytes cannot be read. */
+  public void returned(int httpStatus) {
+    returnedStatus = httpStatus;
+  }
+
+  /** Whether it has not ended, has given up on a response, or has got a status of 5xx. */
+  public boolean isStuck() {
+    return !hasEnded()
+        || (failure != null && (awaitsResponse || Math.max(status, returnedStatus) >= 500));
+  }
+
+  public boolean hasEnded() {
+    return endNanos != Long.MAX_VALUE;
+  }
+
+  public long begunNanos() {
+    return begunNanos;
   }
 
   /** The largest long while it runs. */

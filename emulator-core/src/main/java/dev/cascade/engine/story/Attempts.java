@@ -25,8 +25,8 @@ final class Attempts implements HttpCalls {
   private final Map<Object, List<Attempt>> byConnection = new LinkedHashMap<>();
   private int begun;
 
-  Attempt begin(Attempt.Kind kind, boolean isOneOfTwo) {
-    Attempt attempt = new Attempt(kind, isOneOfTwo);
+  Attempt begin(Attempt.Kind kind, boolean isOneOfTwo, long nowNanos) {
+    Attempt attempt = new Attempt(kind, isOneOfTwo, nowNanos);
     begun++;
     if (all.size() < KEPT_MAX) {
       all.add(attempt);

@@ -3,6 +3,7 @@ package dev.cascade.engine.story;
 import dev.cascade.engine.check.HttpCalls;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Direction;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.Target;
@@ -15,8 +16,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,8 @@ public final class RunningStory {
   private final Attempts attempts = new Attempts();
   private final List<Rest> rests = new ArrayList<>();
   private StoryPlan plan = StoryPlan.of(StoryPlan.Mode.AS_WRITTEN, false);
-  private Consumer<Fault> injector = fault -> {};
+  private final Repeater repeater;
+  private BiConsumer<Fault, @Nullable TurnEffect> injector = (fault, before) -> {};
   private Phase phase = Phase.STARTING;
   private long patienceNanos = Long.MAX_VALUE;
   private long begunNanos;
@@ -115,6 +117,7 @@ public final class RunningStory {
     this.clock = clock;
     this.programs = programs;
     this.faults = faults;
+    this.repeater = new Repeater(this, faults);
   }
 
   /** Ends the run unless its story begins within a time, from the end of any delay or outage. */
@@ -122,9 +125,14 @@ public final class RunningStory {
     patienceNanos = time.toNanos();
   }
 
-  /** Sets what begins the story's own faults, each one nanosecond later. */
-  public void injectWith(Consumer<Fault> injection) {
+  /** Sets what begins a fault: right before an effect, or without one a nanosecond later. */
+  public void injectWith(BiConsumer<Fault, @Nullable TurnEffect> injection) {
     injector = injection;
+  }
+
+  /** Begins a fault as a step with afterEffects does, before an effect that is about to happen. */
+  public void injectBefore(TurnEffect effect, Fault fault) {
+    injector.accept(fault, effect);
   }
 
   /** Hears the responses that the story's program reads. */
@@ -150,7 +158,21 @@ public final class RunningStory {
     hasPair |= next == Phase.LEADING;
     isSettled = false;
     shortRest = null;
-    return attempts.begin(kind, next != Phase.ACTING);
+    Attempt attempt = attempts.begin(kind, next != Phase.ACTING, nowNanos());
+    repeater.begun(attempt);
+    return attempt;
+  }
+
+  /** See {@link Repeater#after}. Each repeat has the time that the first try had. */
+  public Optional<Wait> repeat(Attempt failed) {
+    long leftNanos = deadlineNanos - failed.begunNanos();
+    return repeater
+        .after(failed)
+        .map(
+            wait -> {
+              deadlineNanos = Long.MAX_VALUE;
+              return wait.then(() -> deadlineNanos = nowNanos() + leftNanos);
+            });
   }
 
   /**
@@ -258,7 +280,7 @@ public final class RunningStory {
   private void inject(Fault fault) {
     Duration length = Objects.requireNonNullElse(fault.duration(), Duration.ZERO);
     ownFaultsEndNanos = Math.max(ownFaultsEndNanos, nowNanos() + length.toNanos());
-    injector.accept(fault);
+    injector.accept(fault, null);
   }
 
   /**
@@ -412,6 +434,10 @@ public final class RunningStory {
 
   public List<Attempt> attempts() {
     return attempts.all();
+  }
+
+  public Repeater repeater() {
+    return repeater;
   }
 
   public int attemptsBegun() {

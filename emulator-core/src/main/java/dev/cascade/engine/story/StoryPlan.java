@@ -20,7 +20,8 @@ public record StoryPlan(
     Duration rest,
     Duration faultTime,
     Duration restAfterFault,
-    Duration ahead) {
+    Duration ahead,
+    Repeats repeats) {
   /** The kinds of run. */
   public enum Mode {
     /** The method is left out. */
@@ -33,24 +34,34 @@ public record StoryPlan(
   /** A run without a fault, which settles as the story asks. */
   public static StoryPlan of(Mode mode, boolean isOfFirstStart) {
     return new StoryPlan(
-        mode, isOfFirstStart, RunningStory.REST, Duration.ZERO, Duration.ZERO, Duration.ZERO);
+        mode,
+        isOfFirstStart,
+        RunningStory.REST,
+        Duration.ZERO,
+        Duration.ZERO,
+        Duration.ZERO,
+        Repeats.NONE);
   }
 
   public StoryPlan resting(Duration time) {
-    return new StoryPlan(mode, isOfFirstStart, time, faultTime, restAfterFault, ahead);
+    return new StoryPlan(mode, isOfFirstStart, time, faultTime, restAfterFault, ahead, repeats);
   }
 
   public StoryPlan withFault(Duration time, Duration restAfter) {
-    return new StoryPlan(mode, isOfFirstStart, rest, time, restAfter, ahead);
+    return new StoryPlan(mode, isOfFirstStart, rest, time, restAfter, ahead, repeats);
   }
 
   public StoryPlan lookingAhead(Duration time) {
-    return new StoryPlan(mode, isOfFirstStart, rest, faultTime, restAfterFault, time);
+    return new StoryPlan(mode, isOfFirstStart, rest, faultTime, restAfterFault, time, repeats);
+  }
+
+  public StoryPlan repeating(Repeats order) {
+    return new StoryPlan(mode, isOfFirstStart, rest, faultTime, restAfterFault, ahead, order);
   }
 
   /** Returns the text that {@link #parse} reads. */
   public String text() {
-    return "%s %s %s"
+    return "%s %s %s%s"
         .formatted(
             mode,
             isOfFirstStart,
@@ -58,7 +69,8 @@ public record StoryPlan(
                 " ",
                 List.of(rest, faultTime, restAfterFault, ahead).stream()
                     .map(DurationText::format)
-                    .toList()));
+                    .toList()),
+            repeats.text());
   }
 
   /** Takes a whole text, or a mode alone. */
@@ -73,6 +85,7 @@ public record StoryPlan(
             DurationText.parse(words[2]),
             DurationText.parse(words[3]),
             DurationText.parse(words[4]),
-            DurationText.parse(words[5]));
+            DurationText.parse(words[5]),
+            Repeats.parse(List.of(words).subList(6, words.length)));
   }
 }

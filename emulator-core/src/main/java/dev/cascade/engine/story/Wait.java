@@ -10,4 +10,16 @@ public record Wait(Duration period, BooleanSupplier isOver) {
   static Wait of(Duration time) {
     return new Wait(time, () -> true);
   }
+
+  Wait then(Runnable atEnd) {
+    return new Wait(
+        period,
+        () -> {
+          boolean hasEnded = isOver.getAsBoolean();
+          if (hasEnded) {
+            atEnd.run();
+          }
+          return hasEnded;
+        });
+  }
 }

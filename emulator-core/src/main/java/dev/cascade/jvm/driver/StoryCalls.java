@@ -11,6 +11,7 @@ import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Outside;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -67,6 +68,19 @@ public final class StoryCalls {
   public static boolean endAttempt(Object attempt, @Nullable String failure) {
     tell(story -> story.endAttempt((Attempt) attempt, failure));
     return ((Attempt) attempt).failure().isEmpty();
+  }
+
+  /** Returns whether a failed attempt must be made again, once the time for that has come. */
+  public static boolean awaitRepeat(Object failed) {
+    Optional<Wait> wait = ask(story -> story.repeat((Attempt) failed));
+    if (wait.isPresent()) {
+      await(any -> wait.get());
+    }
+    return wait.isPresent();
+  }
+
+  public static void noteStatus(Object attempt, int returned) {
+    ((Attempt) attempt).returned(returned);
   }
 
   /** See {@link RunningStory#leaveToBytes}. */

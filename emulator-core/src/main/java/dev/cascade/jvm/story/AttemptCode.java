@@ -26,7 +26,13 @@ public final class AttemptCode {
 
   /** Returns whether it is confirmed. */
   public boolean attempt(Callable<?> work, boolean expectsRefusal) {
-    return run(StoryCalls.beginAttempt(expectsRefusal), work);
+    while (true) {
+      Object attempt = StoryCalls.beginAttempt(expectsRefusal);
+      boolean isConfirmed = run(attempt, work);
+      if (isConfirmed || !StoryCalls.awaitRepeat(attempt)) {
+        return isConfirmed;
+      }
+    }
   }
 
   /** Begins the one that follows when a fault holds the other, or else after that has ended. */
@@ -98,6 +104,7 @@ public final class AttemptCode {
     if (ReturnedStatus.in(response).isEmpty() && !(result instanceof Boolean)) {
       StoryCalls.leaveToBytes(attempt);
     } else if (status.isPresent()) {
+      StoryCalls.noteStatus(attempt, status.get());
       return (result instanceof Integer
               ? "It returned %d, which counts as an HTTP status."
               : "Its response has the status %d.")

@@ -1,6 +1,7 @@
 package dev.cascade.os.decode;
 
 import dev.cascade.engine.check.Meaning;
+import dev.cascade.engine.check.Protocol;
 import dev.cascade.jvm.decode.Decoder;
 import dev.cascade.node.Caption.Role;
 import dev.cascade.node.MessageEffect;
@@ -182,13 +183,23 @@ public final class Conversation {
             ? new Meaning(
                 found.effects,
                 found.outcome,
-                isHttp,
+                isHttp ? Protocol.HTTP : storeProtocol(),
                 found.httpStatus,
                 isFromClient && first() instanceof PostgresDecoder ? found.gist.toString() : null)
             : Meaning.UNKNOWN,
         found.httpRequestsBegun,
         found.httpRequestsEnded,
         found.httpStatuses);
+  }
+
+  private Protocol storeProtocol() {
+    return switch (first()) {
+      case PostgresDecoder _ -> Protocol.POSTGRES;
+      case MySqlDecoder _ -> Protocol.MYSQL;
+      case RedisDecoder _ -> Protocol.REDIS;
+      case KafkaDecoder _ -> Protocol.KAFKA;
+      case null, default -> Protocol.OTHER;
+    };
   }
 
   /** Returns the first decoder that may know the protocol. */

@@ -23,7 +23,7 @@ public final class Image {
       Volume volume, Inode.Folder source, Inode.Folder target, Map<Inode, Inode> copies) {
     source.entries.forEach(
         (name, original) -> {
-          Inode copy = copies.computeIfAbsent(original, any -> copyOf(original, volume));
+          Inode copy = copies.computeIfAbsent(original, any -> twinOf(original, volume));
           copy.attributes = original.attributes;
           copy.changedNanos = original.changedNanos;
           target.put(name, copy, volume);
@@ -31,6 +31,12 @@ public final class Image {
             fill(volume, folder, (Inode.Folder) copy, copies);
           }
         });
+  }
+
+  /** An unchanged copy of a real file stays on the real disk. */
+  private static Inode twinOf(Inode original, Volume volume) {
+    RealFile real = original instanceof RegularFile file ? file.unloaded() : null;
+    return real == null ? copyOf(original, volume) : new RegularFile(volume, real.twin());
   }
 
   static Inode copyOf(Inode original, Volume volume) {

@@ -28,6 +28,11 @@ public final class RealFile extends Inode {
     this.size = kind == Kind.FILE ? real.length() : BLOCK_BYTES;
   }
 
+  /** Returns one that another thread can read. */
+  RealFile twin() {
+    return new RealFile(real, path(), number, attributes.mode());
+  }
+
   public String realPath() {
     return real.getPath();
   }

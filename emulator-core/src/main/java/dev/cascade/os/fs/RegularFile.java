@@ -90,6 +90,11 @@ final class RegularFile extends Inode {
     this.attributes = original.attributes;
   }
 
+  /** The real file that still has its content. */
+  @Nullable RealFile unloaded() {
+    return original;
+  }
+
   /** Must precede a change and a shared mapping. The content takes none of the program's space. */
   void load() {
     RealFile real = original;

@@ -15,6 +15,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -295,6 +296,18 @@ public final class Volume implements HostFiles {
     if (shared != null) {
       shared.sync();
     }
+  }
+
+  @Override
+  public Supplier<HostFiles> frozen() {
+    sync();
+    Image image = new Image(this);
+    return () -> {
+      Volume copy = new Volume(wallNanos, hashSeed);
+      image.installOn(copy);
+      copy.blocks = blocks;
+      return copy;
+    };
   }
 
   @Override

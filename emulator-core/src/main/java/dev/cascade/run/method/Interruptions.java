@@ -138,7 +138,7 @@ final class Interruptions implements Cues {
     return (int) ofInstant.stream().filter(effect -> effect.countsFor(fault)).count();
   }
 
-  private void begin(long nowNanos, MethodStep step, int place, TurnEffect effect) {
+  void begin(long nowNanos, MethodStep step, int place, TurnEffect effect) {
     agenda.addStep(nowNanos + 1, place, () -> performer.perform(step, effect));
     if (faultOf(step) instanceof Fault.Crash crash) {
       inspection.halt(effect.host().name(), crash.target().process());

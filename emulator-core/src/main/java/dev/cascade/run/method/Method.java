@@ -145,17 +145,22 @@ public final class Method {
     }
   }
 
-  /** Takes a fault within a turn of the story's program. */
-  private void injectForStory(Fault fault) {
-    long timeNanos = engine.inspection().story().nowNanos() + 1;
+  /** Takes a fault within a turn: that of the story's program, or that of an effect. */
+  private void injectForStory(Fault fault, @Nullable TurnEffect before) {
+    long nowNanos = engine.inspection().story().nowNanos();
+    long timeNanos = before == null ? nowNanos + 1 : nowNanos;
     MethodStep step =
         new MethodStep(
             "story-" + ++storySteps,
-            new MethodStep.At(Duration.ofNanos(timeNanos)),
+            new MethodStep.At(Duration.ofNanos(timeNanos), before == null ? null : 0),
             new MethodStep.Inject(fault),
             true);
-    agenda.add(timeNanos, () -> perform(step));
-    engine.inspection().pauseAt(timeNanos);
+    if (before == null) {
+      agenda.add(timeNanos, () -> perform(step));
+    } else {
+      interruptions.begin(nowNanos, step, scenario.method().size() + storySteps, before);
+    }
+    engine.inspection().pauseAt(nowNanos + 1);
   }
 
   /** The faults that it has drawn so far. */

@@ -20,6 +20,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -172,7 +173,7 @@ public final class RunPool implements AutoCloseable {
 
   /** Does a job as soon as a JVM is free for its run. */
   public <T> Future<T> submit(Function<Turn, T> job) {
-    return atPlace(job::apply);
+    return atPlace(false, job::apply);
   }
 
   /**
@@ -187,6 +188,7 @@ public final class RunPool implements AutoCloseable {
       Function<byte[], Optional<T>> read,
       Function<Optional<byte[]>, T> runHere) {
     return atPlace(
+        false,
         place -> {
           Optional<byte[]> answer =
               place.elsewhere(name, other -> other.ask(RunServer.ASSIGNED, request));
@@ -197,6 +199,11 @@ public final class RunPool implements AutoCloseable {
           (result.isPresent() ? runsElsewhere : runsHere).incrementAndGet();
           return result.orElseGet(() -> runHere.apply(answer));
         });
+  }
+
+  /** Does a job as soon as this JVM has a thread free; not API. */
+  public <T> Future<T> submitHere(Supplier<T> job) {
+    return atPlace(true, place -> job.get());
   }
 
   /** Waits until each worker that has been hired is admitted, refused or lost; not API. */
@@ -219,10 +226,10 @@ public final class RunPool implements AutoCloseable {
     }
   }
 
-  private <T> Future<T> atPlace(Function<Place, T> job) {
+  private <T> Future<T> atPlace(boolean mustBeHere, Function<Place, T> job) {
     Callable<T> task =
         () -> {
-          Place place = new Place(take(false));
+          Place place = new Place(take(mustBeHere));
           try {
             return job.apply(place);
           } finally {

@@ -7,8 +7,11 @@ import dev.cascade.scenario.config.RecordWriter;
 import dev.cascade.scenario.config.YamlWriter;
 import dev.cascade.text.Masking;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One fault at one step of a story. */
@@ -17,6 +20,7 @@ public final class Point {
   private final Mode mode;
   private final Draft draft;
   private final boolean looksAhead;
+  private final boolean isBesideChange;
 
   /** The faults. */
   public enum Kind {
@@ -115,11 +119,24 @@ public final class Point {
       String lastingName,
       Trigger trigger) {}
 
-  Point(int number, Mode mode, Draft draft, boolean looksAhead) {
+  Point(int number, Mode mode, Draft draft, boolean looksAhead, boolean isBesideChange) {
     this.number = number;
     this.mode = mode;
     this.draft = draft;
     this.looksAhead = looksAhead;
+    this.isBesideChange = isBesideChange;
+  }
+
+  /** Returns the numbers of some, as in 2,5-9. */
+  static String rangesOf(List<Point> points) {
+    BitSet numbers = new BitSet();
+    points.forEach(one -> numbers.set(one.number));
+    return numbers.stream()
+        .filter(number -> !numbers.get(number - 1))
+        .mapToObj(
+            first ->
+                first + (numbers.get(first + 1) ? "-" + (numbers.nextClearBit(first) - 1) : ""))
+        .collect(Collectors.joining(","));
   }
 
   /** Its place in the order in which a story's points are tried, from 1. */
@@ -160,6 +177,11 @@ public final class Point {
 
   Trigger trigger() {
     return draft.trigger;
+  }
+
+  /** Whether the short story has it. */
+  boolean isInShortStory() {
+    return isBesideChange || looksAhead || kind() == Kind.HOLD;
   }
 
   /** Whether it is one of those that find out how long the others must settle. */

@@ -5,56 +5,52 @@ import dev.cascade.run.remote.RunPool;
 import dev.cascade.run.remote.Workers;
 import dev.cascade.study.story.StoryRun.Outcome;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the runs of a story's points in the order in which one thread asks for them, and the next
- * ones meanwhile, in this JVM and in others. Only a pass is taken from another JVM: any run that a
- * user will read is repeated here.
+ * Makes the runs of a story's points, in this JVM and in others. Only a pass is taken from another
+ * JVM: any run that a user will read is repeated here.
  */
 final class PointRuns implements AutoCloseable {
   private final StorySearch search;
   private final RunPool pool;
-
-  /** Points that are begun for each thread. With workers, a slow one must not hold up the rest. */
-  private final int lead;
-
+  private final boolean hasWorkers;
   private final CompletableFuture<FirstRuns> own = new CompletableFuture<>();
-  private final Map<Point, Future<Result>> begun = new LinkedHashMap<>();
-  private List<Point> points = List.of();
+  private final AtomicInteger passesElsewhere = new AtomicInteger();
   private volatile boolean hasRunWithMishaps;
   private volatile boolean isClosed;
 
   /**
-   * The result of a point.
+   * What a worker is asked for; see {@link StorySearch#run}.
    *
-   * @param run null if it holds, and another JVM has run it
+   * @param isQuick whether it may begin from a prepared start
    */
-  record Result(StoryDigest digest, @Nullable StoryRun run) {}
-
-  /** What a worker is asked for; see {@link StorySearch#run}. */
-  record Request(int number, @Nullable Duration rest) {}
+  record Request(int number, @Nullable Duration rest, boolean isQuick) {
+    StoryRun runIn(StorySearch search) {
+      Point point =
+          search.points().stream().filter(one -> one.number() == number).findFirst().orElseThrow();
+      return isQuick ? search.quickStart().run(point, rest) : search.run(point, rest);
+    }
+  }
 
   /** Uses this JVM alone. */
   PointRuns(StorySearch search, int threads) {
     this.search = search;
     this.pool = RunPool.here(threads);
-    this.lead = 1;
+    this.hasWorkers = false;
   }
 
   /** Lets workers begin with the runs without a fault, while this JVM makes them too. */
   PointRuns(StorySearch search, StoryRecipe recipe, Workers workers, RunPool.Listener listener) {
     this.search = search;
-    this.lead = 2;
+    this.hasWorkers = true;
     this.pool = RunPool.forAssignment(workers, admissionFor(recipe, own), listener);
   }
 
@@ -77,80 +73,85 @@ final class PointRuns implements AutoCloseable {
     };
   }
 
-  /**
-   * Names the points that will be taken, and waits until the first workers are admitted or refused.
-   *
-   * @param first the result of {@link StorySearch#list}
-   */
-  void begin(StoryRun first, List<Point> wanted) {
-    points = wanted;
-    if (lead > 1) {
-      own.complete(FirstRuns.of(search, first));
+  /** Waits until the first workers are admitted or refused. */
+  void begin() {
+    if (hasWorkers) {
+      own.complete(FirstRuns.of(search, search.first()));
       pool.awaitAdmissions();
     }
   }
 
-  /**
-   * Returns the result of a point, or throws what its run has thrown.
-   *
-   * @param rest as for {@link StorySearch#run}; the same for the following points of its sort
-   */
-  Result take(Point point, @Nullable Duration rest) {
-    int index = points.indexOf(point);
-    points.subList(index, Math.min(points.size(), index + lead * pool.size())).stream()
-        .takeWhile(one -> one.looksAhead() == point.looksAhead())
-        .forEach(one -> begun.computeIfAbsent(one, any -> submit(one, rest)));
-    try {
-      Result result = Objects.requireNonNull(begun.get(point)).get();
-      begun.remove(point);
-      return result;
-    } catch (ExecutionException failed) {
-      if (failed.getCause() instanceof Error error) {
-        throw error;
-      }
-      throw failed.getCause() instanceof RuntimeException defect
-          ? defect
-          : new IllegalStateException(failed);
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new CancellationException("The thread was interrupted while it waited for a point.");
-    }
+  /** The runs that are made at once. */
+  int size() {
+    return pool.size();
   }
 
-  private Future<Result> submit(Point point, @Nullable Duration rest) {
+  /** The jobs that keep all threads busy. With workers, a slow one must not hold up the rest. */
+  int jobsAtOnce() {
+    return hasWorkers ? 2 * size() : size() + 1;
+  }
+
+  /** The points that have held in another JVM; empty if none takes part. */
+  OptionalInt passesElsewhere() {
+    return hasWorkers ? OptionalInt.of(passesElsewhere.get()) : OptionalInt.empty();
+  }
+
+  Future<PointVerdict> submit(Point point, @Nullable Duration rest, boolean isQuick) {
+    Request request = new Request(point.number(), rest, isQuick);
     return pool.submitAssigned(
         point.name(),
-        StoryMessages.write(new Request(point.number(), rest)),
+        StoryMessages.write(request),
         answer -> passIn(StoryMessages.read(answer, StoryDigest.class)),
         answer ->
-            runHere(
-                point, rest, answer.map(bytes -> StoryMessages.read(bytes, StoryDigest.class))));
+            runHere(request, answer.map(bytes -> StoryMessages.read(bytes, StoryDigest.class))));
   }
 
-  /** A pass keeps the log of one run with mishaps. */
-  private Optional<Result> passIn(StoryDigest digest) {
-    return digest.outcome() == Outcome.HOLDS && (hasRunWithMishaps || digest.mishaps().isEmpty())
-        ? Optional.of(new Result(digest, null))
-        : Optional.empty();
+  <T> Future<T> submitHere(Supplier<T> job) {
+    return pool.submitHere(
+        () -> {
+          requireOpen();
+          return job.get();
+        });
   }
 
-  private Result runHere(Point point, @Nullable Duration rest, Optional<StoryDigest> elsewhere) {
+  private void requireOpen() {
     if (isClosed) {
       throw new CancellationException("The story has ended.");
     }
-    StoryRun run = search.run(point, rest);
-    StoryDigest digest = StoryDigest.of(run);
-    if (run.outcome() == Outcome.HOLDS
-        && elsewhere
-            .filter(other -> other.outcome() != Outcome.REFUSED && !other.equals(digest))
-            .isPresent()) {
-      run =
-          run.inconclusive(
-              "Its run in another JVM has other bytes or another verdict. Maybe a program reads something from outside the emulation?");
-    } else if (run.outcome() == Outcome.HOLDS && !digest.mishaps().isEmpty()) {
-      hasRunWithMishaps = true;
+  }
+
+  private Optional<PointVerdict> passIn(StoryDigest digest) {
+    if (digest.outcome() != Outcome.HOLDS || needsLog(digest)) {
+      return Optional.empty();
     }
-    return new Result(StoryDigest.of(run), run);
+    passesElsewhere.incrementAndGet();
+    return Optional.of(PointVerdict.of(digest));
+  }
+
+  /** A pass keeps the log of one run with mishaps, which must be one from zero. */
+  private boolean needsLog(StoryDigest digest) {
+    return !hasRunWithMishaps && !digest.mishaps().isEmpty();
+  }
+
+  private PointVerdict runHere(Request request, Optional<StoryDigest> elsewhere) {
+    requireOpen();
+    StoryRun run = request.runIn(search);
+    StoryDigest digest = StoryDigest.of(run);
+    if (run.outcome() != Outcome.HOLDS) {
+      return PointVerdict.ofOwn(run);
+    } else if (elsewhere
+        .filter(other -> other.outcome() != Outcome.REFUSED && !other.equals(digest))
+        .isPresent()) {
+      return PointVerdict.ofOwn(
+          run.inconclusive(
+              "Its run in another JVM has other bytes or another verdict. Maybe a program reads something from outside the emulation?"));
+    } else if (!needsLog(digest)) {
+      return PointVerdict.of(digest);
+    } else if (digest.isPrepared()) {
+      return runHere(new Request(request.number, request.rest, false), Optional.empty());
+    }
+    hasRunWithMishaps = true;
+    return PointVerdict.ofOwn(run);
   }
 
   /** Frees the workers, and waits for the runs in this JVM whose results nobody has taken. */
@@ -160,6 +161,5 @@ final class PointRuns implements AutoCloseable {
     own.cancel(false);
     pool.close();
     pool.awaitJobs();
-    begun.clear();
   }
 }

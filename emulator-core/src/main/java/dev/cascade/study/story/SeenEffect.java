@@ -29,6 +29,12 @@ final class SeenEffect {
   /** Its number among the steps of its name, from 1; 0 if idle work makes that doubtful. */
   int number;
 
+  /** Its place among the effects that its run has followed. */
+  int index;
+
+  /** Only a named program's request in an attempt has one. */
+  Identity identity = Identity.NONE;
+
   /**
    * Notes an effect that is about to happen.
    *

@@ -38,7 +38,7 @@ public final class StoryAssignment implements Assignment {
             recipe.terms(),
             StorySearch.Listener.NONE,
             () -> isStopped);
-    StoryRun first = made.list();
+    StoryRun first = made.list(false);
     if (first.result().end().failure() != null) {
       throw new IllegalStateException(
           "Its run without a fault fails: " + first.result().end().failure().message());
@@ -105,7 +105,7 @@ public final class StoryAssignment implements Assignment {
     Thread.currentThread().setContextClassLoader(loader);
     StorySearch prepared = Objects.requireNonNull(search);
     PointRuns.Request wanted = StoryMessages.read(request, PointRuns.Request.class);
-    StoryRun run = prepared.run(prepared.points().get(wanted.number() - 1), wanted.rest());
+    StoryRun run = wanted.runIn(prepared);
     // The test repeats a violation itself. A refusal may make this JVM take fresh classes.
     return StoryMessages.write(
         StoryDigest.of(run.outcome() == StoryRun.Outcome.REFUSED ? prepared.checked(run) : run));

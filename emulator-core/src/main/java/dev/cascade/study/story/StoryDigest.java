@@ -12,6 +12,8 @@ import java.util.TreeMap;
  *
  * @param unused the warnings of settings that applied to nothing
  * @param mishaps those of threads that have died and programs that have exited, by their kinds
+ * @param isConfirmed whether all its attempts are
+ * @param isPrepared whether it has begun from a prepared start
  */
 record StoryDigest(
     Outcome outcome,
@@ -19,7 +21,9 @@ record StoryDigest(
     Checks.Contents contents,
     List<String> unused,
     SortedMap<String, String> mishaps,
-    LateWork.Need need) {
+    LateWork.Need need,
+    boolean isConfirmed,
+    boolean isPrepared) {
   static StoryDigest of(StoryRun run) {
     Checks checks = run.result().findings().checks();
     SortedMap<String, String> mishaps = new TreeMap<>();
@@ -32,6 +36,8 @@ record StoryDigest(
         checks.contents(),
         checks.unused().stream().filter(one -> !mishaps.containsValue(one)).toList(),
         mishaps,
-        run.need);
+        run.need,
+        run.story().attempts().stream().allMatch(one -> one.failure().isEmpty()),
+        run.watch.isPrepared());
   }
 }

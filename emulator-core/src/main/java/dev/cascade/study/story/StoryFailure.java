@@ -49,7 +49,7 @@ record StoryFailure(StoryRun run, StoryRun listing) {
           case REFUSED -> " cannot run.";
           default -> " is inconclusive.";
         };
-    String cause = cause();
+    String cause = causeOf(run);
     List<String> lines = new ArrayList<>(Wrapping.ofLines(where + verb));
     lines.addAll(Wrapping.ofLines(cause.indent(2)));
     lines.addAll(attempts());
@@ -78,7 +78,7 @@ record StoryFailure(StoryRun run, StoryRun listing) {
     };
   }
 
-  private String cause() {
+  static String causeOf(StoryRun run) {
     if (!run.reason().isEmpty()) {
       return run.reason();
     } else if (run.outcome() == Outcome.VIOLATED) {

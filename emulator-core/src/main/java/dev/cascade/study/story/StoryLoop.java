@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ public final class StoryLoop implements AutoCloseable {
   private static final Duration PROGRESS_PERIOD_MAX = Duration.ofMinutes(1);
 
   private final String title;
+  private final StoryTerms terms;
   private final StorySearch search;
   private final StoryVerdict verdict;
   private final Consumer<String> warnings;
@@ -36,8 +38,30 @@ public final class StoryLoop implements AutoCloseable {
   private final WallClock clock = new WallClock();
   private final Set<String> mishaps = new TreeSet<>();
   private @Nullable PointRuns runs;
+  private @Nullable PointQueue queue;
+  private boolean takesAll;
+  private Duration pointsFrom = Duration.ZERO;
+  private volatile boolean isClosed;
   private Duration nextProgress = FIRST_PROGRESS;
-  private volatile String counts = "";
+  private volatile boolean hasPoints;
+
+  /**
+   * The points that a user asks for, and the way to their verdicts.
+   *
+   * @param points their numbers as in 2,5-9, or a part of their names; null for all. Chosen points
+   *     run alone from zero
+   * @param isShort whether only those at and right after lasting changes are wanted
+   * @param isAlone whether each point runs alone from zero
+   */
+  public record Selection(@Nullable String points, boolean isShort, boolean isAlone) {}
+
+  /**
+   * The verdict of a point.
+   *
+   * @param run its own, if a user may want to read that
+   * @param alike says which earlier point fails in the same way; empty if none does
+   */
+  public record Tried(Outcome outcome, @Nullable StoryRun run, List<String> alike) {}
 
   /** Both consumers must take their lines from any thread. */
   public StoryLoop(
@@ -47,6 +71,7 @@ public final class StoryLoop implements AutoCloseable {
       Consumer<String> warnings,
       Consumer<String> progress) {
     this.title = title;
+    this.terms = terms;
     this.warnings = warnings;
     this.progress = progress;
     this.search =
@@ -61,19 +86,33 @@ public final class StoryLoop implements AutoCloseable {
 
               @Override
               public void onTick(String run, long timeNanos) {
-                showProgress("%s is at second %d".formatted(run, timeNanos / 1_000_000_000));
+                if (!hasPoints) {
+                  showProgress(
+                      () -> "%s is at second %d".formatted(run, timeNanos / 1_000_000_000));
+                }
               }
             },
-            () -> false);
+            () -> isClosed);
     this.verdict = new StoryVerdict(search, terms);
   }
 
-  private synchronized void showProgress(String activity) {
+  private synchronized void showProgress(Supplier<String> activity) {
     Duration now = clock.elapsed();
     if (now.compareTo(nextProgress) >= 0) {
       nextProgress = now.plus(Collections.min(List.of(now, PROGRESS_PERIOD_MAX)));
-      say("After %d s: %s.".formatted(now.toSeconds(), counts.isEmpty() ? activity : counts));
+      say("After %d s: %s.".formatted(now.toSeconds(), activity.get()));
     }
+  }
+
+  private String countsAndTimeLeft() {
+    double share = Objects.requireNonNull(queue).doneShare();
+    double seconds = clock.elapsed().minus(pointsFrom).toSeconds() * (1 - share) / share;
+    return verdict.headline()
+        + (share == 0
+            ? ""
+            : seconds < 90
+                ? "; about %d s left".formatted(5 * (int) (seconds / 5 + 1))
+                : "; about %d minutes left".formatted(Math.round(seconds / 60)));
   }
 
   private void say(String words) {
@@ -82,7 +121,6 @@ public final class StoryLoop implements AutoCloseable {
 
   /** Lets other JVMs run points. They begin with the runs without a fault, as this one does. */
   public void share(StoryRecipe recipe, Workers workers) {
-    verdict.isShared = true;
     runs =
         new PointRuns(
             search,
@@ -106,10 +144,17 @@ public final class StoryLoop implements AutoCloseable {
             });
   }
 
-  /** Makes the runs without a fault. Returns the one that does not hold, or else the first. */
-  public StoryRun list() {
+  /**
+   * Makes the runs without a fault. Returns the one that does not hold, or else the first.
+   *
+   * @param selection for chosen points these runs come one after the other, as a debugger needs
+   * @param threads the runs that this JVM makes at once, unless it has workers
+   */
+  public StoryRun list(Selection selection, int threads) {
+    takesAll = selection.points == null && terms.only().isEmpty();
     say(title + " starts its system, and looks for its steps.");
-    StoryRun first = search.list();
+    StoryRun first = search.list(takesAll && runs == null && threads > 1);
+    runs = runs == null ? new PointRuns(search, threads) : runs;
     warnOf(StoryDigest.of(first), "");
     return first;
   }
@@ -130,13 +175,17 @@ public final class StoryLoop implements AutoCloseable {
   /**
    * Returns the points to try.
    *
-   * @param selected numbers of points as in 2,5-9, or a part of their names; null for all
-   * @param threads the runs that this JVM makes at once, unless it has workers
    * @throws IllegalArgumentException if none is selected
    */
-  public List<Point> begin(@Nullable String selected, int threads) {
+  public List<Point> begin(Selection selection) {
+    String selected = selection.points;
+    boolean isShort = selection.isShort && selected == null;
     List<Point> wanted =
-        points().stream().filter(one -> selected == null || isSelected(one, selected)).toList();
+        points().stream()
+            .filter(
+                one ->
+                    selected == null ? !isShort || one.isInShortStory() : isSelected(one, selected))
+            .toList();
     if (wanted.isEmpty()) {
       throw new IllegalArgumentException(
           points().stream()
@@ -147,10 +196,17 @@ public final class StoryLoop implements AutoCloseable {
                       "The story has no point (%s). It has these:\n".formatted(selected),
                       "")));
     }
-    runs = runs == null ? new PointRuns(search, threads) : runs;
-    runs.begin(search.first(), wanted);
-    verdict.want(wanted);
-    counts = verdict.headline();
+    Objects.requireNonNull(runs).begin();
+    verdict.want(wanted, isShort);
+    queue =
+        new PointQueue(
+            search,
+            runs,
+            wanted,
+            takesAll && !selection.isAlone,
+            () -> showProgress(this::countsAndTimeLeft));
+    pointsFrom = clock.elapsed();
+    hasPoints = true;
     return wanted;
   }
 
@@ -173,26 +229,45 @@ public final class StoryLoop implements AutoCloseable {
     return clock.elapsed();
   }
 
-  /** Judges a point, and returns its run; empty if it holds, and another JVM has made that. */
-  public Optional<StoryRun> tryPoint(Point point) {
-    PointRuns.Result result =
-        Objects.requireNonNull(runs).take(point, verdict.restFor(point).orElse(null));
-    StoryRun run = result.run();
-    warnOf(result.digest(), "At point %d: ".formatted(point.number()));
-    if (run == null) {
-      verdict.addFromElsewhere(point, result.digest().need());
-    } else {
-      if (run.outcome() == Outcome.VIOLATED && verdict.count(Outcome.VIOLATED) == 0) {
-        say(
-            "Point %d is violated. A repeat with fresh classes now checks that."
-                .formatted(point.number()));
-      }
-      run = search.checked(run);
-      verdict.add(point, run.outcome(), run.need);
+  /**
+   * Judges a point. The first failure is printed at once, as a build may show it only at its end.
+   */
+  public Tried tryPoint(Point point) {
+    PointQueue points = Objects.requireNonNull(queue);
+    PointVerdict judgement = points.take(point);
+    warnOf(
+        judgement.digest(),
+        judgement.way() == PointVerdict.Way.CHAIN
+            ? "In a chain: "
+            : "At point %d: ".formatted(point.number()));
+    StoryRun run = judgement.run();
+    Point equal = judgement.equal();
+    Outcome outcome = judgement.outcome();
+    Causes.Cause cause = null;
+    if (run != null) {
+      run = checked(run, points);
+      outcome = run.outcome();
+      cause = outcome.isFailure() ? verdict.causes.add(point, run) : null;
+    } else if (equal != null && outcome.isFailure()) {
+      outcome = Objects.requireNonNull(verdict.results().get(equal)).outcome();
+      cause = outcome.isFailure() ? verdict.causes.add(point, equal) : null;
     }
-    counts = verdict.headline();
-    showProgress("");
-    return Optional.ofNullable(run);
+    verdict.add(point, outcome, judgement, points.hasLookedAhead(point));
+    verdict.noteWorkers(Objects.requireNonNull(runs).passesElsewhere());
+    return new Tried(outcome, run, cause == null || !takesAll ? List.of() : cause.linesFor(point));
+  }
+
+  private StoryRun checked(StoryRun run, PointQueue points) {
+    if (run.outcome() == Outcome.VIOLATED && verdict.count(Outcome.VIOLATED) == 0) {
+      failureOf(run).forEach(progress);
+      say("A repeat with fresh classes now checks that, while other points run.");
+    }
+    return search.mustRepeat(run) ? points.beside(() -> search.checked(run)) : run;
+  }
+
+  /** Says how a point was judged, as in "in a chain"; empty until it is. */
+  public Optional<String> wayOf(Point point) {
+    return Optional.ofNullable(verdict.results().get(point)).map(one -> one.judgement().words());
   }
 
   /** Returns the lines that explain a run which does not hold. */
@@ -211,17 +286,21 @@ public final class StoryLoop implements AutoCloseable {
     return StoryPage.of(title, search, verdict);
   }
 
-  /** Ends all runs. A pass is checked with fresh classes first. */
+  /** Ends all runs. The chains end first, and a pass is checked with fresh classes. */
   public StoryVerdict finish() {
-    close();
-    if (verdict.kind() == StoryVerdict.Kind.HOLDS || verdict.kind() == StoryVerdict.Kind.PARTIAL) {
-      search.confirm().ifPresent(verdict::doubt);
+    if (queue != null && verdict.untried().isEmpty()) {
+      queue.chains().forEach(verdict::add);
     }
+    if (verdict.kind() == StoryVerdict.Kind.HOLDS || verdict.kind() == StoryVerdict.Kind.PARTIAL) {
+      (queue == null ? search.confirm() : queue.confirm()).ifPresent(verdict::doubt);
+    }
+    close();
     return verdict;
   }
 
   @Override
   public void close() {
+    isClosed = true;
     if (runs != null) {
       runs.close();
     }

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -69,6 +70,7 @@ final class StoryPage {
         verdict.headline()
             + ". Each row is a message or a write of the run without a fault. Each verdict is that of a run with one fault there.");
     page.element("pre", String.join("\n", verdict.text()));
+    verdict.leak().ifPresent(leak -> page.element("pre", String.join("\n", leak.lines())));
     search
         .listings()
         .forEach(
@@ -96,16 +98,24 @@ final class StoryPage {
                       .toList();
               new StoryPage(page, verdict.results(), rows).table(rows, points);
             });
-    verdict
-        .results()
-        .forEach(
-            (point, result) -> {
-              if (!result.message().isEmpty()) {
-                page.element("h2", point.name(), "id", "point-" + point.number())
-                    .element("pre", result.message());
-              }
-            });
+    verdict.causes.all().forEach(cause -> describe(cause, verdict, page));
     return page.close("body").close("html").toString();
+  }
+
+  private static void describe(Causes.Cause cause, StoryVerdict verdict, Markup page) {
+    page.element("h2", cause.words()).open("ul");
+    for (Point point : cause.points()) {
+      page.element(
+          "li",
+          "point %d: %s".formatted(point.number(), point.name()),
+          "id",
+          "point-" + point.number());
+    }
+    page.close("ul");
+    cause.points().stream()
+        .map(point -> Objects.requireNonNull(verdict.results().get(point)).message())
+        .filter(message -> !message.isEmpty())
+        .forEach(message -> page.element("pre", message));
   }
 
   private void table(List<SeenEffect> rows, Map<SeenEffect, List<Point>> points) {
@@ -153,8 +163,16 @@ final class StoryPage {
     StoryVerdict.Result result = results.get(point);
     String word = result == null ? "untried" : result.outcome().name().toLowerCase(Locale.ROOT);
     String text = "%s: %s".formatted(point.kind().title, result == null ? "not tried" : word);
-    String title = "point %d: %s".formatted(point.number(), point.lastingName());
-    if (result == null || result.message().isEmpty()) {
+    String title =
+        "point %d: %s%s"
+            .formatted(
+                point.number(),
+                point.lastingName(),
+                result == null ? "" : "; judged " + result.judgement().words());
+    if (result != null && result.judgement().way().isShared()) {
+      text += result.judgement().equal() == null ? " (chain)" : " (equal)";
+    }
+    if (result == null || !result.outcome().isFailure()) {
       page.element("span", text, "class", "point " + word, "title", title);
     } else {
       page.element(

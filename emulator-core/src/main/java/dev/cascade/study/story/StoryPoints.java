@@ -64,6 +64,7 @@ final class StoryPoints {
     this.mode = mode;
     this.rests = watch.story().rests();
     this.changes = Changes.among(steps);
+    changes.addAll(watch.proofs().hiddenChanges(steps, changes));
     this.names = new StepNames(steps, terms);
   }
 
@@ -103,7 +104,13 @@ final class StoryPoints {
               && (numbered.isEmpty()
                   || one.rank.compareTo(Rank.BESIDE_CHANGE) < 0
                   || (one.rank == Rank.BESIDE_CHANGE && all.get(0).rank == one.rank));
-      numbered.add(new Point(before + numbered.size() + 1, mode, one.draft, looksAhead));
+      numbered.add(
+          new Point(
+              before + numbered.size() + 1,
+              mode,
+              one.draft,
+              looksAhead,
+              one.rank.compareTo(Rank.BESIDE_CHANGE) <= 0));
     }
     return numbered;
   }

@@ -108,6 +108,10 @@ final class StoryRow {
     return first;
   }
 
+  int writes() {
+    return writes;
+  }
+
   /** The writes at which a fault can cut it: the first, one in the middle, and the last. */
   List<SeenEffect> cuts() {
     return Stream.of(first, writes == 3 ? nextMiddle : middle, last).distinct().toList();

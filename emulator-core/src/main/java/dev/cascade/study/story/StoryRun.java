@@ -1,5 +1,7 @@
 package dev.cascade.study.story;
 
+import dev.cascade.engine.check.Patterns;
+import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.RunningStory.Phase;
 import dev.cascade.engine.story.StoryPlan;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a story, and its verdict. */
@@ -41,7 +44,11 @@ public final class StoryRun {
     /** An assumption of the test does not hold. */
     SKIPPED,
     /** Something cannot be emulated, or a program never starts. */
-    REFUSED
+    REFUSED;
+
+    public boolean isFailure() {
+      return this != HOLDS && this != SKIPPED;
+    }
   }
 
   private StoryRun(StoryRun run, Outcome outcome, String reason, LateWork.Need need) {
@@ -148,6 +155,29 @@ public final class StoryRun {
                                     DurationText.instant(
                                         Duration.ofNanos(work.sample().timeNanos())),
                                     work.words())));
+  }
+
+  /** Its new work in order, with the replies and the statuses, in words without ids. */
+  List<String> course() {
+    return Stream.concat(
+            watch.steps().rows().stream()
+                .filter(row -> row.isNew && row.isWork())
+                .flatMap(row -> Stream.concat(Stream.of(row), row.reply().stream()))
+                .map(row -> Patterns.withoutIds(row.seen().nameAlone(), "N")),
+            story().attempts().stream()
+                .map(
+                    one ->
+                        one.failure().isPresent()
+                            ? "a failed attempt"
+                            : "the status " + one.status()))
+        .toList();
+  }
+
+  /** Whether a repeat sends as much as the first try did, unlike one that has used up its input. */
+  boolean sendsTheSame(Attempt repeat) {
+    return watch
+        .firstSizeOf(repeat)
+        .equals(watch.firstSizeOf(story().repeater().tries().getFirst()));
   }
 
   RunningStory story() {

@@ -1,13 +1,18 @@
 package dev.cascade.study.story;
 
 import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.story.Attempt;
+import dev.cascade.engine.story.Repeats;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.StoryPlan;
 import dev.cascade.engine.story.StoryPlan.Mode;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.RollingRestart;
 import dev.cascade.random.DurationText;
+import dev.cascade.run.remote.RunPool;
+import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.Timing;
 import dev.cascade.study.explore.ClassSharing;
 import dev.cascade.study.explore.SearchRun;
 import dev.cascade.study.story.StoryRun.Outcome;
@@ -19,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -35,15 +41,22 @@ final class StorySearch {
   private final StoryTerms terms;
   private final Listener listener;
   private final BooleanSupplier isStopped;
+
+  /** Null if its runs begin from zero. */
+  private final @Nullable PreparedStart start;
+
+  private final QuickStart quickStart = new QuickStart(this);
   private final Map<Mode, StoryRun> listings = new EnumMap<>(Mode.class);
   private final List<Point> points = new ArrayList<>();
-  private Background background = Background.UNKNOWN;
+  private Supplier<Background> background = () -> Background.UNKNOWN;
 
   /** The run without a fault that has looked ahead. */
   private @Nullable StoryRun farRun;
 
   private volatile boolean sharesClasses = true;
   private volatile boolean isConfirmed;
+  private boolean hasRepeatedViolation;
+  private int changesOfStart;
 
   /** Hears of a search, from any of its threads. */
   interface Listener {
@@ -56,15 +69,29 @@ final class StorySearch {
   }
 
   StorySearch(StorySystem system, StoryTerms terms, Listener listener, BooleanSupplier isStopped) {
+    this(system, terms, listener, isStopped, null);
+  }
+
+  private StorySearch(
+      StorySystem system,
+      StoryTerms terms,
+      Listener listener,
+      BooleanSupplier isStopped,
+      @Nullable PreparedStart start) {
+    this.start = start;
     this.system = system;
     this.terms = terms;
     this.listener = listener;
     this.isStopped = isStopped;
   }
 
-  /** Makes the runs without a fault. Returns the one that does not hold, or else the first. */
-  StoryRun list() {
-    StoryRun first = listOnce();
+  /**
+   * Makes the runs without a fault. Returns the one that does not hold, or else the first.
+   *
+   * @param isParallel whether two of them may boot at once
+   */
+  StoryRun list(boolean isParallel) {
+    StoryRun first = listOnce(isParallel);
     Optional<String> difference =
         points.isEmpty() && first.outcome() != Outcome.SKIPPED
             ? differenceWithFresh(first)
@@ -75,21 +102,34 @@ final class StorySearch {
     listener.warn(
         "The story begins again with fresh classes, which are slower. " + difference.get());
     sharesClasses = false;
-    return listOnce();
+    return listOnce(isParallel);
   }
 
-  private StoryRun listOnce() {
+  private StoryRun listOnce(boolean isParallel) {
     listings.clear();
     points.clear();
-    background = Background.UNKNOWN;
-    StoryRun idle =
-        run(planOf(Mode.IDLE).resting(RunningStory.REST.plus(terms.lookAhead()).plus(IDLE_MARGIN)));
-    if (idle.outcome() != Outcome.HOLDS) {
+    StoryPlan idlePlan =
+        planOf(Mode.IDLE).resting(RunningStory.REST.plus(terms.lookAhead()).plus(IDLE_MARGIN));
+    CompletableFuture<StoryRun> idleRun = begin(idlePlan, isParallel);
+    CompletableFuture<Background> ofIdle =
+        idleRun.handle(
+            (run, failed) -> failed == null ? run.watch.background() : Background.UNKNOWN);
+    BooleanSupplier isInVain =
+        () ->
+            idleRun.isDone()
+                && (idleRun.isCompletedExceptionally()
+                    || idleRun.join().outcome() != Outcome.HOLDS);
+    background = ofIdle::join;
+    StoryRun far =
+        isInVain.getAsBoolean()
+            ? null
+            : run(planOf(Mode.AS_WRITTEN).lookingAhead(terms.lookAhead()), isInVain);
+    Background idleOnly = ofIdle.join();
+    StoryRun idle = PointQueue.valueOf(idleRun).orElseThrow();
+    if (far == null || idle.outcome() != Outcome.HOLDS) {
       return idle;
     }
-    background = idle.watch.background();
-
-    StoryRun far = run(planOf(Mode.AS_WRITTEN).lookingAhead(terms.lookAhead()));
+    changesOfStart = idle.watch.changesOfStart();
     farRun = far;
     if (far.outcome() != Outcome.HOLDS && !hasWaitedLonger(far)) {
       return far;
@@ -98,7 +138,8 @@ final class StorySearch {
     if (far.outcome() == Outcome.HOLDS && failure.isPresent()) {
       return far.inconclusive(failure.get());
     }
-    background = background.with(far.watch.late().lasting(far.story()));
+    Background whole = idleOnly.with(far.watch.late().lasting(far.story()));
+    background = () -> whole;
 
     Duration rest = restFor(far.need);
     StoryRun first = run(planOf(Mode.AS_WRITTEN).resting(rest));
@@ -112,6 +153,24 @@ final class StorySearch {
       return last;
     }
     return selectOnly().map(first::inconclusive).orElse(first);
+  }
+
+  private CompletableFuture<StoryRun> begin(StoryPlan plan, boolean isParallel) {
+    if (!isParallel) {
+      return CompletableFuture.completedFuture(run(plan));
+    }
+    try (RunPool pool = RunPool.here(1)) {
+      return CompletableFuture.supplyAsync(
+          () -> run(plan),
+          job -> {
+            var unused =
+                pool.submitHere(
+                    () -> {
+                      job.run();
+                      return plan;
+                    });
+          });
+    }
   }
 
   private StoryPlan planOf(Mode mode) {
@@ -158,6 +217,10 @@ final class StorySearch {
 
   StoryRun listingOf(Mode mode) {
     return Objects.requireNonNull(listings.get(mode));
+  }
+
+  StoryTerms terms() {
+    return terms;
   }
 
   StoryRun farRun() {
@@ -211,6 +274,9 @@ final class StorySearch {
             || (near.outcome() != Outcome.HOLDS && near.outcome() != Outcome.VIOLATED))) {
       return near;
     }
+    if (start != null && near != null && near.outcome() != Outcome.HOLDS) {
+      return near; // the run from zero decides
+    }
     StoryRun far = near;
     if (far == null || far.outcome() != Outcome.HOLDS || !far.need.isMet()) {
       StoryPlan ahead = plain.withFault(time, Duration.ZERO).lookingAhead(terms.lookAhead());
@@ -256,17 +322,14 @@ final class StorySearch {
    * shared classes are refused, it returns the repeat, and later points have fresh classes too.
    */
   StoryRun checked(StoryRun run) {
-    // Such a run had begun before the change to fresh classes.
-    boolean isDistrusted = !sharesClasses && ClassSharing.in(run.result().scenario()).isEmpty();
-    boolean mustRepeat =
-        run.outcome() == Outcome.REFUSED
-            || (run.outcome() == Outcome.VIOLATED && (!isConfirmed || isDistrusted));
-    if (!mustRepeat || !canRepeat(run)) {
+    if (!mustRepeat(run)) {
       return run;
     }
+    boolean isDistrusted = isDistrusted(run);
     StoryRun fresh = run(run.plan, run.point, false);
     String difference = differenceOf(run, fresh).orElse(null);
     if (difference == null) {
+      hasRepeatedViolation |= run.outcome() == Outcome.VIOLATED;
       return run;
     } else if (!sharesClasses) {
       return isDistrusted ? fresh : run.inconclusive(sharingProblem(difference));
@@ -276,6 +339,18 @@ final class StorySearch {
     sharesClasses = false;
     listener.warn("The story goes on with fresh classes, which are slower. " + difference);
     return fresh;
+  }
+
+  /** Whether {@link #checked} makes a run. */
+  boolean mustRepeat(StoryRun run) {
+    return canRepeat(run)
+        && (run.outcome() == Outcome.REFUSED
+            || (run.outcome() == Outcome.VIOLATED && (!hasRepeatedViolation || isDistrusted(run))));
+  }
+
+  /** Whether it had begun before the change to fresh classes. */
+  private boolean isDistrusted(StoryRun run) {
+    return !sharesClasses && ClassSharing.in(run.result().scenario()).isEmpty();
   }
 
   /** Checks the sharing of classes unless a violation has, and says what is wrong with it. */
@@ -305,26 +380,110 @@ final class StorySearch {
 
   private Optional<String> differenceOf(StoryRun shared, StoryRun fresh) {
     Optional<String> difference = ClassSharing.difference(shared.result(), fresh.result());
-    isConfirmed |= difference.isEmpty();
+    if (difference.isEmpty()) {
+      isConfirmed = true;
+    }
     return difference;
+  }
+
+  /** The way to begin runs from the disks of a first start. */
+  QuickStart quickStart() {
+    return quickStart;
+  }
+
+  /** Whether the first start changes so much that a later one may be quicker. */
+  boolean canGainByPreparing(int changesMin) {
+    return !terms.firstStart() && changesOfStart >= changesMin;
+  }
+
+  /** Starts and stops the system. */
+  PreparedStart prepare() {
+    Scenario idle = system.scenarioOf(planOf(Mode.IDLE).resting(RunningStory.PATIENCE), List.of());
+    Timing timing = idle.timing();
+    return PreparedStart.of(
+        withClasses(
+            DrawnSteps.seeded(idle, timing.seed() ^ 1, Objects.requireNonNull(timing.schedule())),
+            sharesClasses),
+        isStopped);
+  }
+
+  /** Returns the same story from a prepared start, after its runs without a fault. */
+  StorySearch from(PreparedStart prepared) {
+    StorySearch other = new StorySearch(system, terms, Listener.NONE, isStopped, prepared);
+    other.sharesClasses = sharesClasses;
+    var unused = other.listOnce(false);
+    return other;
+  }
+
+  /** Makes the run of a chain. */
+  StoryRun run(Chain chain, Duration rest) {
+    StoryPlan plan = planOf(chain, rest, chain.isInOneTry() ? 1 : chain.faults(), Duration.ZERO);
+    return run(plan, List.of(), null, new ChainWatch(chain, first()), sharesClasses, isStopped);
+  }
+
+  /**
+   * Repeats the faults of a chain's run that has got stuck, as the steps of a scenario. Returns
+   * that run if the attempt stays stuck after them, for the settling and for the time to look
+   * ahead.
+   */
+  Optional<StoryRun> leakAfter(Chain chain, StoryRun stuck, Duration rest) {
+    List<Point.Trigger> faults = Objects.requireNonNull(stuck.watch.chain()).triggers();
+    Duration time = Collections.max(List.of(terms.lookAhead(), RunningStory.REST));
+    StoryRun run =
+        run(planOf(chain, rest, faults.size(), time), faults, null, null, sharesClasses, isStopped);
+    List<Attempt> probes = run.story().repeater().probes();
+    return Optional.of(run)
+        .filter(any -> run.outcome() == Outcome.VIOLATED && !probes.isEmpty())
+        .filter(any -> probes.getLast().isStuck() && run.sendsTheSame(probes.getLast()));
+  }
+
+  private StoryPlan planOf(Chain chain, Duration rest, int faults, Duration probeFor) {
+    return first()
+        .plan
+        .withFault(Duration.ofNanos(chain.linkOf(0).trigger().timeNanos()), rest)
+        .repeating(new Repeats(chain.attempt(), faults, probeFor));
   }
 
   private StoryRun run(StoryPlan plan) {
     return run(plan, null, sharesClasses);
   }
 
+  private StoryRun run(StoryPlan plan, BooleanSupplier isInVain) {
+    return run(
+        plan,
+        List.of(),
+        null,
+        null,
+        sharesClasses,
+        () -> isStopped.getAsBoolean() || isInVain.getAsBoolean());
+  }
+
   private StoryRun run(StoryPlan plan, @Nullable Point point, boolean shares) {
-    Scenario scenario = system.scenarioOf(plan, point);
+    return run(
+        plan, point == null ? List.of() : List.of(point.trigger()), point, null, shares, isStopped);
+  }
+
+  private StoryRun run(
+      StoryPlan plan,
+      List<Point.Trigger> faults,
+      @Nullable Point point,
+      @Nullable ChainWatch chain,
+      boolean shares,
+      BooleanSupplier stop) {
     boolean isIdle = plan.mode() == Mode.IDLE;
-    String name =
-        point != null
-            ? "point " + point.number()
-            : isIdle ? "the idle system" : "the story without a fault";
+    String name = isIdle ? "the idle system" : "the story without a fault";
     return StoryRun.of(
-        shares ? ClassSharing.in(scenario).orElse(scenario) : scenario,
+        withClasses(system.scenarioOf(plan, faults), shares),
         plan,
         point,
-        new StoryWatch(terms, background, isIdle, time -> listener.onTick(name, time)),
-        isStopped);
+        new StoryWatch(
+            new StoryWatch.Setting(terms, isIdle ? null : background, start),
+            chain,
+            time -> listener.onTick(name, time)),
+        stop);
+  }
+
+  private static Scenario withClasses(Scenario scenario, boolean shares) {
+    return shares ? ClassSharing.in(scenario).orElse(scenario) : scenario;
   }
 }

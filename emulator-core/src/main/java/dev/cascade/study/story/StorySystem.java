@@ -16,7 +16,6 @@ import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** A user's system, with the program that tells its story. */
 public final class StorySystem {
@@ -65,12 +64,14 @@ public final class StorySystem {
 
   /** The scenario of a run without a fault. */
   public Scenario plain() {
-    return scenarioOf(StoryPlan.of(StoryPlan.Mode.AS_WRITTEN, false), null);
+    return scenarioOf(StoryPlan.of(StoryPlan.Mode.AS_WRITTEN, false), List.of());
   }
 
-  synchronized Scenario scenarioOf(StoryPlan plan, @Nullable Point point) {
+  synchronized Scenario scenarioOf(StoryPlan plan, List<Point.Trigger> faults) {
     Emulation plain = system.with(teller.apply(plan));
-    return (point == null ? plain : plain.with(DrawnSteps.adding(List.of(point.trigger().yaml()))))
+    return (faults.isEmpty()
+            ? plain
+            : plain.with(DrawnSteps.adding(faults.stream().map(Point.Trigger::yaml).toList())))
         .scenario()
         .schedule(Schedule.RANDOM);
   }

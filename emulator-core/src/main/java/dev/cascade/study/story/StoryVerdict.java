@@ -10,9 +10,9 @@ import dev.cascade.study.story.StoryRun.Outcome;
 import dev.cascade.text.Wrapping;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 public final class StoryVerdict {
   private static final int LABEL_WIDTH = 15;
 
-  /** Whether other JVMs take part. */
-  boolean isShared;
-
   private final StorySearch search;
   private final StoryTerms terms;
   private final Map<Point, Result> results = new LinkedHashMap<>();
@@ -38,8 +36,12 @@ public final class StoryVerdict {
   /** The points that have settled for the longer time at once. */
   private final Set<Point> farPoints = new LinkedHashSet<>();
 
+  final Causes causes = new Causes();
   private List<Point> wanted = List.of();
-  private int elsewhere;
+  private boolean isShort;
+  private OptionalInt elsewhere = OptionalInt.empty();
+  private int faultsSurvived;
+  private @Nullable Leak leak;
   private @Nullable String doubt;
 
   /** The ways in which a story ends. */
@@ -47,7 +49,7 @@ public final class StoryVerdict {
     HOLDS,
     /** All that were tried hold, but points were chosen, or an assumption has skipped some. */
     PARTIAL,
-    /** A point does not hold, and has said why. */
+    /** A point does not hold, and has said why; or the story has a leak. */
     FAILED,
     /** Points were wanted and not tried, or the runs cannot be trusted. */
     INCONCLUSIVE
@@ -56,9 +58,10 @@ public final class StoryVerdict {
   /**
    * The verdict of a point.
    *
-   * @param message empty if it holds
+   * @param judgement before any repeat with fresh classes
+   * @param message empty if it holds, or fails as an earlier one does
    */
-  record Result(Outcome outcome, LateWork.Need need, String message) {}
+  record Result(Outcome outcome, PointVerdict judgement, String message) {}
 
   /** A fact about the story, with a short label. */
   record Line(String label, String text) {}
@@ -68,24 +71,34 @@ public final class StoryVerdict {
     this.terms = terms;
   }
 
-  void want(List<Point> points) {
+  void want(List<Point> points, boolean isShortStory) {
     wanted = points;
+    isShort = isShortStory;
   }
 
-  void add(Point point, Outcome outcome, LateWork.Need need) {
-    if (restFor(point).isEmpty()) {
+  void add(Point point, Outcome outcome, PointVerdict judgement, boolean hasLookedAhead) {
+    if (hasLookedAhead) {
       farPoints.add(point);
     }
-    results.put(point, new Result(outcome, need, ""));
-  }
-
-  void addFromElsewhere(Point point, LateWork.Need need) {
-    elsewhere++;
-    add(point, Outcome.HOLDS, need);
+    results.put(point, new Result(outcome, judgement.withoutRun(), ""));
   }
 
   void describe(Point point, String message) {
-    results.computeIfPresent(point, (any, old) -> new Result(old.outcome, old.need, message));
+    results.computeIfPresent(point, (any, old) -> new Result(old.outcome, old.judgement, message));
+  }
+
+  void noteWorkers(OptionalInt passes) {
+    elsewhere = passes;
+  }
+
+  void add(ChainRuns chain) {
+    faultsSurvived = Math.max(faultsSurvived, chain.faultsSurvived());
+    leak = leak == null ? chain.leak().orElse(null) : leak;
+  }
+
+  /** The first chain after which the service has stayed stuck. */
+  public Optional<Leak> leak() {
+    return Optional.ofNullable(leak);
   }
 
   void doubt(String reason) {
@@ -96,19 +109,9 @@ public final class StoryVerdict {
     return Collections.unmodifiableMap(results);
   }
 
-  /** The time for which a point settles at first; empty if it must find that out itself. */
-  Optional<Duration> restFor(Point point) {
-    List<Point> scouts = search.points().stream().filter(Point::looksAhead).toList();
-    if (point.looksAhead() || scouts.isEmpty() || !results.keySet().containsAll(scouts)) {
-      return Optional.empty();
-    }
-    LateWork.Need need = needOf(scouts);
-    return need.isMet() ? Optional.of(StorySearch.restFor(need)) : Optional.empty();
-  }
-
   private LateWork.Need needOf(Collection<Point> points) {
     return points.stream()
-        .map(one -> Objects.requireNonNull(results.get(one)).need)
+        .map(one -> Objects.requireNonNull(results.get(one)).judgement.digest().need())
         .reduce(search.farRun().need, LateWork.Need::max);
   }
 
@@ -116,17 +119,19 @@ public final class StoryVerdict {
     return results.values().stream().filter(one -> one.outcome == outcome).count();
   }
 
-  private List<Point> untried() {
+  List<Point> untried() {
     return wanted.stream().filter(one -> !results.containsKey(one)).toList();
   }
 
   public Kind kind() {
     if (doubt != null || !untried().isEmpty()) {
       return Kind.INCONCLUSIVE;
-    } else if (count(Outcome.HOLDS) + count(Outcome.SKIPPED) < results.size()) {
+    } else if (leak != null || count(Outcome.HOLDS) + count(Outcome.SKIPPED) < results.size()) {
       return Kind.FAILED;
     }
-    return count(Outcome.HOLDS) == search.points().size() ? Kind.HOLDS : Kind.PARTIAL;
+    return count(Outcome.HOLDS) == (isShort ? wanted : search.points()).size()
+        ? Kind.HOLDS
+        : Kind.PARTIAL;
   }
 
   /** Says why the runs cannot be trusted, if that is so. */
@@ -134,14 +139,9 @@ public final class StoryVerdict {
     return Optional.ofNullable(doubt);
   }
 
-  /** The numbers of the wanted points without a verdict, as in 2-2,5-9; empty if there is none. */
+  /** The numbers of the wanted points without a verdict, as in 2,5-9; empty if there is none. */
   public String untriedRanges() {
-    BitSet numbers = new BitSet();
-    untried().forEach(one -> numbers.set(one.number()));
-    return numbers.stream()
-        .filter(number -> !numbers.get(number - 1))
-        .mapToObj(first -> first + "-" + (numbers.nextClearBit(first) - 1))
-        .collect(Collectors.joining(","));
+    return Point.rangesOf(untried());
   }
 
   /** As in "7 of 9 points hold, 2 violated". */
@@ -155,8 +155,12 @@ public final class StoryVerdict {
         parts.add(count(outcome) + " " + outcome.name().toLowerCase(Locale.ROOT));
       }
     }
-    if (results.size() < all) {
-      parts.add((all - results.size()) + " not tried");
+    int leftOut = isShort ? all - wanted.size() : 0;
+    if (results.size() + leftOut < all) {
+      parts.add((all - leftOut - results.size()) + " not tried");
+    }
+    if (leftOut > 0) {
+      parts.add(leftOut + " left out");
     }
     return String.join(", ", parts);
   }
@@ -178,10 +182,41 @@ public final class StoryVerdict {
     }
     addOtherPrograms(lines, watches);
     addSettling(lines);
-    if (isShared) {
-      lines.add(new Line("other JVMs", "%d of the points that hold".formatted(elsewhere)));
-    }
+    addShortcuts(lines);
+    elsewhere.ifPresent(
+        count -> lines.add(new Line("other JVMs", "%d of the points that hold".formatted(count))));
     return lines;
+  }
+
+  /** At most a screen of the ways in which its points fail; nothing if none does. */
+  public List<String> causeLines() {
+    return causes.lines();
+  }
+
+  private void addShortcuts(List<Line> lines) {
+    if (isShort && wanted.size() < search.points().size()) {
+      lines.add(
+          new Line(
+              "short",
+              "The points that are not at or right after a lasting change were left out. So a failed read or an uncommitted write may still hide a bug."));
+    }
+    Map<PointVerdict.Way, Integer> ways = new EnumMap<>(PointVerdict.Way.class);
+    results.values().forEach(one -> ways.merge(one.judgement.way(), 1, Integer::sum));
+    if (ways.getOrDefault(PointVerdict.Way.ALONE, 0) < results.size()) {
+      lines.add(
+          new Line(
+              "judged",
+              ways.entrySet().stream()
+                  .map(one -> one.getValue() + " " + one.getKey().words)
+                  .collect(Collectors.joining(", "))));
+    }
+    search
+        .quickStart()
+        .problem()
+        .ifPresent(why -> lines.add(new Line("start", "from zero in each run, as " + why)));
+    if (leak == null && faultsSurvived > 0) {
+      lines.add(new Line("leaks", "none in %d faults in a row".formatted(faultsSurvived)));
+    }
   }
 
   private void addSteps(List<Line> lines, List<StoryWatch> watches) {

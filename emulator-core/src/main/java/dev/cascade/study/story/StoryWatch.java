@@ -7,10 +7,12 @@ import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.RunsStories;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.dump.RunningProgram;
+import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.RunningStory.Phase;
 import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
+import dev.cascade.node.MessageEffect;
 import dev.cascade.node.MessageOutcome;
 import dev.cascade.run.Run;
 import dev.cascade.run.diagram.WaitLines;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Follows one run of a story: its steps, and the work that comes late. */
@@ -39,9 +42,13 @@ final class StoryWatch implements Run.Witness, Cues {
   private static final long CHECK_NANOS = 1_000_000_000;
 
   private final StoryTerms terms;
-  private final Background background;
+  private final @Nullable Supplier<Background> backgroundSource;
   private final boolean isIdle;
   private final LongConsumer ticks;
+  private final @Nullable PreparedStart start;
+  private final @Nullable ChainWatch chain;
+  private final Proofs proofs = new Proofs();
+  private final Identity.Counter identities = new Identity.Counter();
   private final Traffic traffic = new Traffic(this::add);
   private final StepFilter steps;
   private final LateWork late = new LateWork();
@@ -56,6 +63,7 @@ final class StoryWatch implements Run.Witness, Cues {
 
   private final List<StoryRow> refusals = new ArrayList<>();
   private final List<String> errors = new ArrayList<>();
+  private Background background = Background.UNKNOWN;
   private List<TurnEffect> ofInstant = new ArrayList<>();
   private @Nullable Inspection inspection;
   private @Nullable Cues faults;
@@ -63,14 +71,27 @@ final class StoryWatch implements Run.Witness, Cues {
   private @Nullable String failingStart;
   private long instantNanos = -1;
   private int lookUps;
+  private int effects;
+  private int changesOfStart;
   private String absence = "";
   private List<String> waits = List.of();
 
+  /**
+   * The circumstances of a run.
+   *
+   * @param background null in the idle run, which finds it. It may wait for that run
+   * @param start null to begin from zero
+   */
+  record Setting(
+      StoryTerms terms, @Nullable Supplier<Background> background, @Nullable PreparedStart start) {}
+
   /** Takes a listener for the emulated time. */
-  StoryWatch(StoryTerms terms, Background background, boolean isIdle, LongConsumer ticks) {
-    this.terms = terms;
-    this.background = background;
-    this.isIdle = isIdle;
+  StoryWatch(Setting setting, @Nullable ChainWatch chain, LongConsumer ticks) {
+    this.terms = setting.terms;
+    this.backgroundSource = setting.background;
+    this.isIdle = setting.background == null;
+    this.start = setting.start;
+    this.chain = chain;
     this.ticks = ticks;
     this.steps = new StepFilter(terms::names);
   }
@@ -81,6 +102,20 @@ final class StoryWatch implements Run.Witness, Cues {
     faults = inspection.cues();
     inspection.listen(this);
     story().mustBeginWithin(RunningStory.PATIENCE);
+    if (terms.firstStart()) { // no turn should wait for it
+      awaitBackground();
+    }
+  }
+
+  /** No program starts in the first nanosecond. */
+  @Override
+  public long lookNanos() {
+    return start == null ? Long.MAX_VALUE : 1;
+  }
+
+  @Override
+  public void look(Engine engine) {
+    Objects.requireNonNull(start).installIn(engine);
   }
 
   /** A story that has exited would never end the run. */
@@ -90,14 +125,23 @@ final class StoryWatch implements Run.Witness, Cues {
     Phase phase = story().phase();
     if (isIdle) {
       failingStart = inspection().failingStart().orElse(null);
+    } else if (story().absence().isEmpty()) { // the story begins some seconds later
+      awaitBackground();
     }
     return failingStart == null
+        && (chain == null || !chain.isBroken(story()))
         && (phase == Phase.STARTING
             || phase == Phase.OVER
             || inspection()
                 .programAt(Address.of(RunsStories.ENTRY + "-1", RunsStories.ENTRY))
                 .flatMap(ProgramLife::running)
                 .isPresent());
+  }
+
+  private void awaitBackground() {
+    if (backgroundSource != null) {
+      background = backgroundSource.get();
+    }
   }
 
   /** Takes the last writes and looks at the programs, before the run is closed. */
@@ -132,7 +176,11 @@ final class StoryWatch implements Run.Witness, Cues {
       ofInstant = new ArrayList<>();
     }
     Phase phase = story().phase();
+    if (phase != Phase.STARTING || terms.firstStart()) {
+      awaitBackground();
+    }
     if (phase != Phase.OVER) {
+      proofs.add(nowNanos, effect, inspection().skewNanos(effect.host()));
       note(
           nowNanos,
           effect,
@@ -155,6 +203,9 @@ final class StoryWatch implements Run.Witness, Cues {
       return;
     }
     boolean isOfStep = phase.isActing() && terms.names(effect.host());
+    if (phase == Phase.STARTING && isWatched && isChange(effect)) {
+      changesOfStart++;
+    }
     if (effect.isLookUp()) { // a kill before it equals one before the next step
       lookUps += isOfStep ? 1 : 0;
       return;
@@ -163,6 +214,10 @@ final class StoryWatch implements Run.Witness, Cues {
     }
     boolean hasPlace = isWatched && !effect.host().entry().equals(RunsStories.ENTRY);
     SeenEffect seen = seen(nowNanos, effect, hasPlace ? program.running() : Optional.empty());
+    seen.index = effects++;
+    if (isOfStep && effect.stream() != null && !seen.isReply()) {
+      identify(seen, effect.stream());
+    }
     if (isIdle && phase != Phase.STARTING && kinds.size() < REMEMBERED_MAX) {
       kinds.add(seen.kind());
     }
@@ -177,6 +232,21 @@ final class StoryWatch implements Run.Witness, Cues {
             story().restsEnded(),
             receiver != null && inspection().programOn(receiver).isEmpty(),
             program.isUnready()));
+  }
+
+  private static boolean isChange(TurnEffect effect) {
+    TurnEffect.Stream stream = effect.stream();
+    return effect.kind() == Kind.SYNC
+        || (stream != null
+            && (stream.meaning().effects().contains(MessageEffect.STAGES)
+                || stream.meaning().effects().contains(MessageEffect.CHANGES)));
+  }
+
+  private void identify(SeenEffect seen, TurnEffect.Stream stream) {
+    seen.identity = identities.next(seen, stream, story().attemptsBegun());
+    if (chain != null) {
+      chain.before(seen, stream, story());
+    }
   }
 
   /** A longer settling moves the steps of later attempts, so their numbers are doubtful too. */
@@ -233,6 +303,7 @@ final class StoryWatch implements Run.Witness, Cues {
     }
     if (row.isActing()) {
       row.isOfIdleKind = background.kinds().contains(row.seen().kind());
+      proofs.add(row, like.isPresent());
       steps.offer(
           row,
           like.or(
@@ -292,6 +363,32 @@ final class StoryWatch implements Run.Witness, Cues {
 
   StepFilter steps() {
     return steps;
+  }
+
+  /** The size of the first request that an attempt has sent. */
+  Optional<Long> firstSizeOf(Attempt attempt) {
+    return steps.rows().stream()
+        .filter(row -> row.isOwn() && row.first().timeNanos() >= attempt.begunNanos())
+        .findFirst()
+        .map(row -> row.content().length() + row.restBytes());
+  }
+
+  Proofs proofs() {
+    return proofs;
+  }
+
+  /** Null unless the run is that of a chain. */
+  @Nullable ChainWatch chain() {
+    return chain;
+  }
+
+  boolean isPrepared() {
+    return start != null;
+  }
+
+  /** The syncs and changing messages of the user's programs before the story. */
+  int changesOfStart() {
+    return changesOfStart;
   }
 
   LateWork late() {

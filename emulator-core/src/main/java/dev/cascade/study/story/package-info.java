@@ -7,6 +7,8 @@
  *       LateWork}.
  *   <li>{@code StorySearch} makes the runs without a fault, has {@code StoryPoints} list each fault
  *       at each step, and makes the run of a point.
+ *   <li>{@code PointQueue} lets points share runs where {@code Proofs} allow that: as {@code
+ *       EqualPoints}, in a {@code Chain}, or by a {@code QuickStart}.
  *   <li>{@code StoryLoop} goes through the points, and ends with a {@code StoryVerdict}.
  * </ul>
  */

@@ -10,9 +10,9 @@ class AttemptsTest {
 
   @Test
   void furtherRequestOfTheLeaderIsNotThatOfAWaitingFollower() {
-    Attempt leader = attempts.begin(Attempt.Kind.PLAIN, true);
+    Attempt leader = attempts.begin(Attempt.Kind.PLAIN, true, 0);
     attempts.requested("first");
-    Attempt follower = attempts.begin(Attempt.Kind.SECOND, true);
+    Attempt follower = attempts.begin(Attempt.Kind.SECOND, true, 0);
     attempts.requested("second");
     attempts.answered("first", 200);
     attempts.requested("first");
@@ -25,9 +25,9 @@ class AttemptsTest {
 
   @Test
   void pollThatEitherMayHaveSentLeavesADoubt() {
-    Attempt leader = attempts.begin(Attempt.Kind.PLAIN, true);
+    Attempt leader = attempts.begin(Attempt.Kind.PLAIN, true, 0);
     attempts.requested("first");
-    Attempt follower = attempts.begin(Attempt.Kind.SECOND, true);
+    Attempt follower = attempts.begin(Attempt.Kind.SECOND, true, 0);
     attempts.requested("second");
     attempts.answered("first", 202);
     attempts.answered("second", 202);

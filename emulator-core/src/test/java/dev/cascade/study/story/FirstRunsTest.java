@@ -18,7 +18,9 @@ class FirstRunsTest {
             new Checks.Contents(1, bytesHash),
             List.of(),
             new TreeMap<>(Map.of("Exits", "Exits: 1.")),
-            LateWork.Need.NONE);
+            LateWork.Need.NONE,
+            true,
+            false);
     FirstRuns runs = new FirstRuns(system, Map.of("shop", code), List.of(run), List.of("kill"));
     return StoryMessages.read(StoryMessages.write(runs), FirstRuns.class);
   }

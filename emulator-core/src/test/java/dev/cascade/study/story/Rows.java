@@ -2,6 +2,7 @@ package dev.cascade.study.story;
 
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.Meaning;
+import dev.cascade.engine.check.Protocol;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.story.RunningStory.Phase;
 import dev.cascade.node.Address;
@@ -26,6 +27,17 @@ final class Rows {
       String bytes,
       boolean isPart,
       MessageEffect... effects) {
+    return write(second, connection, isReply, bytes, isPart, Protocol.OTHER, effects);
+  }
+
+  static SeenEffect write(
+      double second,
+      String connection,
+      boolean isReply,
+      String bytes,
+      boolean isPart,
+      Protocol protocol,
+      MessageEffect... effects) {
     String name = bytes.split(" ", 2)[0];
     HostInfo sender = isReply ? DB : SHOP;
     TurnEffect.Stream stream =
@@ -36,7 +48,7 @@ final class Rows {
             bytes,
             TurnEffect.Naming.MESSAGE,
             isPart,
-            new Meaning(List.of(effects), MessageOutcome.NONE, false, 0, null));
+            new Meaning(List.of(effects), MessageOutcome.NONE, protocol, 0, null));
     TurnEffect effect =
         new TurnEffect(
             Cues.Kind.SEND,

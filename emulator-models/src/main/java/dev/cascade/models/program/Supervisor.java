@@ -16,6 +16,7 @@ import dev.cascade.node.WireRequest;
 import dev.cascade.node.World;
 import dev.cascade.os.RestartOrder;
 import dev.cascade.os.Step;
+import dev.cascade.os.StopOrder;
 import dev.cascade.os.Timers;
 import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.net.Ipv4;
@@ -102,6 +103,9 @@ public final class Supervisor {
 
   /** Whether its container has ended. */
   private boolean isOver;
+
+  /** Whether it has had a {@link StopOrder}. */
+  private boolean mustStop;
 
   /** Whether the present start has opened a port. */
   private boolean isServer;
@@ -314,6 +318,8 @@ public final class Supervisor {
           probe.from(), new ProgramStart.Probe(env.self(), isFirstBoot && life.isStartingUp()));
     } else if (message instanceof RestartOrder restart) {
       restart(restart);
+    } else if (message instanceof StopOrder) {
+      stop();
     } else if (message == Signal.RELEASE) {
       release();
     } else if (message == Signal.TERMINATE) {
@@ -470,6 +476,16 @@ public final class Supervisor {
     }
   }
 
+  private void stop() {
+    mustStop = true;
+    if (phase == Phase.DONE || phase == Phase.WAITING) {
+      timers.cancelAll();
+      life.stopped(ProgramLife.Stop.CLEAN);
+    } else {
+      terminate();
+    }
+  }
+
   /** Sends the stop signal, if the program runs. */
   public void terminate() {
     if (phase != Phase.STARTING && phase != Phase.CATCHING_UP && phase != Phase.READY) {
@@ -597,6 +613,9 @@ public final class Supervisor {
     if (container != null) {
       phase = Phase.DONE;
       timers.after(0, () -> isOver = true);
+    } else if (mustStop) {
+      life.stopped(status == KILLED ? ProgramLife.Stop.KILLED : ProgramLife.Stop.CLEAN);
+      retire();
     } else if (rules.staysDown() || (order == null && !rules.restarts())) {
       retire();
     } else if (hasFailed || isPlanned) {

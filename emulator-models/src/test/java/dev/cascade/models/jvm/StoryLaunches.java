@@ -13,6 +13,7 @@ import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestExecutionResult.Status;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -23,17 +24,35 @@ abstract class StoryLaunches {
   /** The results by the names of their tests, without the callers. */
   final Map<String, TestExecutionResult> results = new LinkedHashMap<>();
 
+  /** The ways in which the points were judged, by the same names. */
+  final Map<String, String> ways = new LinkedHashMap<>();
+
+  /** The parameters of JUnit for the next launches. */
+  final Map<String, String> settings = new LinkedHashMap<>();
+
+  private static String nameOf(TestIdentifier test) {
+    return test.getDisplayName().replaceAll(" \\(.*\\)", "");
+  }
+
   void launch(DiscoverySelector selector, String... point) {
-    var request = LauncherDiscoveryRequestBuilder.request().selectors(selector);
+    var request =
+        LauncherDiscoveryRequestBuilder.request()
+            .selectors(selector)
+            .configurationParameters(settings);
     Stream.of(point).forEach(one -> request.configurationParameter("cascade.point", one));
     LauncherFactory.create()
         .execute(
             request.build(),
             new TestExecutionListener() {
               @Override
+              public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
+                ways.put(nameOf(test), entry.getKeyValuePairs().get("judged"));
+              }
+
+              @Override
               public void executionFinished(TestIdentifier test, TestExecutionResult result) {
                 if (test.isTest() || result.getStatus() != Status.SUCCESSFUL) {
-                  results.put(test.getDisplayName().replaceAll(" \\(.*\\)", ""), result);
+                  results.put(nameOf(test), result);
                 }
               }
             });

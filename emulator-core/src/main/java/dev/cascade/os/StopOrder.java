@@ -1,0 +1,6 @@
+package dev.cascade.os;
+
+import dev.cascade.node.WireMessage;
+
+/** Tells a supervised program to stop by its signal, and not to start again. */
+public record StopOrder() implements WireMessage {}

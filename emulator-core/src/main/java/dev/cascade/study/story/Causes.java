@@ -1,0 +1,121 @@
+package dev.cascade.study.story;
+
+import dev.cascade.engine.check.RunsStories;
+import dev.cascade.text.Wrapping;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The failures of a story. Points that fail alike are one. */
+final class Causes {
+  /** Ids and times differ between runs. Small numbers are counts, which tell failures apart. */
+  private static final Pattern VARYING =
+      Pattern.compile("\\p{XDigit}{8}[\\p{XDigit}-]*|\\d+(?:[.:]\\d+)+|(?<![:\\d])\\d{4,}");
+
+  private static final Pattern FRAME = Pattern.compile("\\s*at \\S+\\((.*)\\)");
+
+  private static final String OWN_ASSERTION =
+      "^" + RunsStories.ENTRY + "-1/\\S+ The thread \"main\" threw [\\w.]*Assertion\\w*: ";
+
+  /** The causes and the characters of each that fit into a screen. */
+  private static final int SHOWN_MAX = 5;
+
+  private static final int WORDS_MAX = 140;
+
+  private final Map<String, Cause> all = new LinkedHashMap<>();
+
+  /**
+   * One way to fail.
+   *
+   * @param words its message in a line or two
+   * @param points the first has the whole report
+   */
+  record Cause(String words, List<Point> points) {
+    /** The whole message of a later point; nothing for the first. */
+    List<String> linesFor(Point point) {
+      return point.equals(points.getFirst())
+          ? List.of()
+          : Wrapping.ofLines(
+              "Point %d, \"%s\", fails as point %d does."
+                  .formatted(point.number(), point.lastingName(), points.getFirst().number()));
+    }
+  }
+
+  /** Equal for runs that fail alike. */
+  static String keyOf(StoryRun run) {
+    return run.outcome() + VARYING.matcher(StoryFailure.causeOf(run)).replaceAll("#");
+  }
+
+  /** Adds a point that has a run of its own, and returns its cause. */
+  Cause add(Point point, StoryRun run) {
+    Cause cause =
+        all.computeIfAbsent(keyOf(run), any -> new Cause(wordsOf(run), new ArrayList<>()));
+    cause.points.add(point);
+    return cause;
+  }
+
+  /** Adds a point that equals one which is here, and returns its cause. */
+  Cause add(Point point, Point equal) {
+    Cause cause =
+        all.values().stream().filter(one -> one.points.contains(equal)).findFirst().orElseThrow();
+    cause.points.add(point);
+    return cause;
+  }
+
+  /** Its message without its stack, and the line that has thrown. */
+  static String wordsOf(StoryRun run) {
+    List<String> lines = StoryFailure.causeOf(run).lines().toList();
+    String words =
+        lines.stream()
+            .takeWhile(FRAME.asMatchPredicate().negate())
+            .collect(Collectors.joining(" "))
+            .replaceFirst(OWN_ASSERTION, "")
+            .replaceAll("\\s+", " ")
+            .strip();
+    return (words.length() > WORDS_MAX ? words.substring(0, WORDS_MAX) + "..." : words)
+        + lines.stream()
+            .filter(FRAME.asMatchPredicate())
+            .findFirst()
+            .map(frame -> FRAME.matcher(frame).replaceAll(" ($1)"))
+            .orElse("");
+  }
+
+  List<Cause> all() {
+    return List.copyOf(all.values());
+  }
+
+  /** Returns at most a screen; nothing if no point has failed. */
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    int points = all.values().stream().mapToInt(one -> one.points.size()).sum();
+    if (points > 0) {
+      lines.add(
+          "%s in %s:"
+              .formatted(
+                  points == 1 ? "1 point fails" : points + " points fail",
+                  all.size() == 1 ? "1 way" : all.size() + " ways"));
+    }
+    for (Cause cause : all().subList(0, Math.min(all.size(), SHOWN_MAX))) {
+      Point first = cause.points.getFirst();
+      List<Point> others = cause.points.subList(1, cause.points.size());
+      lines.addAll(Wrapping.of("  - " + cause.words, 4));
+      lines.addAll(
+          Wrapping.of(
+              "    at point %d, \"%s\"%s"
+                  .formatted(
+                      first.number(),
+                      first.lastingName(),
+                      others.isEmpty()
+                          ? ""
+                          : ", and at " + Point.rangesOf(others).replace(",", ", ")),
+              6));
+    }
+    if (all.size() > SHOWN_MAX) {
+      lines.add("  The page has %d more.".formatted(all.size() - SHOWN_MAX));
+    }
+    return lines;
+  }
+}

@@ -1,0 +1,133 @@
+package dev.cascade.study.story;
+
+import dev.cascade.engine.check.TurnEffect;
+import dev.cascade.engine.story.Attempt;
+import dev.cascade.engine.story.RunningStory;
+import dev.cascade.fault.Fault;
+import dev.cascade.study.story.Point.Trigger;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Gives each try of a chain's run its fault, and tells afterwards which tries were harmless. */
+final class ChainWatch {
+  private final Chain chain;
+  private final Set<Long> listed;
+  private final List<Trigger> triggers = new ArrayList<>();
+
+  /** The tries whose step the next one has sent again. */
+  private final BitSet resent = new BitSet();
+
+  /**
+   * The connections that a fault has taken, each with the place of the first write that is lost.
+   */
+  private final Map<Object, Integer> lost = new LinkedHashMap<>();
+
+  /** Takes the run that has listed the chain's points. */
+  ChainWatch(Chain chain, StoryRun listing) {
+    this.chain = chain;
+    this.listed =
+        listing.watch.steps().rows().stream()
+            .filter(row -> row.setting.attempts() == chain.attempt())
+            .map(row -> row.first().identity.content())
+            .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Takes a client's write that is about to happen. */
+  void before(SeenEffect seen, TurnEffect.Stream stream, RunningStory story) {
+    int open = story.repeater().openTry();
+    if (!isDue(open, story)) {
+      return;
+    } else if (open > 0 && isStepOf(chain.linkOf(open - 1), seen)) {
+      resent.set(open - 1);
+    }
+    Point link = chain.linkOf(triggers.size());
+    if (isStepOf(link, seen)) {
+      Fault fault = (Fault) link.trigger().action();
+      triggers.add(Trigger.before(seen, fault));
+      story.injectBefore(seen.effect(), fault);
+      if (link.kind() != Point.Kind.DELAY) {
+        lost.put(stream.connection(), seen.index);
+      }
+    }
+  }
+
+  /** Two delays at once would keep the order that each one alone changes. */
+  private boolean isDue(int openTry, RunningStory story) {
+    return chain.isInOneTry()
+        ? openTry == 0
+            && triggers.size() < chain.faults()
+            && story.nowNanos() >= story.faultEndNanos()
+        : openTry == triggers.size();
+  }
+
+  private boolean isStepOf(Point link, SeenEffect seen) {
+    SeenEffect own = link.step().first();
+    return seen.sender().equals(own.sender())
+        && seen.receiver().equals(own.receiver())
+        && seen.identity.is(own.identity, listed);
+  }
+
+  /** The faults that have met their steps, as those of a scenario. */
+  List<Trigger> triggers() {
+    return List.copyOf(triggers);
+  }
+
+  /** Whether a later try has succeeded, so that the rest of the run can show nothing. */
+  boolean isBroken(RunningStory story) {
+    List<Attempt> tries = story.repeater().tries();
+    return tries.size() > 1 && tries.getLast().hasEnded() && tries.getLast().failure().isEmpty();
+  }
+
+  /** Whether a try has failed without its fault, as that of a service whose pool is used up. */
+  boolean isStuck(RunningStory story) {
+    List<Attempt> tries = story.repeater().tries();
+    return !triggers.isEmpty() && tries.size() > triggers.size() && tries.getLast().isStuck();
+  }
+
+  /** Returns the tries that have failed at their fault, and changed nothing. */
+  BitSet harmlessTries(StoryRun run) {
+    List<Attempt> tries = run.story().repeater().tries();
+    BitSet harmless = new BitSet();
+    for (int i = 0; i < triggers.size(); i++) {
+      Attempt one = tries.get(i);
+      boolean isLast = i == tries.size() - 1;
+      // A step that does not come again may have left its failure in a cache.
+      boolean isForgotten = isLast || resent.get(i);
+      harmless.set(
+          i,
+          one.failure().isPresent()
+              && !one.hasFailedAssertion()
+              && isForgotten
+              && isHarmless(run, one, isLast ? one.endNanos() : tries.get(i + 1).begunNanos()));
+    }
+    return harmless;
+  }
+
+  /** Whether the last try has failed, and nothing may have lasted until the system had settled. */
+  boolean isHarmlessToTheEnd(StoryRun run) {
+    List<Attempt> tries = run.story().repeater().tries();
+    return tries.getLast().failure().isPresent()
+        && run.story().rests().stream()
+            .filter(rest -> rest.endNanos() > tries.getLast().endNanos())
+            .findFirst()
+            .filter(rest -> isHarmless(run, tries.getFirst(), rest.endNanos()))
+            .isPresent();
+  }
+
+  private boolean isHarmless(StoryRun run, Attempt from, long untilNanos) {
+    return run.watch.proofs().harmsIn(from.begunNanos(), untilNanos, this::isExcused).isEmpty();
+  }
+
+  private boolean isExcused(StoryRow row) {
+    TurnEffect.Stream stream = row.first().effect().stream();
+    return Chain.isCallOf(chain.links().getFirst(), row)
+        || (stream != null
+            && lost.getOrDefault(stream.connection(), Integer.MAX_VALUE) <= row.first().index);
+  }
+}

@@ -1,0 +1,114 @@
+package dev.cascade.study.story;
+
+import dev.cascade.study.story.StoryRun.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the runs of a story from a {@link PreparedStart}, if it has the same steps and result there
+ * as from zero. Only passes count: any other run is made again from zero.
+ */
+final class QuickStart {
+  /** A start with fewer changes has no migrations to speak of; a guess. */
+  private static final int CHANGES_MIN = 20;
+
+  /** Preparing costs four runs, and saves half of each later one at best. */
+  private static final int POINTS_MIN = 16;
+
+  private final StorySearch fromZero;
+
+  /** The points from the prepared start, by their lasting names. */
+  private final Map<String, Point> twins = new TreeMap<>();
+
+  private @Nullable StorySearch prepared;
+  private volatile @Nullable String problem;
+
+  QuickStart(StorySearch fromZero) {
+    this.fromZero = fromZero;
+  }
+
+  boolean paysFor(int points) {
+    return points >= POINTS_MIN && fromZero.canGainByPreparing(CHANGES_MIN);
+  }
+
+  /** Says why it was tried in vain. */
+  Optional<String> problem() {
+    return Optional.ofNullable(problem);
+  }
+
+  /** See {@link StorySearch#run(Point, Duration)}. */
+  StoryRun run(Point point, @Nullable Duration rest) {
+    return prepared()
+        .map(search -> search.run(twinOf(point), rest))
+        .filter(run -> run.outcome() == Outcome.HOLDS)
+        .orElseGet(() -> fromZero.run(point, rest));
+  }
+
+  StoryRun run(Chain chain, Duration rest) {
+    return prepared()
+        .map(
+            search ->
+                search.run(
+                    chain.withLinks(chain.links().stream().map(this::twinOf).toList()), rest))
+        .orElseGet(() -> fromZero.run(chain, rest));
+  }
+
+  private Point twinOf(Point point) {
+    return Objects.requireNonNull(twins.get(point.lastingName()));
+  }
+
+  /** The first caller prepares, and the others wait for it. */
+  private synchronized Optional<StorySearch> prepared() {
+    if (prepared == null && problem == null) {
+      PreparedStart start = fromZero.prepare();
+      problem = start.problem().orElse(null);
+      if (problem == null) {
+        StorySearch other = fromZero.from(start);
+        problem = differenceOf(other).map("after a restart of all programs, "::concat).orElse(null);
+        other.points().forEach(point -> twins.put(point.lastingName(), point));
+        prepared = problem == null ? other : null;
+      }
+    }
+    return Optional.ofNullable(prepared);
+  }
+
+  private Optional<String> differenceOf(StorySearch other) {
+    if (other.points().isEmpty()) {
+      return Optional.of(
+          "the story does not hold without a fault. Maybe a stub forgets what it was told at the first start?");
+    } else if (other.farRun().outcome() != fromZero.farRun().outcome()
+        || !other.first().plan.equals(fromZero.first().plan)) {
+      return Optional.of("the story's work ends at another time");
+    }
+    return firstDifference(factsOf(fromZero), factsOf(other));
+  }
+
+  /** All that a fault can meet: the new steps in their order with their replies, and the points. */
+  private static List<String> factsOf(StorySearch search) {
+    List<String> facts = new ArrayList<>();
+    search.listings().values().forEach(run -> facts.addAll(run.course()));
+    search.points().stream().map(Point::lastingName).sorted().forEach(facts::add);
+    return facts;
+  }
+
+  private static Optional<String> firstDifference(List<String> own, List<String> others) {
+    int at = 0;
+    while (at < own.size() && at < others.size() && own.get(at).equals(others.get(at))) {
+      at++;
+    }
+    return own.equals(others)
+        ? Optional.empty()
+        : Optional.of(
+            "the story has %s in place of %s".formatted(quoted(others, at), quoted(own, at)));
+  }
+
+  private static String quoted(List<String> facts, int at) {
+    return at < facts.size() ? '"' + facts.get(at) + '"' : "nothing";
+  }
+}

@@ -1,0 +1,178 @@
+package dev.cascade.models.jvm;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A service on SQL that adds up the prices of a cart, and stores an order with its receipt. Its
+ * arguments are its database's URL, the items of a cart, and its quirks.
+ */
+final class Checkout {
+  static final int PRICE = 10;
+  static final int CONNECTIONS = 10;
+
+  private final String url;
+  private final int items;
+  private final List<String> quirks;
+  private final Semaphore pool = new Semaphore(CONNECTIONS);
+  private final Map<Integer, Integer> prices = new TreeMap<>();
+  private Connection db;
+  private int failures;
+  private long openUntilMillis;
+
+  private Checkout(String url, int items, List<String> quirks) {
+    this.url = url;
+    this.items = items;
+    this.quirks = quirks;
+  }
+
+  public static void main(String[] arguments) throws Exception {
+    Checkout service =
+        new Checkout(
+            arguments[0], Integer.parseInt(arguments[1]), List.of(arguments[2].split(" ")));
+    service.start();
+    HttpServer server = HttpServer.create(new InetSocketAddress(80), 0);
+    server.createContext("/", service::answer);
+    server.setExecutor(Executors.newSingleThreadExecutor());
+    server.start();
+  }
+
+  private void start() throws Exception {
+    for (int step = query("select count(*) from steps"); has("migrates") && step < 25; step++) {
+      query("insert into steps values (%d)".formatted(step));
+    }
+    if (has("unlogged")) {
+      query("alter table orders set unlogged");
+    }
+    if (has("registers") && new File("registered").createNewFile()) {
+      StoryPrograms.call("ledger/add?clients");
+    }
+  }
+
+  private boolean has(String quirk) {
+    return quirks.contains(quirk);
+  }
+
+  private void answer(HttpExchange exchange) throws IOException {
+    int status = 200;
+    Object body;
+    try {
+      body =
+          switch (exchange.getRequestURI().getPath()) {
+            case "/cart" -> total();
+            case "/unpaid" ->
+                query("select count(*) from orders") - query("select count(*) from receipts");
+            default -> order();
+          };
+    } catch (SQLException | InterruptedException | RuntimeException failed) {
+      status = 500;
+      body = failed;
+      disconnect();
+    }
+    byte[] bytes = body.toString().getBytes(StandardCharsets.UTF_8);
+    exchange.sendResponseHeaders(status, bytes.length);
+    exchange.getResponseBody().write(bytes);
+    exchange.close();
+  }
+
+  private int order() throws SQLException, InterruptedException {
+    if (System.currentTimeMillis() < openUntilMillis) {
+      throw new IllegalStateException("The breaker is open.");
+    } else if (!pool.tryAcquire(2, TimeUnit.SECONDS)) {
+      throw new IllegalStateException("The pool is empty.");
+    }
+    boolean isDone = false;
+    try {
+      int total = total();
+      store(total);
+      isDone = true;
+      return total;
+    } finally {
+      pool.release(isDone || !has("leaks") ? 1 : 0);
+      if (!isDone && has("breaker") && ++failures % 4 == 0) {
+        openUntilMillis = System.currentTimeMillis() + 150_000;
+      }
+    }
+  }
+
+  private int total() throws SQLException {
+    int total = 0;
+    for (int item = 1; item <= items; item++) {
+      if (!has("caches") || !prices.containsKey(item)) {
+        prices.put(item, priceOf(item));
+      }
+      total += prices.get(item);
+    }
+    return total;
+  }
+
+  private int priceOf(int item) throws SQLException {
+    try {
+      long fromMillis = System.currentTimeMillis();
+      int price = query("select price from prices where item = " + item);
+      return item == 4 && has("expires") && System.currentTimeMillis() - fromMillis > 60_000
+          ? 0
+          : price;
+    } catch (SQLException failed) {
+      if (item == 3 && has("swallows")) {
+        disconnect();
+        return 0;
+      } else if (item == 3 && has("poisons")) {
+        prices.put(item, 0);
+      }
+      throw failed;
+    }
+  }
+
+  /** The view's function inserts the order, with no sign of that in the statement. */
+  private void store(int total) throws SQLException {
+    if (has("hides") || has("links")) {
+      query("select id from " + (has("links") ? "linked_order" : "hidden_order"));
+      query("select price from prices");
+      query("select item from prices");
+      query("insert into receipts values (%d)".formatted(total));
+    } else {
+      query("begin");
+      query("insert into orders values (%d)".formatted(total));
+      query("insert into receipts values (%d)".formatted(total));
+      query("commit");
+    }
+  }
+
+  private int query(String sql) throws SQLException {
+    if (db == null) {
+      db = DriverManager.getConnection(url);
+      db.setNetworkTimeout(Runnable::run, has("impatient") ? 3000 : 0);
+    }
+    return query(db, sql);
+  }
+
+  static int query(Connection db, String sql) throws SQLException {
+    try (var statement = db.createStatement()) {
+      ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null;
+      return rows != null && rows.next() ? rows.getInt(1) : 0;
+    }
+  }
+
+  private void disconnect() {
+    try (Connection _ = db) {
+      db = null;
+    } catch (SQLException broken) {
+      System.out.println("failed: " + broken);
+    }
+  }
+}

@@ -1,0 +1,133 @@
+package dev.cascade.models.jvm;
+
+import static dev.cascade.models.jvm.Checkout.PRICE;
+import static dev.cascade.models.jvm.Checkout.query;
+import static dev.cascade.models.jvm.StoryPrograms.call;
+import static dev.cascade.testkit.AtEachStep.Fault.KILL;
+import static dev.cascade.testkit.AtEachStep.Fault.LOST_REPLY;
+import static dev.cascade.testkit.AtEachStep.Fault.LOST_REQUEST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.models.linux.MySql;
+import dev.cascade.models.postgres.Postgres;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioBuilder;
+import dev.cascade.testkit.AtEachStep;
+import dev.cascade.testkit.Story;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The stories of {@link Checkout} that {@link ShortcutsOfStoriesScenarioTest} runs. */
+final class CheckoutStories {
+  /** The system property with the quirks of the service and of its database. */
+  static final String QUIRKS = "checkout.quirks";
+
+  static final int ITEMS = 6;
+
+  private static final Postgres DB = Postgres.named("db");
+
+  static ScenarioBuilder system() {
+    String quirks = System.getProperty(QUIRKS);
+    Postgres db =
+        DB.extension("dblink")
+            .schema("checkout.sql")
+            .setting("synchronous_commit", quirks.contains("async") ? "off" : "on");
+    ScenarioBuilder system =
+        Scenario.named("checkout")
+            .entry(db.entry())
+            .entry(
+                JvmProgram.of("shop", 1)
+                    .main(Checkout.class, DB.postgresUrl(), "" + ITEMS, quirks)
+                    .waitingForPort(80)
+                    .entry());
+    return quirks.contains("registers")
+        ? system.entry(
+            JvmProgram.of("ledger", 1).main(StoryPrograms.Ledger.class).waitingForPort(80).entry())
+        : system;
+  }
+
+  private static void check(boolean isConfirmed) throws Exception {
+    try (Connection db = DriverManager.getConnection(DB.postgresUrl())) {
+      int total = query(db, "select sum(total) from receipts");
+      assertThat(total).as("receipts").isEqualTo(query(db, "select sum(total) from orders"));
+      assertThat(total).as("total").isIn(isConfirmed ? ITEMS * PRICE : 0, ITEMS * PRICE);
+    }
+  }
+
+  @AtEachStep(of = "shop")
+  void allFaults(Story story) throws Exception {
+    order(story);
+  }
+
+  @AtEachStep(
+      of = "shop",
+      faults = {KILL, LOST_REQUEST, LOST_REPLY},
+      lookAhead = "0s")
+  void order(Story story) throws Exception {
+    boolean isConfirmed = story.attempt(() -> call("shop/orders"));
+    story.settle();
+    check(isConfirmed);
+  }
+
+  @AtEachStep(of = "shop", faults = LOST_REQUEST)
+  void losses(Story story) throws Exception {
+    order(story);
+  }
+
+  @AtEachStep(of = "shop", faults = AtEachStep.Fault.DELAY, lookAhead = "0s")
+  void delays(Story story) throws Exception {
+    boolean isConfirmed =
+        story.attempt(() -> URI.create("http://shop/orders").toURL().openStream().readAllBytes());
+    story.settle();
+    check(isConfirmed);
+  }
+
+  /** Its check reads through the service's memory. */
+  @AtEachStep(of = "shop", faults = LOST_REQUEST, lookAhead = "0s")
+  void cart(Story story) throws Exception {
+    order(story);
+    assertThat(call("shop/cart")).isEqualTo("" + ITEMS * PRICE);
+  }
+
+  static ScenarioBuilder withMySql() throws Exception {
+    MySql db = MySql.named("db").schema("checkout-mysql.sql").setting("log_bin", "binlog");
+    return Scenario.named("checkout")
+        .entry(db.entry())
+        .entry(
+            MySqlIT.client("shop", 1, Checkout.class, "" + ITEMS, System.getProperty(QUIRKS))
+                .waitingForPort(80)
+                .entry());
+  }
+
+  @AtEachStep(
+      of = "shop",
+      system = "withMySql",
+      faults = {KILL, LOST_REQUEST, LOST_REPLY},
+      lookAhead = "0s")
+  void onMySql(Story story) throws Exception {
+    story.attempt(() -> call("shop/orders"));
+    story.settle();
+    assertThat(call("shop/unpaid")).isEqualTo("0");
+  }
+
+  /** Its check is right only if the attempt is made once. */
+  @AtEachStep(of = "shop", faults = LOST_REQUEST, lookAhead = "0s")
+  void countsItsCalls(Story story) throws Exception {
+    List<String> sent = new ArrayList<>();
+    story.attempt(() -> sent.add("order") && !call("shop/orders").isEmpty());
+    story.settle();
+    assertThat(sent).hasSize(1);
+  }
+
+  @AtEachStep(
+      of = "shop",
+      faults = {KILL, LOST_REQUEST, AtEachStep.Fault.DELAY},
+      lookAhead = "0s")
+  void ofKnownClient(Story story) throws Exception {
+    assertThat(StoryPrograms.count("clients")).isOne();
+    order(story);
+  }
+}
