@@ -1,6 +1,7 @@
 package dev.cascade.study.story;
 
 import dev.cascade.engine.check.RunsStories;
+import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,7 +68,8 @@ final class Causes {
 
   /** Its message without its stack, and the line that has thrown. */
   static String wordsOf(StoryRun run) {
-    List<String> lines = StoryFailure.causeOf(run).lines().toList();
+    List<String> lines =
+        Masking.masked(StoryFailure.causeOf(run)).lines().toList(); // before the cut
     String words =
         lines.stream()
             .takeWhile(FRAME.asMatchPredicate().negate())

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives one thread the verdicts of points in their order, and keeps all cores busy with the next
- * ones while it waits. The way to each verdict depends on no core or clock.
+ * ones while it waits. No verdict depends on the cores or the clock.
  */
 final class PointQueue {
   private static final long POLL_MILLIS = 20;

@@ -70,8 +70,8 @@ final class QuickStart {
       problem = start.problem().orElse(null);
       if (problem == null) {
         StorySearch other = fromZero.from(start);
-        problem = differenceOf(other).map("after a restart of all programs, "::concat).orElse(null);
         other.points().forEach(point -> twins.put(point.lastingName(), point));
+        problem = differenceOf(other).map("after a restart of all programs, "::concat).orElse(null);
         prepared = problem == null ? other : null;
       }
     }
@@ -85,6 +85,8 @@ final class QuickStart {
     } else if (other.farRun().outcome() != fromZero.farRun().outcome()
         || !other.first().plan.equals(fromZero.first().plan)) {
       return Optional.of("the story's work ends at another time");
+    } else if (twins.size() < other.points().size()) {
+      return Optional.of("two points cannot be told apart");
     }
     return firstDifference(factsOf(fromZero), factsOf(other));
   }

@@ -13,6 +13,7 @@ import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.explore.SearchRun;
+import dev.cascade.text.Masking;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -163,7 +164,7 @@ public final class StoryRun {
             watch.steps().rows().stream()
                 .filter(row -> row.isNew && row.isWork())
                 .flatMap(row -> Stream.concat(Stream.of(row), row.reply().stream()))
-                .map(row -> Patterns.withoutIds(row.seen().nameAlone(), "N")),
+                .map(row -> Patterns.withoutIds(Masking.masked(row.seen().nameAlone()), "N")),
             story().attempts().stream()
                 .map(
                     one ->
