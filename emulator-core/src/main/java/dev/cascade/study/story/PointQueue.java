@@ -5,10 +5,12 @@ import dev.cascade.study.story.StoryRun.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -37,6 +39,7 @@ final class PointQueue {
   private final Map<Point, Chain> chainOf = new LinkedHashMap<>();
   private final Map<Chain, Future<ChainRuns>> chainRuns = new LinkedHashMap<>();
   private final Map<Chain, ChainRuns> ended = new LinkedHashMap<>();
+  private final Set<Point> likelyLinks = new LinkedHashSet<>();
   private final List<Future<?>> running = new ArrayList<>();
 
   /** Those that find out how long the others must settle; none unless all of them are wanted. */
@@ -54,7 +57,6 @@ final class PointQueue {
   private boolean isPrepared;
   private boolean hasFailure;
   private int next;
-  private int begun;
 
   PointQueue(
       StorySearch search,
@@ -74,6 +76,7 @@ final class PointQueue {
       equals
           .entrySet()
           .removeIf(one -> one.getKey().looksAhead() && !scouts.containsAll(one.getValue()));
+      Chain.among(asWritten(), search.first()).forEach(one -> likelyLinks.addAll(one.links()));
       isPrepared = search.quickStart().paysFor(wanted.size() - equals.size());
     }
   }
@@ -126,14 +129,24 @@ final class PointQueue {
     return future == null ? beside(search::confirm) : await(() -> valueOf(future));
   }
 
-  /** The share of all jobs that is done, if each chain counts like those of its links that run. */
+  /** A guess at the share of the work that is done. */
   double doneShare() {
-    long open =
-        wanted.subList(next, wanted.size()).stream()
-            .filter(one -> !own.containsKey(one) && !equals.containsKey(one))
-            .filter(one -> !chainOf.containsKey(one) || mustRun(one))
-            .count();
-    return (double) (begun - running.size()) / Math.max(1, begun + open);
+    double done = 0;
+    double all = 0;
+    for (int i = 0; i < wanted.size(); i++) {
+      Point one = wanted.get(i);
+      all += costOf(one);
+      done += i < next || isJudged(one) ? costOf(one) : 0;
+    }
+    return done / all;
+  }
+
+  /** In plain runs. One that looks ahead is twice as long, and has a second one. */
+  private double costOf(Point point) {
+    if (own.containsKey(point) || !(equals.containsKey(point) || likelyLinks.contains(point))) {
+      return point.looksAhead() || scouts.isEmpty() ? 3 : 1;
+    }
+    return equals.containsKey(point) ? 0 : point.looksAhead() ? 3 : 0.2;
   }
 
   private <T> T await(Supplier<Optional<T>> result) {
@@ -261,7 +274,6 @@ final class PointQueue {
 
   private <T> Future<T> begun(Future<T> job) {
     running.add(job);
-    begun++;
     return job;
   }
 

@@ -27,7 +27,7 @@ final class PreparedStart implements Run.Witness {
   private final Map<String, Disks.Saved> disks = new TreeMap<>();
   private final List<Address> stopping = new ArrayList<>();
   private Duration age = Duration.ZERO;
-  private @Nullable String problem = "the system did not start and stop with another seed";
+  private @Nullable String problem = "the system did not start and stop with another seed.";
 
   private PreparedStart() {}
 
@@ -67,10 +67,10 @@ final class PreparedStart implements Run.Witness {
             .toList();
     for (ProgramLife one : programs) {
       if (inspection.programAt(one.shown()).isEmpty()) {
-        problem = "%s is a pod, whose files end with it".formatted(one.shown().host());
+        problem = "%s is a pod, whose files end with it.".formatted(one.shown().host());
         return false;
       } else if (one.stop() == ProgramLife.Stop.KILLED) {
-        problem = "%s does not stop at its signal".formatted(one.shown().host());
+        problem = "%s does not stop at its signal.".formatted(one.shown().host());
         return false;
       }
     }

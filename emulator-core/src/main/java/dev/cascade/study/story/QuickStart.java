@@ -22,6 +22,7 @@ final class QuickStart {
   private static final int POINTS_MIN = 16;
 
   private final StorySearch fromZero;
+  private final StorySearch.Listener listener;
 
   /** The points from the prepared start, by their lasting names. */
   private final Map<String, Point> twins = new TreeMap<>();
@@ -29,7 +30,8 @@ final class QuickStart {
   private @Nullable StorySearch prepared;
   private volatile @Nullable String problem;
 
-  QuickStart(StorySearch fromZero) {
+  QuickStart(StorySearch fromZero, StorySearch.Listener listener) {
+    this.listener = listener;
     this.fromZero = fromZero;
   }
 
@@ -74,6 +76,7 @@ final class QuickStart {
         problem = differenceOf(other).map("after a restart of all programs, "::concat).orElse(null);
         prepared = problem == null ? other : null;
       }
+      problem().ifPresent(why -> listener.tell("Each run begins from zero, as " + why));
     }
     return Optional.ofNullable(prepared);
   }
@@ -84,9 +87,9 @@ final class QuickStart {
           "the story does not hold without a fault. Maybe a stub forgets what it was told at the first start?");
     } else if (other.farRun().outcome() != fromZero.farRun().outcome()
         || !other.first().plan.equals(fromZero.first().plan)) {
-      return Optional.of("the story's work ends at another time");
+      return Optional.of("the story's work ends at another time.");
     } else if (twins.size() < other.points().size()) {
-      return Optional.of("two points cannot be told apart");
+      return Optional.of("two points cannot be told apart.");
     }
     return firstDifference(factsOf(fromZero), factsOf(other));
   }
@@ -107,7 +110,8 @@ final class QuickStart {
     return own.equals(others)
         ? Optional.empty()
         : Optional.of(
-            "the story has %s in place of %s".formatted(quoted(others, at), quoted(own, at)));
+            "the story has %s in place of %s. If a cache is the cause, maybe send a request like the attempt's before it?"
+                .formatted(quoted(others, at), quoted(own, at)));
   }
 
   private static String quoted(List<String> facts, int at) {

@@ -85,6 +85,11 @@ public final class StoryLoop implements AutoCloseable {
               }
 
               @Override
+              public void tell(String news) {
+                say(news);
+              }
+
+              @Override
               public void onTick(String run, long timeNanos) {
                 if (!hasPoints) {
                   showProgress(

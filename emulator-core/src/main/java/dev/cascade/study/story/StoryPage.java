@@ -68,7 +68,7 @@ final class StoryPage {
     page.element(
         "p",
         verdict.headline()
-            + ". Each row is a message or a write of the run without a fault. Each verdict is that of a run with one fault there.");
+            + ". Each row is a message or a write of the run without a fault. Each verdict is that of one fault there.");
     page.element("pre", String.join("\n", verdict.text()));
     verdict.leak().ifPresent(leak -> page.element("pre", String.join("\n", leak.lines())));
     search

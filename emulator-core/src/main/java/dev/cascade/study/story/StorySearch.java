@@ -45,7 +45,7 @@ final class StorySearch {
   /** Null if its runs begin from zero. */
   private final @Nullable PreparedStart start;
 
-  private final QuickStart quickStart = new QuickStart(this);
+  private final QuickStart quickStart;
   private final Map<Mode, StoryRun> listings = new EnumMap<>(Mode.class);
   private final List<Point> points = new ArrayList<>();
   private Supplier<Background> background = () -> Background.UNKNOWN;
@@ -64,6 +64,9 @@ final class StorySearch {
 
     default void warn(String warning) {}
 
+    /** Takes news that explain a wait. */
+    default void tell(String news) {}
+
     /** Tells the emulated time of a run. */
     default void onTick(String run, long timeNanos) {}
   }
@@ -79,6 +82,7 @@ final class StorySearch {
       BooleanSupplier isStopped,
       @Nullable PreparedStart start) {
     this.start = start;
+    this.quickStart = new QuickStart(this, listener);
     this.system = system;
     this.terms = terms;
     this.listener = listener;
