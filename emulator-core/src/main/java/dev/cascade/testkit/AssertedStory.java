@@ -132,16 +132,22 @@ final class AssertedStory implements AutoCloseable {
     }
     try {
       StoryLoop.Tried tried = loop.tryPoint(point);
-      if (!tried.alike().isEmpty()) {
-        AssertionError alike = new FailedRun.Failure(String.join("\n", tried.alike()), null);
-        alike.setStackTrace(new StackTraceElement[0]);
-        throw alike;
-      } else if (tried.run() != null) {
-        require(tried.run(), point);
+      StoryRun run = tried.run();
+      if (!tried.brief().isEmpty()) {
+        // A build ends with the messages of its failed tests, so the whole report is the cause.
+        Throwable report = run == null ? null : withoutStack(saved(run, point));
+        throw withoutStack(new FailedRun.Failure(String.join("\n", tried.brief()), report));
+      } else if (run != null) {
+        require(run, point);
       }
     } finally {
       writePage();
     }
+  }
+
+  private static FailedRun.Failure withoutStack(FailedRun.Failure failure) {
+    failure.setStackTrace(new StackTraceElement[0]);
+    return failure;
   }
 
   private void require(StoryRun run, @Nullable Point point) {

@@ -1,6 +1,7 @@
 package dev.cascade.study.story;
 
 import dev.cascade.engine.check.RunsStories;
+import dev.cascade.study.story.StoryRun.Outcome;
 import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
@@ -35,13 +36,13 @@ final class Causes {
    * @param points the first has the whole report
    */
   record Cause(String words, List<Point> points) {
-    /** The whole message of a later point; nothing for the first. */
-    List<String> linesFor(Point point) {
-      return point.equals(points.getFirst())
-          ? List.of()
-          : Wrapping.ofLines(
-              "Point %d, \"%s\", fails as point %d does."
-                  .formatted(point.number(), point.lastingName(), points.getFirst().number()));
+    /** The message of one of its points, for a build's list of failed tests. */
+    List<String> linesFor(Point point, Outcome outcome) {
+      String start = "Point %d, \"%s\", ".formatted(point.number(), point.lastingName());
+      if (!point.equals(points.getFirst())) {
+        return List.of(start + "fails as point %d does.".formatted(points.getFirst().number()));
+      }
+      return Wrapping.ofLines(start + StoryFailure.verbOf(outcome) + ":\n  " + words);
     }
   }
 

@@ -43,14 +43,9 @@ record StoryFailure(StoryRun run, StoryRun listing) {
         point == null
             ? withoutFault()
             : "At point %d, \"%s\", the story".formatted(point.number(), point.name());
-    String verb =
-        switch (run.outcome()) {
-          case VIOLATED -> " fails.";
-          case REFUSED -> " cannot run.";
-          default -> " is inconclusive.";
-        };
     String cause = causeOf(run);
-    List<String> lines = new ArrayList<>(Wrapping.ofLines(where + verb));
+    List<String> lines =
+        new ArrayList<>(Wrapping.ofLines(where + " " + verbOf(run.outcome()) + "."));
     lines.addAll(Wrapping.ofLines(cause.indent(2)));
     lines.addAll(attempts());
     if (run.outcome() == Outcome.VIOLATED) {
@@ -68,6 +63,14 @@ record StoryFailure(StoryRun run, StoryRun listing) {
     }
     lines.addAll(steps());
     return lines;
+  }
+
+  static String verbOf(Outcome outcome) {
+    return switch (outcome) {
+      case VIOLATED -> "fails";
+      case REFUSED -> "cannot run";
+      default -> "is inconclusive";
+    };
   }
 
   private String withoutFault() {

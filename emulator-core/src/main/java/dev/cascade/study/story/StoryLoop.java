@@ -59,9 +59,9 @@ public final class StoryLoop implements AutoCloseable {
    * The verdict of a point.
    *
    * @param run its own, if a user may want to read that
-   * @param alike says which earlier point fails in the same way; empty if none does
+   * @param brief its failure in a line or two; empty if it holds, or was chosen
    */
-  public record Tried(Outcome outcome, @Nullable StoryRun run, List<String> alike) {}
+  public record Tried(@Nullable StoryRun run, List<String> brief) {}
 
   /** Both consumers must take their lines from any thread. */
   public StoryLoop(
@@ -259,7 +259,11 @@ public final class StoryLoop implements AutoCloseable {
     }
     verdict.add(point, outcome, judgement, points.hasLookedAhead(point));
     verdict.noteWorkers(Objects.requireNonNull(runs).passesElsewhere());
-    return new Tried(outcome, run, cause == null || !takesAll ? List.of() : cause.linesFor(point));
+    if (cause == null || !takesAll) {
+      return new Tried(run, List.of());
+    }
+    return new Tried(
+        point.equals(cause.points().getFirst()) ? run : null, cause.linesFor(point, outcome));
   }
 
   private StoryRun checked(StoryRun run, PointQueue points) {

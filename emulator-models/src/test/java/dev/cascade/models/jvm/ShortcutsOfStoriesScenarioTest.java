@@ -55,6 +55,9 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
         .hasEntrySatisfying(
             "kill before INSERT receipts", way -> assertThat(way).startsWith("as equal to point"));
     assertThat(messageOf("loss of SELECT prices #3")).contains("FAULT: loss of", "run: ");
+    assertThat(results.get("loss of SELECT prices #3").getThrowable().orElseThrow())
+        .hasMessageMatching(
+            "Point .* fails:\n  .total. Expecting actual: 50 .*\\(CheckoutStories.java:\\d+\\)");
     assertThat(messageOf("loss of the reply to SELECT prices #3"))
         .matches("Point \\d+, .* fails as point \\d+ does.");
     assertThat(printed)

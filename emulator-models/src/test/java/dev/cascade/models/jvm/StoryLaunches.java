@@ -86,8 +86,11 @@ abstract class StoryLaunches {
         .toList();
   }
 
+  /** Returns the whole report, if the failure has one. */
   String messageOf(String name) {
-    return results.get(name).getThrowable().orElseThrow().getMessage().replaceAll("\\s+", " ");
+    Throwable failure = results.get(name).getThrowable().orElseThrow();
+    boolean isBrief = failure.getMessage().startsWith("Point ") && failure.getCause() != null;
+    return (isBrief ? failure.getCause() : failure).getMessage().replaceAll("\\s+", " ");
   }
 
   String onlyFailure() {
