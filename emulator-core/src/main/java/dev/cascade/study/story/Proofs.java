@@ -76,7 +76,7 @@ final class Proofs {
     } else if (row.meaning().protocol() == Protocol.POSTGRES) {
       if (stream.bytes().endsWith(READY + "I")) {
         inTransaction.remove(connection);
-      } else if (suspects.contains(row.request)) {
+      } else if (!isLikeIdleWork || suspects.contains(row.request)) {
         inTransaction.add(connection);
       }
     }
@@ -174,12 +174,14 @@ final class Proofs {
     return harms;
   }
 
-  /** A new reply to an idle request is a poll that has found work. */
+  /** A new reply to an idle request is a poll that has found work, so that needs a proof too. */
   private boolean isHarmless(StoryRow row, Predicate<StoryRow> isExcused) {
     if (isFull()) {
       return false;
     } else if (row.seen().isReply()) {
-      return !row.isWork() || suspects.contains(row.request) || isExcused.test(row);
+      return !row.isWork()
+          || isExcused.test(row)
+          || (row.request != null && (suspects.contains(row.request) || leavesNothing(row.request)));
     }
     return isExcused.test(row) || (!row.isWork() && row.isOfIdleKind) || leavesNothing(row);
   }
