@@ -181,7 +181,8 @@ final class Proofs {
     } else if (row.seen().isReply()) {
       return !row.isWork()
           || isExcused.test(row)
-          || (row.request != null && (suspects.contains(row.request) || leavesNothing(row.request)));
+          || (row.request != null
+              && (suspects.contains(row.request) || leavesNothing(row.request)));
     }
     return isExcused.test(row) || (!row.isWork() && row.isOfIdleKind) || leavesNothing(row);
   }

@@ -1,6 +1,5 @@
 package dev.cascade.study.story;
 
-import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.Repeats;
 import dev.cascade.engine.story.RunningStory;
@@ -9,11 +8,6 @@ import dev.cascade.engine.story.StoryPlan.Mode;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.RollingRestart;
 import dev.cascade.random.DurationText;
-import dev.cascade.run.remote.RunPool;
-import dev.cascade.scenario.DrawnSteps;
-import dev.cascade.scenario.Scenario;
-import dev.cascade.scenario.Timing;
-import dev.cascade.study.explore.ClassSharing;
 import dev.cascade.study.explore.SearchRun;
 import dev.cascade.study.story.StoryRun.Outcome;
 import java.time.Duration;
@@ -29,33 +23,21 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The runs of one story. They share their classes; one repeat with fresh ones checks that, of the
- * first violation or else of the first run.
- */
+/** Decides which runs a story needs: those without a fault, and those of a point or a chain. */
 final class StorySearch {
   /** The idle run outlasts the others by a fault and a restart; a guess. */
   private static final Duration IDLE_MARGIN = Duration.ofSeconds(70);
 
-  private final StorySystem system;
+  private final StoryRunner runner;
   private final StoryTerms terms;
   private final Listener listener;
-  private final BooleanSupplier isStopped;
-
-  /** Null if its runs begin from zero. */
-  private final @Nullable PreparedStart start;
-
   private final QuickStart quickStart;
   private final Map<Mode, StoryRun> listings = new EnumMap<>(Mode.class);
   private final List<Point> points = new ArrayList<>();
-  private Supplier<Background> background = () -> Background.UNKNOWN;
 
   /** The run without a fault that has looked ahead. */
   private @Nullable StoryRun farRun;
 
-  private volatile boolean sharesClasses = true;
-  private volatile boolean isConfirmed;
-  private boolean hasRepeatedViolation;
   private int changesOfStart;
 
   /** Hears of a search, from any of its threads. */
@@ -72,21 +54,14 @@ final class StorySearch {
   }
 
   StorySearch(StorySystem system, StoryTerms terms, Listener listener, BooleanSupplier isStopped) {
-    this(system, terms, listener, isStopped, null);
+    this(new StoryRunner(system, terms, listener, isStopped, null), terms, listener);
   }
 
-  private StorySearch(
-      StorySystem system,
-      StoryTerms terms,
-      Listener listener,
-      BooleanSupplier isStopped,
-      @Nullable PreparedStart start) {
-    this.start = start;
-    this.quickStart = new QuickStart(this, listener);
-    this.system = system;
+  private StorySearch(StoryRunner runner, StoryTerms terms, Listener listener) {
+    this.runner = runner;
     this.terms = terms;
     this.listener = listener;
-    this.isStopped = isStopped;
+    this.quickStart = new QuickStart(this, listener);
   }
 
   /**
@@ -98,14 +73,14 @@ final class StorySearch {
     StoryRun first = listOnce(isParallel);
     Optional<String> difference =
         points.isEmpty() && first.outcome() != Outcome.SKIPPED
-            ? differenceWithFresh(first)
+            ? runner.differenceWithFresh(first)
             : Optional.empty();
     if (difference.isEmpty()) {
       return first;
     }
     listener.warn(
         "The story begins again with fresh classes, which are slower. " + difference.get());
-    sharesClasses = false;
+    runner.takeFreshClasses();
     return listOnce(isParallel);
   }
 
@@ -114,7 +89,7 @@ final class StorySearch {
     points.clear();
     StoryPlan idlePlan =
         planOf(Mode.IDLE).resting(RunningStory.REST.plus(terms.lookAhead()).plus(IDLE_MARGIN));
-    CompletableFuture<StoryRun> idleRun = begin(idlePlan, isParallel);
+    CompletableFuture<StoryRun> idleRun = runner.begin(idlePlan, isParallel);
     CompletableFuture<Background> ofIdle =
         idleRun.handle(
             (run, failed) -> failed == null ? run.watch.background() : Background.UNKNOWN);
@@ -123,11 +98,11 @@ final class StorySearch {
             idleRun.isDone()
                 && (idleRun.isCompletedExceptionally()
                     || idleRun.join().outcome() != Outcome.HOLDS);
-    background = ofIdle::join;
+    runner.compareWith(ofIdle::join);
     StoryRun far =
         isInVain.getAsBoolean()
             ? null
-            : run(planOf(Mode.AS_WRITTEN).lookingAhead(terms.lookAhead()), isInVain);
+            : runner.run(planOf(Mode.AS_WRITTEN).lookingAhead(terms.lookAhead()), isInVain);
     Background idleOnly = ofIdle.join();
     StoryRun idle = PointQueue.valueOf(idleRun).orElseThrow();
     if (far == null || idle.outcome() != Outcome.HOLDS) {
@@ -143,13 +118,13 @@ final class StorySearch {
       return far.inconclusive(failure.get());
     }
     Background whole = idleOnly.with(far.watch.late().lasting(far.story()));
-    background = () -> whole;
+    runner.compareWith(() -> whole);
 
     Duration rest = restFor(far.need);
-    StoryRun first = run(planOf(Mode.AS_WRITTEN).resting(rest));
+    StoryRun first = runner.run(planOf(Mode.AS_WRITTEN).resting(rest));
     StoryRun last = listed(first, () -> StoryMistakes.in(first, terms));
     if (last.outcome() == Outcome.HOLDS && first.story().hasPair()) {
-      StoryRun swapped = run(planOf(Mode.SWAPPED).resting(rest));
+      StoryRun swapped = runner.run(planOf(Mode.SWAPPED).resting(rest));
       last = listed(swapped, () -> StoryMistakes.inSwapped(swapped, first));
     }
     if (last.outcome() != Outcome.HOLDS) {
@@ -157,24 +132,6 @@ final class StorySearch {
       return last;
     }
     return selectOnly().map(first::inconclusive).orElse(first);
-  }
-
-  private CompletableFuture<StoryRun> begin(StoryPlan plan, boolean isParallel) {
-    if (!isParallel) {
-      return CompletableFuture.completedFuture(run(plan));
-    }
-    try (RunPool pool = RunPool.here(1)) {
-      return CompletableFuture.supplyAsync(
-          () -> run(plan),
-          job -> {
-            var unused =
-                pool.submitHere(
-                    () -> {
-                      job.run();
-                      return plan;
-                    });
-          });
-    }
   }
 
   private StoryPlan planOf(Mode mode) {
@@ -272,19 +229,19 @@ final class StorySearch {
   StoryRun run(Point point, @Nullable Duration rest) {
     Duration time = Duration.ofNanos(point.trigger().timeNanos());
     StoryPlan plain = listingOf(point.mode()).plan;
-    StoryRun near = rest == null ? null : run(plain.withFault(time, rest), point, sharesClasses);
+    StoryRun near = rest == null ? null : runner.run(plain.withFault(time, rest), point);
     if (near != null
         && (terms.lookAhead().isZero()
             || (near.outcome() != Outcome.HOLDS && near.outcome() != Outcome.VIOLATED))) {
       return near;
     }
-    if (start != null && near != null && near.outcome() != Outcome.HOLDS) {
+    if (runner.isPrepared() && near != null && near.outcome() != Outcome.HOLDS) {
       return near; // the run from zero decides
     }
     StoryRun far = near;
     if (far == null || far.outcome() != Outcome.HOLDS || !far.need.isMet()) {
       StoryPlan ahead = plain.withFault(time, Duration.ZERO).lookingAhead(terms.lookAhead());
-      far = run(ahead, point, sharesClasses);
+      far = runner.run(ahead, point);
       if (!hasWaitedLonger(far) || !far.need.isMet()) {
         return far;
       }
@@ -293,7 +250,7 @@ final class StorySearch {
     StoryRun early =
         near != null && needed.equals(rest)
             ? near
-            : run(plain.withFault(time, needed), point, sharesClasses);
+            : runner.run(plain.withFault(time, needed), point);
     boolean holdsEarly = early.outcome() == Outcome.HOLDS;
     if (holdsEarly == (far.outcome() == Outcome.HOLDS)) {
       return early.needing(far.need);
@@ -321,73 +278,23 @@ final class StorySearch {
                     .stripTrailing()));
   }
 
-  /**
-   * Returns that run, or its inconclusive form if a repeat with fresh classes differs. If only
-   * shared classes are refused, it returns the repeat, and later points have fresh classes too.
-   */
+  /** See {@link StoryRunner#checked}. */
   StoryRun checked(StoryRun run) {
-    if (!mustRepeat(run)) {
-      return run;
-    }
-    boolean isDistrusted = isDistrusted(run);
-    StoryRun fresh = run(run.plan, run.point, false);
-    String difference = differenceOf(run, fresh).orElse(null);
-    if (difference == null) {
-      hasRepeatedViolation |= run.outcome() == Outcome.VIOLATED;
-      return run;
-    } else if (!sharesClasses) {
-      return isDistrusted ? fresh : run.inconclusive(sharingProblem(difference));
-    } else if (run.outcome() != Outcome.REFUSED || confirm().isPresent()) {
-      return run.inconclusive(sharingProblem(difference));
-    }
-    sharesClasses = false;
-    listener.warn("The story goes on with fresh classes, which are slower. " + difference);
-    return fresh;
+    return runner.checked(run, first());
   }
 
-  /** Whether {@link #checked} makes a run. */
   boolean mustRepeat(StoryRun run) {
-    return canRepeat(run)
-        && (run.outcome() == Outcome.REFUSED
-            || (run.outcome() == Outcome.VIOLATED && (!hasRepeatedViolation || isDistrusted(run))));
+    return runner.mustRepeat(run);
   }
 
-  /** Whether it had begun before the change to fresh classes. */
-  private boolean isDistrusted(StoryRun run) {
-    return !sharesClasses && ClassSharing.in(run.result().scenario()).isEmpty();
-  }
-
-  /** Checks the sharing of classes unless a violation has, and says what is wrong with it. */
+  /** See {@link StoryRunner#confirm}. */
   Optional<String> confirm() {
-    return isConfirmed
-        ? Optional.empty()
-        : differenceWithFresh(first()).map(StorySearch::sharingProblem);
+    return runner.confirm(first());
   }
 
-  private static String sharingProblem(String difference) {
-    return difference
-        + "\nMaybe give the programs classes(FRESH)? If that does not help, they read something from outside the emulation.";
-  }
-
-  private Optional<String> differenceWithFresh(StoryRun shared) {
-    return canRepeat(shared)
-        ? differenceOf(shared, run(shared.plan, shared.point, false))
-        : Optional.empty();
-  }
-
-  /** Whether a repeat would end at the same event. */
-  private static boolean canRepeat(StoryRun run) {
-    RunFailure failure = run.result().end().failure();
-    return failure == null
-        || (failure.kind() != RunFailure.Kind.MEMORY && failure.kind() != RunFailure.Kind.STUCK);
-  }
-
-  private Optional<String> differenceOf(StoryRun shared, StoryRun fresh) {
-    Optional<String> difference = ClassSharing.difference(shared.result(), fresh.result());
-    if (difference.isEmpty()) {
-      isConfirmed = true;
-    }
-    return difference;
+  /** Starts and stops the system. */
+  PreparedStart prepare() {
+    return runner.prepare(planOf(Mode.IDLE).resting(RunningStory.PATIENCE));
   }
 
   /** The way to begin runs from the disks of a first start. */
@@ -400,21 +307,9 @@ final class StorySearch {
     return !terms.firstStart() && changesOfStart >= changesMin;
   }
 
-  /** Starts and stops the system. */
-  PreparedStart prepare() {
-    Scenario idle = system.scenarioOf(planOf(Mode.IDLE).resting(RunningStory.PATIENCE), List.of());
-    Timing timing = idle.timing();
-    return PreparedStart.of(
-        withClasses(
-            DrawnSteps.seeded(idle, timing.seed() ^ 1, Objects.requireNonNull(timing.schedule())),
-            sharesClasses),
-        isStopped);
-  }
-
   /** Returns the same story from a prepared start, after its runs without a fault. */
   StorySearch from(PreparedStart prepared) {
-    StorySearch other = new StorySearch(system, terms, Listener.NONE, isStopped, prepared);
-    other.sharesClasses = sharesClasses;
+    StorySearch other = new StorySearch(runner.from(prepared), terms, Listener.NONE);
     var unused = other.listOnce(false);
     return other;
   }
@@ -422,7 +317,7 @@ final class StorySearch {
   /** Makes the run of a chain. */
   StoryRun run(Chain chain, Duration rest) {
     StoryPlan plan = planOf(chain, rest, chain.isInOneTry() ? 1 : chain.faults(), Duration.ZERO);
-    return run(plan, List.of(), null, new ChainWatch(chain, first()), sharesClasses, isStopped);
+    return runner.run(plan, new ChainWatch(chain, first()));
   }
 
   /**
@@ -433,8 +328,7 @@ final class StorySearch {
   Optional<StoryRun> leakAfter(Chain chain, StoryRun stuck, Duration rest) {
     List<Point.Trigger> faults = Objects.requireNonNull(stuck.watch.chain()).triggers();
     Duration time = Collections.max(List.of(terms.lookAhead(), RunningStory.REST));
-    StoryRun run =
-        run(planOf(chain, rest, faults.size(), time), faults, null, null, sharesClasses, isStopped);
+    StoryRun run = runner.run(planOf(chain, rest, faults.size(), time), faults);
     List<Attempt> probes = run.story().repeater().probes();
     return Optional.of(run)
         .filter(any -> run.outcome() == Outcome.VIOLATED && !probes.isEmpty())
@@ -446,48 +340,5 @@ final class StorySearch {
         .plan
         .withFault(Duration.ofNanos(chain.linkOf(0).trigger().timeNanos()), rest)
         .repeating(new Repeats(chain.attempt(), faults, probeFor));
-  }
-
-  private StoryRun run(StoryPlan plan) {
-    return run(plan, null, sharesClasses);
-  }
-
-  private StoryRun run(StoryPlan plan, BooleanSupplier isInVain) {
-    return run(
-        plan,
-        List.of(),
-        null,
-        null,
-        sharesClasses,
-        () -> isStopped.getAsBoolean() || isInVain.getAsBoolean());
-  }
-
-  private StoryRun run(StoryPlan plan, @Nullable Point point, boolean shares) {
-    return run(
-        plan, point == null ? List.of() : List.of(point.trigger()), point, null, shares, isStopped);
-  }
-
-  private StoryRun run(
-      StoryPlan plan,
-      List<Point.Trigger> faults,
-      @Nullable Point point,
-      @Nullable ChainWatch chain,
-      boolean shares,
-      BooleanSupplier stop) {
-    boolean isIdle = plan.mode() == Mode.IDLE;
-    String name = isIdle ? "the idle system" : "the story without a fault";
-    return StoryRun.of(
-        withClasses(system.scenarioOf(plan, faults), shares),
-        plan,
-        point,
-        new StoryWatch(
-            new StoryWatch.Setting(terms, isIdle ? null : background, start),
-            chain,
-            time -> listener.onTick(name, time)),
-        stop);
-  }
-
-  private static Scenario withClasses(Scenario scenario, boolean shares) {
-    return shares ? ClassSharing.in(scenario).orElse(scenario) : scenario;
   }
 }
