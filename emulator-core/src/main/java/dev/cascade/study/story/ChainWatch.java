@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -54,6 +55,15 @@ final class ChainWatch {
       if (link.kind() != Point.Kind.DELAY) {
         lost.put(stream.connection(), seen.index);
       }
+    }
+  }
+
+  /**
+   * Takes a server's write. Until a delay is over, the server's own work is none of its request.
+   */
+  void beforeReply(RunningStory story) {
+    if (!triggers.isEmpty() && chain.linkOf(0).kind() == Point.Kind.DELAY) {
+      Objects.requireNonNull(triggers.getLast().before()).heldUntilNanos = story.faultEndNanos();
     }
   }
 

@@ -101,7 +101,7 @@ final class Proofs {
       return false;
     }
     ServerTraces server = serverOf(row);
-    long fromNanos = row.first().timeNanos();
+    long fromNanos = Math.max(row.first().timeNanos(), row.first().heldUntilNanos);
     long untilNanos = row.lastNanos() + (reply == null ? StepFilter.WORK_NANOS : 0);
     return switch (row.meaning().protocol()) {
       case POSTGRES ->

@@ -32,6 +32,9 @@ final class SeenEffect {
   /** Its place among the effects that its run has followed. */
   int index;
 
+  /** The time until which the delay of a chain has held it back; else 0. */
+  long heldUntilNanos;
+
   /** Only a named program's request in an attempt has one. */
   Identity identity = Identity.NONE;
 

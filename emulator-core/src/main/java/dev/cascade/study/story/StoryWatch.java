@@ -217,6 +217,8 @@ final class StoryWatch implements Run.Witness, Cues {
     seen.index = effects++;
     if (isOfStep && effect.stream() != null && !seen.isReply()) {
       identify(seen, effect.stream());
+    } else if (chain != null && seen.isReply()) {
+      chain.beforeReply(story());
     }
     if (isIdle && phase != Phase.STARTING && kinds.size() < REMEMBERED_MAX) {
       kinds.add(seen.kind());
