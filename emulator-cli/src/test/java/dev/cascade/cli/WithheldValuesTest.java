@@ -562,7 +562,11 @@ class WithheldValuesTest {
   void oldValuesGoOnceNoScenarioIsWhereItWasSaved() throws IOException {
     Path values = folder.resolve("values");
     String kept = Withholding.saved(OTHER_PROGRAMS, scenario);
-    Withholding.saved(OTHER_PROGRAMS, project.resolve("a-later-run"));
+    for (int run = 0; run < 20; run++) { // more than a file lists
+      Path later = Files.createDirectories(project.resolve("runs/" + run));
+      Withholding.saved(OTHER_PROGRAMS, later);
+    }
+    Files.move(project.resolve("runs"), folder.resolve("deleted"));
     String gone = Withholding.saved(OTHER_PROGRAMS.replace(MARK, "gone"), project.resolve("gone"));
     try (Stream<Path> files = Files.list(values)) {
       files.forEach(file -> file.toFile().setLastModified(0));

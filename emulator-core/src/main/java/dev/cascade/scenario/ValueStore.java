@@ -40,7 +40,7 @@ final class ValueStore {
   /** The secrets among them: the JVM that reads them may have another environment. */
   private static final String MASKED = "masked";
 
-  /** The saved scenarios that need them, the latest first. */
+  /** The saved scenarios that need them, or folders above these. */
   private static final String PLACES = "places";
 
   private static final int PLACES_MAX = 16;
@@ -71,7 +71,7 @@ final class ValueStore {
     return digest + ".yaml";
   }
 
-  static void keep(Map<String, Scalar> values, Path saved) throws IOException {
+  static synchronized void keep(Map<String, Scalar> values, Path saved) throws IOException {
     Path folder = folder();
     if (!folder.isAbsolute()) { // it would lie in the project
       throw new IOException("This user has no home folder");
@@ -89,10 +89,7 @@ final class ValueStore {
     content.put(VALUES, RecordWriter.mapping(values));
     content.put(MASKED, masked);
     Path file = folder.resolve(nameOf(digestOf(values)));
-    Stream<String> earlier = placesIn(file).stream().filter(place -> new File(place).exists());
-    content.put(
-        PLACES,
-        Stream.concat(Stream.of(saved.toString()), earlier).distinct().limit(PLACES_MAX).toList());
+    content.put(PLACES, with(placesIn(file), saved));
     Path partial = Files.createTempFile(folder, null, ".partial"); // has the mode 600
     try {
       Files.writeString(partial, YamlWriter.write(RecordWriter.mapping(content)));
@@ -103,6 +100,22 @@ final class ValueStore {
     if (PRUNED.add(folder)) {
       prune(folder.toFile(), file.toFile().lastModified() - KEPT.toMillis());
     }
+  }
+
+  /** Too many places give way to their folders, which exist for at least as long. */
+  private static List<String> with(List<String> places, Path saved) {
+    if (places.stream()
+        .anyMatch(place -> (saved + File.separator).startsWith(place + File.separator))) {
+      return places;
+    }
+    return Stream.concat(places.stream(), Stream.of(saved.toString()))
+        .map(
+            place ->
+                places.size() < PLACES_MAX
+                    ? place
+                    : Objects.requireNonNullElse(new File(place).getParent(), place))
+        .distinct()
+        .toList();
   }
 
   /** A test with a random value leaves a new file at each failure. */
