@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.analysis.words.MechanismLines;
 import dev.cascade.run.result.Fact;
 import dev.cascade.run.result.Line;
+import dev.cascade.run.result.RunJson;
 import dev.cascade.study.audit.execution.Harm;
 import dev.cascade.study.audit.experiment.Kind;
 import dev.cascade.study.audit.experiment.Trigger;
@@ -79,10 +80,17 @@ class AuditFolderTest {
     audit.systemText = ChaosMeshTest.SYSTEM.replace("app=db", "app=" + secret);
     Finding finding = finding("db", null);
     Remedy remedy =
-        RemedyCopy.of(finding.remedies().getFirst()).valuesText("path: /" + secret).build();
+        RemedyCopy.of(finding.remedies().getFirst())
+            .valuesText("path: /" + secret)
+            .settings(Map.of("topology.db.endpoints./" + secret + ".hold", "1s"))
+            .build();
     audit.findings = List.of(FindingCopy.of(finding).remedies(List.of(remedy)).build());
 
-    assertThat(List.of(written(AuditFolder.remedyName(1)), written(AuditFolder.chaosName(1))))
+    assertThat(
+            List.of(
+                written(AuditFolder.remedyName(1)),
+                written(AuditFolder.chaosName(1)),
+                RunJson.text(remedy)))
         .allSatisfy(text -> assertThat(text).contains(Masking.MASK).doesNotContain(secret));
   }
 

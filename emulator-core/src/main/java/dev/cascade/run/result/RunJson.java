@@ -51,12 +51,17 @@ public final class RunJson {
 
   private RunJson() {}
 
-  /** Returns a generator that masks the secrets in its strings. */
+  /** Returns a generator that masks the secrets in its strings, and in keys with a path. */
   public static JsonGenerator masking(JsonGenerator json) {
     return new JsonGeneratorDelegate(json, false) {
       @Override
       public void writeString(@Nullable String text) throws IOException {
         super.writeString(text == null ? null : Masking.masked(text));
+      }
+
+      @Override
+      public void writeFieldName(String name) throws IOException {
+        super.writeFieldName(name.contains("/") ? Masking.masked(name) : name);
       }
     };
   }
