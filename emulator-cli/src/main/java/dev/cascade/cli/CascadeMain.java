@@ -302,15 +302,11 @@ public final class CascadeMain implements Callable<Integer> {
       return explain(full, err);
     }
     if (thrown instanceof ScenarioException invalid) {
-      invalid.problems().forEach(err::println);
+      invalid.problems().forEach(problem -> tell(problem.toString(), err));
       code = ExitCode.USAGE;
     } else if (thrown instanceof OtherHistoryException) {
       err.println("cascade: " + thrown.getMessage());
       code = ExitCode.DEVIATED;
-    } else if (thrown instanceof ImportException && Boolean.getBoolean("cascade.stderr.terminal")) {
-      Wrapping.ofMessage(CommandName.ofProcess().in("cascade: " + thrown.getMessage()))
-          .forEach(err::println);
-      code = ExitCode.USAGE;
     } else if (thrown instanceof InvalidPathException unspelt) {
       String reason =
           unspelt.getReason().contains("unmappable")
@@ -321,7 +317,12 @@ public final class CascadeMain implements Callable<Integer> {
           .forEach(err::println);
       code = ExitCode.USAGE;
     } else if (isUsersOwn(thrown)) {
-      err.println("cascade: " + thrown.getMessage());
+      String message = "cascade: " + thrown.getMessage();
+      if (message.contains("./cascade ") && !(thrown instanceof ImportException)) {
+        err.println(message); // its command must stay in one piece
+      } else {
+        tell(message, err);
+      }
       code = ExitCode.USAGE;
     } else {
       err.println("cascade: internal error: " + thrown);
@@ -340,6 +341,15 @@ public final class CascadeMain implements Callable<Integer> {
       return (OutOfMemoryError) thrown;
     }
     return fullMemoryIn(thrown.getCause());
+  }
+
+  /** Wraps an error for a terminal. In a pipe it stays one line, as editors and scripts read it. */
+  private static void tell(String error, PrintWriter err) {
+    if (Boolean.getBoolean("cascade.stderr.terminal")) {
+      Wrapping.ofMessage(CommandName.ofProcess().in(error)).forEach(err::println);
+    } else {
+      err.println(error);
+    }
   }
 
   private static boolean isUsersOwn(Exception thrown) {

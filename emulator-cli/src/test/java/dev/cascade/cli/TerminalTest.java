@@ -43,6 +43,16 @@ class TerminalTest {
         arguments.toArray(String[]::new));
   }
 
+  @Test
+  void errorsAreBrokenBetweenWords() {
+    assertThat(run("--set", "duration=as long as it takes for the whole queue to drain again"))
+        .isEqualTo(2);
+
+    assertThat(terminal.screen().lines())
+        .hasSizeGreaterThan(1)
+        .allMatch(line -> line.length() <= 80);
+  }
+
   @Tag("incident")
   @Test
   void blockIsDrawnInItsPlaceAndTakenAway() {

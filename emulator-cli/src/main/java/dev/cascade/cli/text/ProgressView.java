@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 public final class ProgressView implements RunListener {
   private static final long LINE_EVERY_NANOS = Duration.ofSeconds(10).toNanos();
   private static final long DRAW_EVERY_NANOS = Duration.ofMillis(200).toNanos();
-  private static final int BAR = 32;
+
+  /** Leaves room in 80 columns for the figures beside it. */
+  private static final int BAR = 20;
 
   private final Screen screen;
   private final PrintWriter err;
