@@ -24,6 +24,7 @@ import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.study.audit.Audit;
 import dev.cascade.study.sweep.Levels;
 import dev.cascade.study.sweep.SweepPlan;
+import dev.cascade.study.sweep.Sweeper;
 import dev.cascade.study.sweep.SweptValue;
 import dev.cascade.text.Masking;
 import java.io.IOException;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Saved scenarios refer to the values that programs get. Each of those has a mark. */
@@ -146,6 +148,7 @@ class WithheldValuesTest {
           - {name: db, model: postgres, config: {settings: {a: mArK}, schema: [{sql: mArK}]}}
         method:
           - {name: change, action: configure, target: db, set: {settings: {a: mArK}}}
+          - {name: rotate, set: {deployments.till.manifest.1.stringData.pin: mArK}}
       """;
 
   @TempDir Path folder;
@@ -239,22 +242,35 @@ class WithheldValuesTest {
                 .hash());
   }
 
-  @Test
-  void savedCommandKeepsOnlySmallNumbersOfAProgram() {
+  @ParameterizedTest
+  @CsvSource({
+    "configuration.given=7, true, true",
+    "topology.cluster.deployments.till.secrets.keys.spare=7, true, true",
+    "topology.cluster.deployments.till.manifest.1.stringData.pin=7, true, true",
+    "topology.cluster.deployments.till.manifest.0.data.hook=Nw==, true, true",
+    "topology.cluster.deployments.till.manifest.2.data.mode=7, true, false",
+    "topology.gone.secrets.a=7, true, true",
+    "configuration.word=7, true, false",
+    "topology.job.environment.A=7, true, false",
+    "topology.api.threads=7, false, false"
+  })
+  void settingIsJudgedByWhereItsValueGoes(String setting, boolean forProgram, boolean secret) {
     var file = new ScenarioReader(Models.catalog()).read(scenario);
 
-    assertThat(
-            Stream.of(
-                    "configuration.word=a",
-                    "topology.job.environment.A=123456",
-                    "topology.job.environment.A=1,2,4",
-                    "duration=9s")
-                .map(file::withheld))
-        .containsExactly(
-            "configuration.word=***",
-            "topology.job.environment.A=***",
-            "topology.job.environment.A=1,2,4",
-            "duration=9s");
+    assertThat(file.isForProgram(setting)).isEqualTo(forProgram);
+    assertThat(file.isSecret(setting)).isEqualTo(secret);
+  }
+
+  @Test
+  void warningDoesNotQuoteAShortValueOfASecret() {
+    var file = new ScenarioReader(Models.catalog()).read(scenario);
+    List<String> settings = List.of("configuration.given=mArK", "configuration.given=mArK2");
+
+    assertThat(file.overridden(settings, null, List.of()))
+        .singleElement()
+        .asString()
+        .contains("--set configuration.given=***", "overrides")
+        .doesNotContain(MARK);
   }
 
   @Test
@@ -387,8 +403,9 @@ class WithheldValuesTest {
     String latest = cli.runs().resolve("tills/latest").toString();
     Path small = cli.runs().resolve("small.yaml");
     String secret = "--set=topology.job.environment.URL=/a/mArK-hook-1";
+    String pin = "--set=configuration.given=4711";
 
-    Cli.Said run = cli.keeping("run", scenario.toString(), typed, secret, "--no-causes", "-v");
+    Cli.Said run = cli.keeping("run", scenario.toString(), typed, secret, pin, "--no-causes", "-v");
     RunInfo about = RunFolder.at(Path.of(latest)).about();
     Cli.Said saved =
         cli.keeping(
@@ -410,7 +427,7 @@ class WithheldValuesTest {
         .map(Cli.Said::code)
         .as("%s", List.of(why.err(), replay.err(), shrink.err(), again.err()))
         .containsExactly(1, 0, 0, 0, 0, 1, 1, 1);
-    assertThat(run.out()).contains("--set " + setting, "environment.URL=***'");
+    assertThat(run.out()).contains("--set " + setting, "environment.URL=***'", "given=***'");
     assertThat(saved.out()).contains(about.traceHash());
     assertThat(Path.of(latest, "metrics.csv")).content().contains("/hooks/***#1");
     assertUnmarked(cli.runs());
@@ -428,23 +445,51 @@ class WithheldValuesTest {
             scenario.toString(),
             "--seeds=1",
             "--set=topology.job.environment.TOKEN=mArK-typed",
-            "--set=configuration.word=mArK-one-1,mArK-two-2");
+            "--set=topology.job.environment.POOL=5,10",
+            "--set=configuration.given=mArK,mArK2");
 
     assertUnmarked("the output", said.out() + said.err());
     assertThat(said.out()).contains("***#1", "***#2");
     assertUnmarked(cli.runs());
+    try (Stream<Path> files = Files.walk(cli.runs())) {
+      assertThat(files.filter(file -> file.endsWith("sweep.json")).findAny().orElseThrow())
+          .content()
+          .contains("TOKEN=***", "POOL=5,10", "given=***");
+    }
   }
 
   @Test
-  void withheldLevelsStillSetTheirValues() {
+  void sweepRefusesToShowTheValuesOfASecret() {
+    Emulation base =
+        Emulation.of(new ScenarioReader(Models.catalog()).read(scenario), List.of(), 1);
+    Levels range = Levels.of("configuration.given=4711..4713:1").orElseThrow();
+
+    assertThatThrownBy(() -> new Sweeper(base, planOf(range.withheldIn(base.file())), ""))
+        .hasMessageContaining("is for a Secret")
+        .hasMessageNotContaining("4711");
+  }
+
+  private static SweepPlan planOf(Levels levels) {
+    return new SweepPlan(List.of(levels), List.of(1L), List.of(), List.of(), null, false, null);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "given, 17, 42",
+    "given, 1s, 2s",
+    "given, on, off",
+    "word, abc, on",
+    "word, 5, 123456789"
+  })
+  void numberedLevelsStillSetTheirValues(String key, String one, String other) {
     var file = new ScenarioReader(Models.catalog()).read(scenario);
-    Levels levels = Levels.of("configuration.word=mArK-one-1,b").orElseThrow().withheldIn(file);
-    var plan = new SweepPlan(List.of(levels), List.of(1L), List.of(), List.of(), null, false, null);
+    String start = "configuration." + key + "=";
+    Levels levels = Levels.of(start + one + "," + other).orElseThrow().withheldIn(file);
 
     assertThat(levels.all()).map(SweptValue::text).containsExactly("***#1", "***#2");
     assertThat(levels.all())
-        .flatMap(level -> plan.settings(List.of(level)))
-        .containsExactly("configuration.word=mArK-one-1", "configuration.word=b");
+        .flatMap(level -> planOf(levels).settings(List.of(level)))
+        .containsExactly(start + one, start + other);
   }
 
   @ParameterizedTest
@@ -456,7 +501,7 @@ class WithheldValuesTest {
         "configuration.word=1048576..16777216:x4",
         "topology.api.pick=round-robin,least-requests"
       })
-  void sweepShowsAmountsShortWordsAndTheSettingsOfModels(String setting) {
+  void sweepShowsAmountsSwitchesAndTheSettingsOfModels(String setting) {
     Levels levels = Levels.of(setting).orElseThrow();
 
     assertThat(levels.withheldIn(new ScenarioReader(Models.catalog()).read(scenario)))

@@ -24,11 +24,12 @@ final class GivenValues {
       Pattern.compile(
           "^\\.spec\\.(?!stacks\\.|expect\\.)\\w+\\.(.*\\.)?"
               + "(environment|properties|arguments|files|command|script|setUp|overrides|settings|sql|secrets"
-              + "|manifest\\.(.*\\.)?(data|binaryData|value|args|annotations))\\.",
+              + "|manifest\\.(.*\\.)?(data|stringData|binaryData|value|args|annotations))\\.",
           Pattern.DOTALL);
 
   /** Those that hold the values of Kubernetes' Secrets. */
-  static final Pattern OF_SECRETS = Pattern.compile("\\.secrets\\.");
+  static final Pattern OF_SECRETS =
+      Pattern.compile("\\.(secrets|manifest\\.(.*\\.)?stringData)\\.");
 
   /** The models of a test's builders have their entry's name as a suffix. */
   private static final Pattern PROGRAM_MODEL =

@@ -10,6 +10,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -22,18 +25,21 @@ final class OverriddenValues {
 
   private final List<Tree> values = new ArrayList<>();
   private final Map<Tree, String> reasons = new LinkedHashMap<>();
+  private final Map<Location, Location> shownPlaces = new TreeMap<>();
   private List<Tree> effective = List.of();
   private ScenarioDocument document;
 
   /** Applies settings to a document, which may have them already. */
-  OverriddenValues(ScenarioDocument start, List<String> settings) {
+  OverriddenValues(ScenarioDocument start, List<String> settings, Predicate<String> isSecret) {
     document = start;
     for (String setting : settings) {
       ScenarioPatch patch = PatchFormat.option(setting, new Problems());
       List<Tree> own =
           PatchFormat.valuesOf(patch).stream().flatMap(OverriddenValues::leaves).toList();
       values.addAll(own);
-      then("later value (%s)".formatted(setting), old -> old.patched(patch, new Problems()));
+      String shown = isSecret.test(setting) ? PatchFormat.masked(setting) : setting;
+      shownPlaces.put(PatchFormat.locationOf(setting), PatchFormat.locationOf(shown));
+      then("later value (%s)".formatted(shown), old -> old.patched(patch, new Problems()));
       List<Tree> used = usedLeaves(Section.CONFIGURATION);
       own.stream()
           .filter(value -> !used.contains(value))
@@ -63,7 +69,9 @@ final class OverriddenValues {
         .map(
             lost ->
                 new ScenarioProblem(
-                    ScenarioProblem.Severity.WARNING, lost.getKey().location(), lost.getValue()))
+                    ScenarioProblem.Severity.WARNING,
+                    Objects.requireNonNull(shownPlaces.get(lost.getKey().location())),
+                    lost.getValue()))
         .distinct()
         .toList();
   }

@@ -9,7 +9,6 @@ import dev.cascade.scenario.config.Tree.Mapping;
 import dev.cascade.scenario.patch.PatchFormat;
 import dev.cascade.scenario.patch.ScenarioDocument;
 import dev.cascade.scenario.patch.ScenarioPatch;
-import dev.cascade.text.Masking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -166,7 +165,7 @@ public final class ScenarioFile {
       return List.of();
     }
     Problems ignored = new Problems(); // reading the variant reports them
-    OverriddenValues values = new OverriddenValues(given, settings);
+    OverriddenValues values = new OverriddenValues(given, settings, this::isSecret);
     if (experiment != null) {
       values.then(
           "experiment (%s)".formatted(experiment),
@@ -256,31 +255,26 @@ public final class ScenarioFile {
     return texts.get(true, any -> document.text());
   }
 
+  /** Whether {@code path=value} gives a value to a program, or has a secret. */
+  public boolean isForProgram(String setting) {
+    return reaches(GivenValues.ALL, setting);
+  }
+
+  /** Whether {@code path=value} gives a value to a Secret, or has a secret. */
+  public boolean isSecret(String setting) {
+    return reaches(GivenValues.OF_SECRETS, setting);
+  }
+
   /**
-   * Returns {@code path=value} for a saved command: without a value that a program gets, except for
-   * small numbers, over which a sweep may range.
+   * Follows the value into the document: its path does not tell the kind of a manifest's object.
    */
-  public String withheld(String setting) {
-    return without(GivenValues.ALL, setting);
-  }
-
-  /** The same for a printed command, which lacks only a value with a secret. */
-  public String printed(String setting) {
-    return without(GivenValues.OF_SECRETS, setting);
-  }
-
-  private String without(Pattern settings, String setting) {
-    if (setting.matches("[^=]*=(?!.*\\d{6})[\\d.,:]+")) {
-      return setting;
-    }
-    GivenValues values = new GivenValues(given.root(), settings);
-    String path = setting.split("=", 2)[0];
-    String keys = ".spec." + path.replaceFirst("^spec\\.", "") + ".";
-    return PatchFormat.valuesOf(PatchFormat.option(setting, new Problems())).stream()
-            .flatMap(value -> GivenValues.leavesOf(value, keys).stream())
-            .anyMatch(values::has)
-        ? path + "=" + Masking.MASK
-        : setting;
+  private boolean reaches(Pattern settings, String setting) {
+    Problems problems = new Problems();
+    Mapping patched = given.patched(PatchFormat.option(setting, problems), problems).root();
+    boolean isLost = !problems.errors().isEmpty(); // as below a list that a later one has replaced
+    Location option = PatchFormat.locationOf(setting);
+    return new GivenValues(patched, settings)
+        .all().stream().anyMatch(leaf -> isLost || leaf.value().location().equals(option));
   }
 
   /** A reader of other files that name the same models. */

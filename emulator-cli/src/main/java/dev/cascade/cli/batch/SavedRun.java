@@ -98,7 +98,7 @@ public record SavedRun(
 
   /** A command that lacks a value gives way to one that takes the values from the folder. */
   private static String saved(String command, Path folder, RunResult result) {
-    return command.contains("=" + Masking.MASK + "'") ? Repeat.of(folder, result) : command;
+    return command.contains("=" + Masking.MASK) ? Repeat.of(folder, result) : command;
   }
 
   private static @Nullable SpaceTime diagram(RunResult result, PageKind page) {

@@ -29,13 +29,13 @@ public final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    ScenarioFile file = which.read(output); // it tells which values are secret
     if (how.time == RunningOptions.Time.real) {
       throw new UsageException(
           "compare shows what a mitigation changes in the same run, which needs virtual time. Maybe run"
               + " each alone: ./cascade run %s --mitigation NAME --time real"
-                  .formatted(which.typed()));
+                  .formatted(which.printed(which.typed())));
     }
-    ScenarioFile file = which.read(output);
     which.warnOfOverridden(List.of(), output); // its mitigations are meant to change the base
     Scenario base = file.scenario();
     List<List<String>> choices = new ArrayList<>();

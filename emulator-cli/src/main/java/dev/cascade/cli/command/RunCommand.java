@@ -88,7 +88,8 @@ public final class RunCommand implements Callable<Integer> {
       if (whatHelps) {
         throw new UsageException(
             "--what-helps is about one run. Maybe compare over all seeds: ./cascade compare %s --seeds %d..%d"
-                .formatted(which.typed(), seeds.get(0), seeds.get(seeds.size() - 1)));
+                .formatted(
+                    which.printed(which.typed()), seeds.get(0), seeds.get(seeds.size() - 1)));
       }
       return new VariantRuns(which, how, many, output)
           .run("run", file, List.of(how.mitigations()), seeds)

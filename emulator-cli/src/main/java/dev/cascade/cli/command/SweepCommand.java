@@ -91,7 +91,7 @@ public final class SweepCommand implements Callable<Integer> {
     ScenarioFile file = fixed.read(output, typed.settings(typed.first()));
     Emulation base = how.emulation(file);
     SweepPlan plan = plan(varied.stream().map(levels -> levels.withheldIn(file)).toList());
-    String command = command(fixed.with(which.settings));
+    String command = command(fixed.with(which.settings), plan);
     fixed.warnOfOverridden(how.mitigations.names, output);
     SweepFolder folder = new SweepFolder(how.runs.folder(), base.scenario());
     Sweeper sweeper = new Sweeper(base, plan, command).onRun(folder::append);
@@ -119,8 +119,15 @@ public final class SweepCommand implements Callable<Integer> {
         varied, how.seeds.all(), measures, chosen, until, down, TypedTime.orNull(hold));
   }
 
-  private String command(ScenarioOptions read) {
-    StringBuilder text = new StringBuilder("./cascade sweep ").append(read.typed());
+  /** The command has the values that the results show anyway. */
+  private String command(ScenarioOptions read, SweepPlan plan) {
+    List<String> numbered =
+        plan.varied().stream().filter(Levels::isWithheld).map(Levels::path).toList();
+    String options =
+        read.typedShowing(
+            setting ->
+                Levels.of(setting).filter(one -> !numbered.contains(one.path())).isPresent());
+    StringBuilder text = new StringBuilder("./cascade sweep ").append(options);
     measures.forEach(measure -> text.append(" --measure ").append(Shell.quoted(measure)));
     chosen.forEach(property -> text.append(" --property ").append(Shell.quoted(property)));
     if (until != null) {

@@ -8,13 +8,15 @@ import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioProblem;
 import dev.cascade.scenario.ScenarioReader;
 import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.scenario.patch.PatchFormat;
 import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -157,26 +159,29 @@ public final class ScenarioOptions {
 
   /** The options as they were typed, for a command that is saved: without programs' values. */
   public String typed() {
-    return typed(ScenarioFile::withheld);
+    return typedShowing(_ -> false);
+  }
+
+  /** The same with the values of some settings. */
+  public String typedShowing(Predicate<String> isShown) {
+    return typed((file, setting) -> !isShown.test(setting) && file.isForProgram(setting));
   }
 
   /** Puts those values back into a command for the terminal, unless they have a secret. */
   public String printed(String command) {
-    return command.replace(typed(), typed(ScenarioOptions::withoutSecret));
+    return command.replace(typed(), typed(ScenarioFile::isSecret));
   }
 
-  /** A mask within a value would let the command run with another one. */
-  private static String withoutSecret(ScenarioFile file, String setting) {
-    return Masking.masked(setting).equals(setting)
-        ? file.printed(setting)
-        : setting.split("=", 2)[0] + "=" + Masking.MASK;
-  }
-
-  private String typed(BiFunction<ScenarioFile, String, String> shown) {
+  private String typed(BiPredicate<ScenarioFile, String> isWithheld) {
     StringBuilder text = new StringBuilder(Shell.quoted(scenario));
     for (String setting : settings) {
-      text.append(" --set ")
-          .append(Shell.quoted(whole == null ? setting : shown.apply(whole, setting)));
+      boolean hasMask = // within a value, it would let the command run with another one
+          !Masking.masked(setting).equals(setting);
+      String shown =
+          hasMask || (whole != null && isWithheld.test(whole, setting))
+              ? PatchFormat.masked(setting)
+              : setting;
+      text.append(" --set ").append(Shell.quoted(shown));
     }
     values.forEach(file -> text.append(" --values ").append(Shell.quoted(file.toString())));
     if (duration != null) {

@@ -1,9 +1,9 @@
 package dev.cascade.run.batch;
 
 import dev.cascade.run.Emulation;
-import dev.cascade.scenario.Location;
 import dev.cascade.scenario.ScenarioException;
 import dev.cascade.scenario.config.Problems;
+import dev.cascade.scenario.patch.PatchFormat;
 import dev.cascade.scenario.patch.ScenarioPatch;
 import java.lang.ref.SoftReference;
 import java.util.List;
@@ -53,7 +53,7 @@ public record Variant(String name, List<String> settings, LongFunction<Emulation
     for (String setting : settings) {
       if (setting.matches("(spec\\.)?seed=.*")) {
         problems.error(
-            Location.of("--set " + setting),
+            PatchFormat.locationOf(setting),
             "The seeds of the study override this value. Maybe use --seeds?");
       }
     }

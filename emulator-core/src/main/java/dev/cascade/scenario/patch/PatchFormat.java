@@ -48,7 +48,7 @@ public final class PatchFormat {
 
   /** Reads the argument of {@code --set}: {@code path=value}. */
   public static ScenarioPatch option(String setting, Problems problems) {
-    Location at = Location.of("--set " + setting);
+    Location at = locationOf(setting);
     int equals = setting.indexOf('=');
     if (equals < 1) {
       problems.error(at, "A setting is path=value. Maybe configuration.rate=200/s?");
@@ -64,6 +64,16 @@ public final class PatchFormat {
         ? ScenarioPatch.EMPTY
         : new ScenarioPatch(
             List.of(new Change(Operation.SET, setting.substring(0, equals), value, at)));
+  }
+
+  /** The location of the values that an argument of {@code --set} has. */
+  public static Location locationOf(String setting) {
+    return Location.of("--set " + setting);
+  }
+
+  /** Returns such an argument with a mask in place of its value. */
+  public static String masked(String setting) {
+    return setting.split("=", 2)[0] + "=" + Masking.MASK;
   }
 
   /** Reads the changes of a valid mitigation: its {@code set}, then its {@code patch}. */

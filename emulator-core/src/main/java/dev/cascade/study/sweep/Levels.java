@@ -12,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -33,6 +34,7 @@ public final class Levels {
   private static final Pattern RANGE =
       Pattern.compile("([^.,:]*(?:\\.\\d+)?[^.,:]*)\\.\\.(.+?)(?::(.*))?");
   private static final Pattern BEGINS = Pattern.compile("-?\\d.*");
+  private static final Pattern SWITCH = Pattern.compile("(?i)true|false|on|off|yes|no");
 
   private final String path;
   private final List<SweptValue> all;
@@ -92,7 +94,7 @@ public final class Levels {
     for (String part : text.split(",", -1)) {
       if (part.isBlank()) {
         throw new StudyException(
-            "The list (%s) has a gap. Maybe one comma too many?".formatted(text));
+            "The list of (%s) has a gap. Maybe one comma too many?".formatted(path));
       }
       parts.add(part.strip());
     }
@@ -114,7 +116,7 @@ public final class Levels {
             ? levels.stream().map(SweptValue::value).distinct().count() == levels.size()
             : new LinkedHashSet<>(parts).size() == parts.size();
     if (!distinct) {
-      throw new StudyException("The list (%s) has a value twice.".formatted(text));
+      throw new StudyException("The list of (%s) has a value twice.".formatted(path));
     }
     requireFew(text, levels.size());
     return new Levels(path, levels, null, null, true);
@@ -241,19 +243,17 @@ public final class Levels {
   }
 
   /**
-   * The same levels, numbered in their order if this list may give a program a secret. Short words
-   * and amounts with a unit are none.
+   * The same levels, numbered in their order if this list is for a Secret, or gives a program
+   * anything but amounts and switches.
    */
   public Levels withheldIn(ScenarioFile file) {
     List<String> texts = all.stream().map(SweptValue::text).toList();
-    boolean mayHaveSecret =
-        !isRange()
-            && texts.stream()
-                .filter(Masking::isDistinct)
-                .filter(text -> Amount.parse(text).filter(one -> !one.unit().isEmpty()).isEmpty())
-                .map(text -> path + "=" + text)
-                .anyMatch(setting -> !file.withheld(setting).equals(setting));
-    if (!mayHaveSecret) {
+    Predicate<String> isWithheld =
+        text ->
+            isAmountOrSwitch(text)
+                ? file.isSecret(path + "=" + text)
+                : file.isForProgram(path + "=" + text);
+    if (isRange() || texts.stream().noneMatch(isWithheld)) {
       return this;
     }
     List<SweptValue> numbered =
@@ -263,9 +263,30 @@ public final class Levels {
     return new Levels(path, numbered, null, null, true, texts);
   }
 
+  /** A long number without a unit may be a token. */
+  private static boolean isAmountOrSwitch(String text) {
+    return Amount.parse(text)
+        .map(amount -> !amount.unit().isEmpty() || !Masking.isDistinct(text))
+        .orElseGet(() -> SWITCH.matcher(text).matches());
+  }
+
+  /** Whether the levels only number the values. */
+  public boolean isWithheld() {
+    return !withheld.isEmpty();
+  }
+
+  /** Refuses levels that would show the values of a Secret. */
+  void requireNoSecret(ScenarioFile file) {
+    if (!isWithheld() && file.isSecret(path + "=0")) {
+      throw new StudyException(
+          "The setting (%s) is for a Secret, whose values the results would show. Maybe a list (a,b,c), which the command sweep only numbers?"
+              .formatted(path));
+    }
+  }
+
   /** Returns the {@code path=value} that sets a level. */
   String setting(SweptValue level) {
-    return path + "=" + (withheld.isEmpty() ? level.text() : withheld.get(all.indexOf(level)));
+    return path + "=" + (isWithheld() ? withheld.get(all.indexOf(level)) : level.text());
   }
 
   /** Returns the path of the varied setting. */

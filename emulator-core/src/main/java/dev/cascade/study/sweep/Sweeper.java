@@ -42,13 +42,14 @@ public final class Sweeper {
    *
    * @param base the emulation to vary, with its mitigations and options
    * @param command the command that repeats the sweep, for its files; may be empty
-   * @throws StudyException if the scenario lacks what the plan names
+   * @throws StudyException if the scenario lacks what the plan names, or a Secret would be shown
    */
   public Sweeper(Emulation base, SweepPlan plan, String command) {
     this.base = base;
     this.plan = plan;
     this.command = command;
     this.scenario = scenario(plan.first());
+    plan.varied().forEach(levels -> levels.requireNoSecret(base.file()));
     StudyException.requireKnown("measurement", plan.measures(), scenario.measurements().keySet());
     this.properties = properties();
   }
