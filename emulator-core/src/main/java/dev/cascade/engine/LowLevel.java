@@ -115,7 +115,7 @@ public interface LowLevel {
     /**
      * Returns the files of the machine, or of a pod's container, which the first caller creates.
      */
-    HostFiles files(Supplier<HostFiles> first);
+    HostFiles files(Supplier<HostFiles.Own> first);
 
     /** Sets what names the request behind an effect, for the text of a crash before that. */
     void nameRequestsWith(Supplier<String> request);

@@ -59,7 +59,7 @@ public final class PodControl {
   }
 
   /** Returns the files that the containers of the caller's pod share; the first call makes them. */
-  public static HostFiles filesOf(Env<?> env, Supplier<HostFiles> empty) {
+  public static HostFiles filesOf(Env<?> env, Supplier<HostFiles.Shared> empty) {
     HostRuntime host = hostOf(env);
     PodKernels.Pod pod = Objects.requireNonNull(host.pods().of(env.self().process()));
     HostFiles files = host.disks().filesOfPod(pod.process, empty);

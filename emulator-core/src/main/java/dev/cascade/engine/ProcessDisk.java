@@ -129,7 +129,7 @@ abstract class ProcessDisk {
     }
 
     @Override
-    public HostFiles files(Supplier<HostFiles> first) {
+    public HostFiles files(Supplier<HostFiles.Own> first) {
       HostFiles files = disk.host.disks().files(container, first);
       files.slow(disk.host.disk().latencyNanos(), disk.host.nowNanos());
       return files;

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
 /** A host's files, grouped by lifetime: container, machine or volume. */
 public final class Disks {
   private final Map<String, FileTable> containers = new TreeMap<>();
-  private final Map<String, HostFiles> containerFiles = new TreeMap<>();
-  private final Map<String, HostFiles> podFiles = new TreeMap<>();
+  private final Map<String, HostFiles.Own> containerFiles = new TreeMap<>();
+  private final Map<String, HostFiles.Shared> podFiles = new TreeMap<>();
   private final FileTable volume;
   private FileTable machine = new FileTable();
   private Space space = new Space();
-  private @Nullable HostFiles files;
+  private HostFiles.@Nullable Own files;
   private @Nullable InlineSync inline;
   private @Nullable Map<FileTable, FileTable> scratch;
 
@@ -28,9 +28,9 @@ public final class Disks {
   /** The machine's own disk after a clean shutdown. */
   public static final class Saved {
     private final FileTable machine;
-    private final @Nullable Supplier<HostFiles> files;
+    private final @Nullable Supplier<HostFiles.Own> files;
 
-    private Saved(FileTable machine, @Nullable Supplier<HostFiles> files) {
+    private Saved(FileTable machine, @Nullable Supplier<HostFiles.Own> files) {
       this.machine = machine;
       this.files = files;
     }
@@ -57,7 +57,7 @@ public final class Disks {
   /**
    * The file system of bytes of a container, or else the machine's. Its first caller creates it.
    */
-  public HostFiles files(@Nullable String container, Supplier<HostFiles> first) {
+  public HostFiles.Own files(@Nullable String container, Supplier<HostFiles.Own> first) {
     if (container != null) {
       return containerFiles.computeIfAbsent(container, any -> first.get());
     } else if (files == null) {
@@ -67,7 +67,7 @@ public final class Disks {
   }
 
   /** The file system that the containers of a pod share. Its first caller creates it. */
-  public HostFiles filesOfPod(String pod, Supplier<HostFiles> first) {
+  public HostFiles.Shared filesOfPod(String pod, Supplier<HostFiles.Shared> first) {
     return podFiles.computeIfAbsent(pod, any -> first.get());
   }
 
@@ -146,7 +146,7 @@ public final class Disks {
     disks.space = space;
     disks.files = files;
     disks.podFiles.putAll(podFiles);
-    podFiles.values().forEach(HostFiles::reboot);
+    podFiles.values().forEach(HostFiles.Shared::reboot);
     return disks;
   }
 

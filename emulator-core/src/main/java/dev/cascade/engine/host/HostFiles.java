@@ -12,14 +12,18 @@ public interface HostFiles {
   /** Sets the latency that a fault adds from this time on, also to the writes under way. */
   void slow(long latencyNanos, long nowNanos);
 
-  /** Returns a source of copies, for any thread. Nobody may use these files afterwards. */
-  default Supplier<HostFiles> frozen() {
-    throw new UnsupportedOperationException("Only the files of a machine can be kept.");
-  }
-
   /** Undoes some of the changes that are not safe at this time, and returns them. */
   List<FileTable.LostWrites> crash(RandomStream random, long nowNanos);
 
-  /** Drops the files that were only in memory. */
-  default void reboot() {}
+  /** The files of the program on a machine, or in one container. */
+  interface Own extends HostFiles {
+    /** Returns a source of copies, for any thread. Nobody may use these files afterwards. */
+    Supplier<Own> frozen();
+  }
+
+  /** The files that the containers of a pod share. */
+  interface Shared extends HostFiles {
+    /** Drops the files that were only in memory. */
+    void reboot();
+  }
 }

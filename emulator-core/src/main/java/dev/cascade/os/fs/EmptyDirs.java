@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * and a reboot of their node. Their kernels are apart, so only one of them can lock or map a file,
  * or use a socket or a pipe.
  */
-public final class EmptyDirs implements HostFiles {
+public final class EmptyDirs implements HostFiles.Shared {
   /** Keeps the numbers of its files apart from those of a container's own. */
   private static final long FIRST_NUMBER = 1L << 30;
 

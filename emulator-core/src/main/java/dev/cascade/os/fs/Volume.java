@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * auto_da_alloc (Linux, Documentation/admin-guide/ext4.rst). Each change has a number, and a sync
  * covers the changes up to its start. Time acts when the next call comes.
  */
-public final class Volume implements HostFiles {
+public final class Volume implements HostFiles.Own {
   public static final int BLOCK_BYTES = 4096;
 
   /** Linux's vm.dirty_writeback_centisecs: how often it looks for old changes. */
@@ -299,7 +299,7 @@ public final class Volume implements HostFiles {
   }
 
   @Override
-  public Supplier<HostFiles> frozen() {
+  public Supplier<Own> frozen() {
     sync();
     Image image = new Image(this);
     return () -> {

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -60,8 +61,17 @@ public final class FakeModel implements ProgramModel<FakeModel.Config> {
     return new Config(false, Flaw.NONE, List.of(dependsOn));
   }
 
-  private static final class Files implements HostFiles {
+  private static final class Files implements HostFiles.Own {
     private final List<String> names = new ArrayList<>();
+
+    @Override
+    public Supplier<Own> frozen() {
+      return () -> {
+        Files copy = new Files();
+        copy.names.addAll(names);
+        return copy;
+      };
+    }
 
     @Override
     public void sync() {}
