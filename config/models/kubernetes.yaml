@@ -1929,8 +1929,17 @@ deployments: []
 #       outlasts their restarts. If absent, the mount has the program's files at this path. (a text)
 #       emptyDir:
 
-#       Whether a reboot of the node empties that emptyDir, as with medium: Memory. (true or false)
+#       Whether that emptyDir is a tmpfs, as with medium: Memory. It does not use the disk, and a
+#       reboot of the node empties it. (true or false)
 #       inMemory: false
+
+#       Size of that tmpfs, beyond which writes fail with ENOSPC; none if absent. (a size such as
+#       512Mi)
+#       sizeLimit:
+
+#       Group of the volume, of new files in it, and a further one of the program; none if absent.
+#       (a whole number)
+#       fsGroup:
 
 #       Whether each change fails with EROFS, as in a ConfigMap. (true or false)
 #       readOnly: false
@@ -1939,8 +1948,8 @@ deployments: []
 #       Others have 644. (a mapping by name, each a text)
 #       modes: {}
 
-#       Part of those modes that applies to the program. With any but owner, their files belong to
-#       root. (one of root, owner, group, others)
+#       Part of those modes, or of the emptyDir's, that applies to the program. With group or
+#       others, those files or the emptyDir belong to root. (one of root, owner, group, others)
 #       rights: owner
 
 #   Work of the program before it listens. Without it, the program listens at once. (a mapping)

@@ -130,7 +130,7 @@ final class FileCalls {
     DiskFile file = seekable(task);
     EINVAL.failIf(task.argument(2) < 0 || task.argument(3) <= 0);
     EBADF.failIf(!file.mayWrite());
-    EOPNOTSUPP.failIf(!file.node().isInMemory() || task.intArgument(1) != 0);
+    EOPNOTSUPP.failIf(!(file.node() instanceof SharedFiles.Content) || task.intArgument(1) != 0);
     EFBIG.failIf(task.argument(2) > Long.MAX_VALUE - task.argument(3));
     return resize(task, file, Math.max(file.node().size(), task.argument(2) + task.argument(3)));
   }

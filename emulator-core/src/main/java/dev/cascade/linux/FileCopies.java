@@ -165,7 +165,10 @@ final class FileCopies {
   Optional<Volume.Sync> sync(Tracee thread, long from, long to) {
     List<Volume.Sync> all = new ArrayList<>();
     forEachShared(
-        thread, from, to, (copy, part) -> all.add(copy.file.sync(part.from(), part.to())));
+        thread,
+        from,
+        to,
+        (copy, part) -> copy.file.sync(part.from(), part.to()).ifPresent(all::add));
     return all.stream()
         .findFirst()
         .map(first -> new Volume.Sync(first.path(), () -> all.forEach(one -> one.finish().run())));

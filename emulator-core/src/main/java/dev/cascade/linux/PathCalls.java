@@ -15,15 +15,16 @@ import dev.cascade.os.fs.FileTree;
 import dev.cascade.os.fs.Inode;
 import dev.cascade.os.fs.OpenFile;
 import dev.cascade.os.fs.OpenFile.Flag;
+import dev.cascade.os.fs.Tmpfs;
 import dev.cascade.os.fs.Volume;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 
 /** The calls that take a path. */
 final class PathCalls {
@@ -332,10 +333,13 @@ final class PathCalls {
     long tmpfs = 0x01021994;
     long inodes = 1 << 24;
     long block = Volume.BLOCK_BYTES;
+    Tmpfs memory = node.tmpfs();
     long free =
-        node.isOnDisk()
-            ? machine.host.disk().freeBytes(0)
-            : node.isInMemory() ? machine.sharedFiles.freeBytes() : 0;
+        memory == null
+            ? (node.isOnDisk() ? machine.host.disk().freeBytes(0) : 0)
+            : memory.root().equals(machine.sharedFiles.root())
+                ? machine.sharedFiles.freeBytes()
+                : memory.freeBytes(0);
     long validFlags = 0x20 | (node.isMounted() ? 1 : 0);
     task.memory.put(
         task.argument(1),
@@ -344,7 +348,7 @@ final class PathCalls {
                 ? proc
                 : node.isInMemory() ? tmpfs : ext4,
             block,
-            (node.isInMemory() ? SystemCalls.MEMORY_BYTES : machine.host.diskBytes()) / block,
+            (memory == null ? machine.host.diskBytes() : memory.sizeBytes) / block,
             free / block,
             free / block,
             inodes,
@@ -369,18 +373,26 @@ final class PathCalls {
   }
 
   private void setOwner(Task task, Inode node, int index) {
+    int group = task.intArgument(index + 1);
+    EPERM.failIf(!List.of(-1, Machine.USER).contains(task.intArgument(index)));
     EPERM.failIf(
-        IntStream.of(task.intArgument(index), task.intArgument(index + 1))
-            .anyMatch(id -> id != -1 && id != Machine.USER));
-    setAttributes(node, old -> old);
+        !List.of(-1, Machine.USER, node.attributes().group()).contains(group)
+            && !machine.host.volume().groups().contains(group));
+    setAttributes(node, old -> old.withOwner(-1, group));
   }
 
   private void setTimes(Task task) {
     Inode node = task.argument(1) == 0 ? opened(task) : nodeAt(task, task.intArgument(3));
     long at = task.argument(2);
-    if (at != 0
-        && task.memory.getLong(at + Long.BYTES) == OMIT
-        && task.memory.getLong(at + 3 * Long.BYTES) == OMIT) {
+    long first = at == 0 ? NOW : task.memory.getLong(at + Long.BYTES);
+    long second = at == 0 ? NOW : task.memory.getLong(at + 3 * Long.BYTES);
+    if (first == OMIT && second == OMIT) {
+      return;
+    } else if (first == NOW
+        && second == NOW
+        && !node.isMounted()
+        && node.attributes().user() != Machine.USER) {
+      tree.touch(node);
       return;
     }
     long accessed = timeAt(task, at, node.attributes().accessedNanos());

@@ -290,7 +290,7 @@ final class ProcessFiles {
         TracerPid:\t0
         Uid:%s
         Gid:%<s
-        Groups:\t
+        Groups:\t%s
         %sThreads:\t%d
         SigPnd:\t%016x
         ShdPnd:\t%016x
@@ -307,6 +307,9 @@ final class ProcessFiles {
         thread.id,
         process.parentId(),
         ("\t" + Machine.USER).repeat(4),
+        machine.host.volume().groups().stream()
+            .map(group -> group + " ")
+            .collect(Collectors.joining()),
         thread.hasEnded ? "" : memory,
         threadsOf(process).size(),
         signals(thread.pending::containsKey),

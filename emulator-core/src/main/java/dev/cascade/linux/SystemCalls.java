@@ -7,6 +7,8 @@ import static dev.cascade.os.Errno.EPERM;
 import dev.cascade.linux.ptrace.Call;
 import dev.cascade.linux.ptrace.Register;
 import dev.cascade.linux.ptrace.Struct;
+import dev.cascade.os.Errno;
+import dev.cascade.os.fs.Tmpfs;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -15,8 +17,7 @@ import java.util.stream.IntStream;
 
 /** The calls that describe the machine, the user and the limits. Nothing real shows through. */
 final class SystemCalls {
-  /** The size of its memory; a guess at a small server. */
-  static final long MEMORY_BYTES = 4L << 30;
+  static final long MEMORY_BYTES = Tmpfs.BYTES_MAX;
 
   // Options of prctl(2) and arch_prctl(2)
   private static final int SET_PARENT_DEATH_SIGNAL = 1;
@@ -68,7 +69,7 @@ final class SystemCalls {
     calls.on(task -> Machine.USER, Call.GETUID, Call.GETEUID, Call.GETGID, Call.GETEGID);
     calls.onDone(Call.GETRESUID, SystemCalls::putIds);
     calls.onDone(Call.GETRESGID, SystemCalls::putIds);
-    calls.on(Call.GETGROUPS, task -> 0);
+    calls.on(Call.GETGROUPS, this::putGroups);
     calls.on(task -> setIds(task, 1), Call.SETUID, Call.SETGID);
     calls.on(task -> setIds(task, 2), Call.SETREUID, Call.SETREGID);
     calls.on(task -> setIds(task, 3), Call.SETRESUID, Call.SETRESGID);
@@ -110,6 +111,17 @@ final class SystemCalls {
 
   private static void putIds(Task task) {
     IntStream.range(0, 3).forEach(i -> task.memory.putInt(task.argument(i), Machine.USER));
+  }
+
+  /** A size of 0 only asks for their number. */
+  private long putGroups(Task task) {
+    List<Integer> groups = machine.host.volume().groups();
+    int size = task.intArgument(0);
+    Errno.EINVAL.failIf(size != 0 && size < groups.size());
+    for (int i = 0; i < Math.min(size, groups.size()); i++) {
+      task.memory.putInt(task.argument(1) + (long) i * Integer.BYTES, groups.get(i));
+    }
+    return groups.size();
   }
 
   private static long setIds(Task task, int count) {

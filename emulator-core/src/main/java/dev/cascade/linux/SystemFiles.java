@@ -51,7 +51,7 @@ final class SystemFiles {
                     "/dev/vda / ext4 rw,relatime 0 0\n",
                     "shm /dev/shm tmpfs rw,relatime 0 0\n"));
     int cores = machine.command.cores();
-    texts.put(PROC + "/mounts", () -> mounts);
+    texts.put(PROC + "/mounts", this::mounts);
     texts.put(PROC + "/meminfo", () -> MEMORY);
     texts.put(
         PROC + "/cpuinfo",
@@ -112,7 +112,7 @@ final class SystemFiles {
     } else if (caller != null && path.equals(PROC + "/thread-self")) {
       return KernelFile.link(path, caller.process.id + "/task/" + caller.id);
     } else if (ProcessFiles.isOfProcess(path)) {
-      return ProcessFiles.find(machine, path, mounts);
+      return ProcessFiles.find(machine, path, mounts());
     }
     return namesIn(path).isEmpty() ? null : KernelFile.folder(path, () -> namesIn(path));
   }
@@ -163,5 +163,12 @@ final class SystemFiles {
 
   private static String seconds(long ticks) {
     return BigDecimal.valueOf(ticks, 2).toPlainString();
+  }
+
+  /** A container gets its volumes after this is made. */
+  private String mounts() {
+    return machine.host.volume().pathsInMemory().stream()
+        .map(one -> "tmpfs %s tmpfs rw,relatime 0 0\n".formatted(one.replace(" ", "\\040")))
+        .collect(Collectors.joining("", mounts, ""));
   }
 }

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 @SuppressWarnings("DoNotCallSuggester") // rewritten code calls the hooks that always throw
 public final class AttributeHooks {
   private static final String ROOT = "root";
+  private static final long TMPFS_DEVICE = 4;
   private static final long SECOND_NANOS = 1_000_000_000;
 
   /** The fields for the time of birth differ between updates of a release. */
@@ -54,7 +55,7 @@ public final class AttributeHooks {
     setInt(into, "st_nlink", node.linkCount());
     setInt(into, "st_uid", attributes.user());
     setInt(into, "st_gid", attributes.group());
-    setLong(into, "st_dev", node.isMounted() ? 2 : 1);
+    setLong(into, "st_dev", node.isMounted() ? 2 : node.isInMemory() ? TMPFS_DEVICE : 1);
     setLong(into, "st_ino", node.serial());
     setLong(into, "st_size", node.size());
     setTime(into, "st_atime", attributes.accessedNanos());
@@ -176,10 +177,10 @@ public final class AttributeHooks {
 
   @Hook(at = INSTEAD, of = UNIX + "statvfs0")
   public static void statDisk(long path, Object into) {
-    UnixCalls.run(tree -> tree.access(text(path), 0));
-    long freeBlocks = UnixCalls.call(files -> files.disk.freeBytes(0)) / BLOCK_BYTES;
+    Inode node = find(path, true);
+    long freeBlocks = UnixCalls.call(files -> files.disk.freeBytesAt(node)) / BLOCK_BYTES;
     setLong(into, "f_frsize", BLOCK_BYTES);
-    setLong(into, "f_blocks", UnixCalls.call(files -> files.disk.sizeBytes()) / BLOCK_BYTES);
+    setLong(into, "f_blocks", UnixCalls.call(files -> files.disk.sizeBytesAt(node)) / BLOCK_BYTES);
     setLong(into, "f_bfree", freeBlocks);
     setLong(into, "f_bavail", freeBlocks);
   }
@@ -187,11 +188,18 @@ public final class AttributeHooks {
   @Hook(
       at = INSTEAD,
       of = {"sun/nio/fs/LinuxFileStore.findMountEntry", "sun/nio/fs/BsdFileStore.findMountEntry"})
-  public static Object mount() {
+  public static Object mount(Object store) {
+    long device =
+        UNSAFE.getLong(
+            store, UNSAFE.objectFieldOffset(Internals.type("sun/nio/fs/UnixFileStore"), "dev"));
+    return device == TMPFS_DEVICE ? entry("tmpfs", "tmpfs") : entry("/dev/vda", "ext4");
+  }
+
+  private static Object entry(String device, String type) {
     Object entry = UNSAFE.allocateInstance(Internals.type("sun/nio/fs/UnixMountEntry"));
-    UnixCalls.setText(entry, "name", "/dev/vda");
+    UnixCalls.setText(entry, "name", device);
     UnixCalls.setText(entry, "dir", "/");
-    UnixCalls.setText(entry, "fstype", "ext4");
+    UnixCalls.setText(entry, "fstype", type);
     UnixCalls.setText(entry, "opts", "rw,relatime");
     return entry;
   }
@@ -203,6 +211,6 @@ public final class AttributeHooks {
         "sun/nio/fs/BsdFileSystem.getMountEntries"
       })
   public static Object mounts() {
-    return List.of(mount());
+    return List.of(entry("/dev/vda", "ext4"));
   }
 }

@@ -184,7 +184,10 @@ public final class FileHooks {
     return kind(system, file) == 0
         ? 0
         : ProcessFiles.call(
-            files -> which == TOTAL_SPACE ? files.disk.sizeBytes() : files.disk.freeBytes(0));
+            files ->
+                which == TOTAL_SPACE
+                    ? files.disk.sizeBytesAt(files.tree.find(pathOf(file)))
+                    : files.disk.freeBytesAt(files.tree.find(pathOf(file))));
   }
 
   @Hook(at = INSTEAD, of = UNIX + "getNameMax0")

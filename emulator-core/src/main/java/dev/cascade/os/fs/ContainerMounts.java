@@ -8,20 +8,24 @@ import org.jspecify.annotations.Nullable;
  * The volumes that one container of a pod mounts.
  *
  * @param container its name, which its restarts keep
+ * @param memoryBytes the limit of its memory
  */
-public record ContainerMounts(EmptyDirs shared, String container, List<Mount> mounts) {
+public record ContainerMounts(
+    EmptyDirs shared, String container, long memoryBytes, List<Mount> mounts) {
   /**
    * One mount.
    *
    * @param emptyDir a volume's name, and any subPath after a slash; null for the container's own
    *     files at this path
-   * @param modes the rights of such files, by their paths
-   * @param rights the part of those modes that applies to the program
+   * @param tmpfsBytes the size of an emptyDir in memory; null for one on the disk
+   * @param modes the rights of the container's own files, by their paths
+   * @param rights the part of those modes, or of an emptyDir's, that applies to the program
    */
   public record Mount(
       String path,
       @Nullable String emptyDir,
-      boolean isInMemory,
+      @Nullable Long tmpfsBytes,
+      @Nullable Integer fsGroup,
       boolean isReadOnly,
       Map<String, Integer> modes,
       Rights rights) {}
@@ -39,6 +43,11 @@ public record ContainerMounts(EmptyDirs shared, String container, List<Mount> mo
       this.shift = shift;
     }
 
+    /** Whether the program may change the mode, the owner and the times. */
+    boolean owns() {
+      return this == ROOT || this == OWNER;
+    }
+
     /** Returns its bits to read (4), write (2) and execute (1). */
     public int in(int mode) {
       if (this == ROOT) {
@@ -51,7 +60,7 @@ public record ContainerMounts(EmptyDirs shared, String container, List<Mount> mo
   /**
    * Mounts them over the files of a new container.
    *
-   * @throws IllegalArgumentException if a path leads through a file
+   * @throws IllegalArgumentException if a path leads through a file, or mounts disagree
    */
   public void installOn(Volume own) {
     if (own.mountTable.isEmpty()) { // else a set-up has had them

@@ -6,12 +6,14 @@ import dev.cascade.os.Errno;
 import dev.cascade.os.fs.ContainerMounts.Mount;
 import dev.cascade.os.fs.Inode.Folder;
 import dev.cascade.random.RandomStream;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,31 +27,69 @@ public final class EmptyDirs implements HostFiles.Shared {
 
   final Volume volume = new Volume(HostDisk.START_NANOS, 1, FIRST_NUMBER);
 
-  /** The containers that have put their files into each volume. */
-  private final Map<String, Set<String>> fillers = new LinkedHashMap<>();
+  /**
+   * One volume.
+   *
+   * @param first the mount that has made it
+   * @param fillers the containers that have put their files into it
+   * @param made the folders that the kubelet has made
+   */
+  private record EmptyDir(Mount first, Folder root, Set<String> fillers, List<Folder> made) {}
 
-  /** The volumes with the medium Memory. */
-  private final Set<String> inMemory = new LinkedHashSet<>();
+  /** The growth that each container has caused, which counts as its use. */
+  private static final class Charges {
+    private final Map<String, Long> byContainer = new LinkedHashMap<>();
+    private long allBytes;
 
-  /** The growth that each container has caused, which counts as its use of the disk. */
-  private final Map<String, Long> charges = new LinkedHashMap<>();
+    void charge(String container, long usedBytes) {
+      byContainer.merge(container, usedBytes - allBytes, Long::sum);
+      allBytes = usedBytes;
+    }
 
-  private long chargedBytes;
+    long of(String container) {
+      return Math.clamp(byContainer.getOrDefault(container, 0L), 0, allBytes);
+    }
+  }
+
+  private final Map<String, EmptyDir> all = new LinkedHashMap<>();
+  private final Charges disk = new Charges();
+  private final Charges memory = new Charges();
   private @Nullable MountTable caller;
 
-  /** Notes a container's mounts, and returns those of the volumes that it has yet to fill. */
+  /**
+   * Makes a container's missing volumes, and returns the mounts of those that it has yet to fill.
+   */
   List<Mount> add(String container, List<Mount> mounts) {
     List<Mount> unfilled =
         mounts.stream()
-            .filter(mount -> mount.emptyDir() != null && !fillersOf(mount).contains(container))
+            .filter(mount -> mount.emptyDir() != null && !of(mount).fillers.contains(container))
             .toList();
-    unfilled.forEach(mount -> fillersOf(mount).add(container));
-    unfilled.stream().filter(Mount::isInMemory).map(EmptyDirs::nameOf).forEach(inMemory::add);
+    unfilled.forEach(mount -> of(mount).fillers.add(container));
     return unfilled;
   }
 
-  private Set<String> fillersOf(Mount mount) {
-    return fillers.computeIfAbsent(nameOf(mount), any -> new LinkedHashSet<>());
+  private EmptyDir of(Mount mount) {
+    EmptyDir found = all.computeIfAbsent(nameOf(mount), _ -> make(mount));
+    if (!Objects.equals(found.first.tmpfsBytes(), mount.tmpfsBytes())
+        || !Objects.equals(found.first.fsGroup(), mount.fsGroup())) {
+      throw new IllegalArgumentException(
+          "The mounts of the emptyDir (%s) differ in inMemory, sizeLimit or fsGroup. Maybe give them all the same?"
+              .formatted(nameOf(mount)));
+    }
+    return found;
+  }
+
+  /** Follows pkg/volume/emptydir/empty_dir.go, and changeFilePermission in volume_linux.go. */
+  private EmptyDir make(Mount mount) {
+    Folder root =
+        mount.tmpfsBytes() == null
+            ? new Folder(volume, 0777)
+            : new Tmpfs(volume, mount.tmpfsBytes(), mode -> new RegularFile(volume, mode)).root;
+    if (mount.fsGroup() != null) {
+      root.joinGroup(mount.fsGroup());
+    }
+    volume.withoutCharge(() -> volume.root.put(nameOf(mount), root, volume));
+    return new EmptyDir(mount, root, new LinkedHashSet<>(), new ArrayList<>(List.of(root)));
   }
 
   private static String nameOf(Mount mount) {
@@ -73,46 +113,69 @@ public final class EmptyDirs implements HostFiles.Shared {
 
   @Override
   public void reboot() {
-    for (String name : inMemory) {
-      fillers.remove(name);
-      volume.root.removeAll(name);
+    for (EmptyDir one : List.copyOf(all.values())) {
+      if (one.root.isInMemory()) {
+        all.remove(nameOf(one.first));
+        volume.root.removeAll(nameOf(one.first));
+      }
     }
+    memory.byContainer.clear();
+    memory.allBytes = 0;
   }
 
-  /** Gives its folders the paths that a container knows them by. */
+  /** Gives its folders the paths and the owner that a container knows them by. */
   void enter(MountTable table) {
     if (!table.equals(caller)) {
       if (caller != null) {
-        charge(caller.container);
+        charge();
         caller.detach();
       }
       caller = table;
       table.attach();
+      table.showOwners();
     }
   }
 
-  /** Returns the space that a container's calls have taken so far. */
+  Stream<Folder> foldersOfKubelet() {
+    return all.values().stream().flatMap(one -> one.made.stream());
+  }
+
+  /** Returns the space on the disk that a container's calls have taken so far. */
   long bytesOf(String container) {
+    charge();
+    return disk.of(container);
+  }
+
+  /** The same for the volumes in memory. */
+  long memoryBytesOf(String container) {
+    charge();
+    return memory.of(container);
+  }
+
+  private void charge() {
     if (caller != null) {
-      charge(caller.container);
+      long inMemory = 0;
+      for (EmptyDir one : all.values()) {
+        inMemory += one.root.tmpfs == null ? 0 : one.root.tmpfs.usedBytes;
+      }
+      disk.charge(caller.container, volume.usedBytes());
+      memory.charge(caller.container, inMemory);
     }
-    return Math.clamp(charges.getOrDefault(container, 0L), 0, chargedBytes);
   }
 
-  private void charge(String container) {
-    charges.merge(container, volume.usedBytes() - chargedBytes, Long::sum);
-    chargedBytes = volume.usedBytes();
-  }
-
-  /** Returns a volume or its subPath, and makes the missing folders as a kubelet does. */
-  Inode find(String path, int user) {
+  /**
+   * Returns a volume or its subPath, whose missing folders a kubelet makes with the volume's mode.
+   */
+  Inode find(Mount mount) {
+    EmptyDir whole = of(mount);
     Inode node = volume.root;
-    for (String name : FileTree.namesIn(path)) {
+    for (String name : FileTree.namesIn(Objects.requireNonNull(mount.emptyDir()))) {
       if (!(node instanceof Folder folder)) {
         throw Errno.ENOTDIR.failure();
       } else if (!folder.entries.containsKey(name)) {
-        Folder made = new Folder(volume, 0777); // pkg/volume/emptydir/empty_dir.go
-        made.giveTo(user);
+        Folder made = new Folder(volume, whole.root.attributes.mode());
+        made.inherit(folder);
+        whole.made.add(made);
         volume.withoutCharge(() -> folder.put(name, made, volume));
       }
       node = Objects.requireNonNull(folder.entries.get(name));

@@ -404,9 +404,13 @@ public final class FileTree {
     return new OpenFile(this, node, flags);
   }
 
+  Host hostOf(Inode node) {
+    return node.tmpfs == null ? host : node.tmpfs;
+  }
+
   void resize(Inode node, String path, long size) {
     switch (node) {
-      case RegularFile file -> host.change(path, () -> file.resize(size));
+      case RegularFile file -> hostOf(file).change(path, () -> file.resize(size));
       case Tmpfs.File file -> file.resize(size);
       default -> {}
     }
@@ -427,6 +431,7 @@ public final class FileTree {
     requireRights(folder, WRITE | EXECUTE);
     Inode made = newFile(folder, mode);
     made.giveTo(user);
+    made.inherit(folder);
     made.parent = folder;
     made.name = "#" + made.serial;
     made.isLinkable = !flags.contains(Flag.EXCL);
@@ -484,8 +489,8 @@ public final class FileTree {
     requireWritable(place.folder);
     requireRights(place.writable(), WRITE);
     Inode made = maker.apply(place.writable());
-    made.tmpfs = place.tmpfs();
     made.giveTo(user);
+    made.inherit(place.writable());
     change(place.path(), made, () -> bind(place, made));
     if (made instanceof Inode.Endpoint) {
       volume.claim(made);
@@ -605,6 +610,18 @@ public final class FileTree {
   public void setAttributes(Inode node, UnaryOperator<Inode.Attributes> change) {
     EROFS.failIf(node.isMounted());
     requireWritable(node);
+    EPERM.failIf(node.rights != null && !node.rights.owns());
+    alter(node, change);
+  }
+
+  /** Sets the times of another user's file to now, which needs the right to write. */
+  public void touch(Inode node) {
+    requireWritable(node);
+    requireRights(node, WRITE);
+    alter(node, old -> old.withTimes(volume.wallNanos, volume.wallNanos));
+  }
+
+  private void alter(Inode node, UnaryOperator<Inode.Attributes> change) {
     Inode.Attributes before = node.attributes;
     change(
         node.path(),

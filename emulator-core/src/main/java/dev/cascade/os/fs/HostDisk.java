@@ -75,6 +75,7 @@ public final class HostDisk implements FileTree.Host {
           "The program has stored into a new block of a mapped file, and the disk is full. Linux sends SIGBUS for that, which is not emulated. Maybe leave some space free?");
     }
     settledBytes = used;
+    volume.mountTable.checkMemory();
   }
 
   /** Gives a sync its time. Then the process gets a step, unless it has ended. */
@@ -103,6 +104,16 @@ public final class HostDisk implements FileTree.Host {
     return account.isLimited()
         ? account.freeBytes() + account.bytesOf(storage.account())
         : SHOWN_BYTES;
+  }
+
+  /** The free space of the file system on which a file lies. */
+  public long freeBytesAt(Inode node) {
+    return (node.tmpfs == null ? this : node.tmpfs).freeBytes(0);
+  }
+
+  /** The size of that file system. */
+  public long sizeBytesAt(Inode node) {
+    return node.tmpfs == null ? sizeBytes() : node.tmpfs.sizeBytes;
   }
 
   public long sizeBytes() {

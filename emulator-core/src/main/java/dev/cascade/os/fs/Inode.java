@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A file of any kind, apart from its names. */
 public abstract class Inode {
+  private static final int SET_GROUP = 02000;
+
   /** The kinds of file, with their bits in {@code st_mode}. */
   public enum Kind {
     FILE(0100000),
@@ -57,7 +59,6 @@ public abstract class Inode {
   /** Its {@code st_ino}, which a deleted file may have had before. */
   long serial;
 
-  /** Null outside a file system in memory. */
   @Nullable Tmpfs tmpfs;
 
   /** Whether it may get a name although it has none, as after O_TMPFILE. */
@@ -142,6 +143,33 @@ public abstract class Inode {
     attributes = attributes.withOwner(user, user);
   }
 
+  /** Gives a new file the file system of its folder, and the group if that has the setgid bit. */
+  final void inherit(Folder folder) {
+    tmpfs = folder.tmpfs;
+    if ((folder.attributes.mode() & SET_GROUP) != 0) {
+      joinGroup(folder.attributes.group());
+    }
+  }
+
+  /** Sets its group. A folder also gets the setgid bit. */
+  final void joinGroup(int group) {
+    int mode = attributes.mode() | (kind == Kind.FOLDER ? SET_GROUP : 0);
+    attributes = attributes.withOwner(-1, group).withMode(mode);
+  }
+
+  /** The same for all files of a folder, and for the folder. */
+  final void joinGroupWithContent(int group) {
+    joinGroup(group);
+    if (this instanceof Folder folder) {
+      folder.entries.values().forEach(inner -> inner.joinGroupWithContent(group));
+    }
+  }
+
+  /** Null outside a file system in memory. */
+  public final @Nullable Tmpfs tmpfs() {
+    return tmpfs;
+  }
+
   public final long changedNanos() {
     return changedNanos;
   }
@@ -217,7 +245,9 @@ public abstract class Inode {
 
   /** The space that it takes, without its holes. */
   public final long usedBytes() {
-    return isOnDisk() ? blocks() * Volume.BLOCK_BYTES : Region.wholeBlocks(size());
+    return isOnDisk() || this instanceof RegularFile
+        ? blocks() * Volume.BLOCK_BYTES
+        : Region.wholeBlocks(size());
   }
 
   long contentBytes() {

@@ -1,5 +1,7 @@
 package dev.cascade.os.fs;
 
+import java.util.Optional;
+
 /** Keeps a file and some memory equal, which processes outside this JVM map. */
 public final class MappedFile {
   private final Volume volume;
@@ -27,9 +29,11 @@ public final class MappedFile {
     return mirror.file.exists();
   }
 
-  /** Begins an msync of a range of the file. */
-  public Volume.Sync sync(long from, long to) {
-    return volume.beginSync(mirror.file, from, to, false);
+  /** Begins an msync of a range of the file; empty outside the disk. */
+  public Optional<Volume.Sync> sync(long from, long to) {
+    return mirror.file.isOnDisk()
+        ? Optional.of(volume.beginSync(mirror.file, from, to, false))
+        : Optional.empty();
   }
 
   /** Follows a writeback of a range that makes nothing safe. */

@@ -153,11 +153,11 @@ public final class Mappings {
     }
   }
 
-  /** Begins an msync; empty for a private copy. */
+  /** Begins an msync; empty for a private copy, and outside the disk. */
   public Optional<Volume.Sync> sync(long address, long length) {
     for (Mapping one : all) {
       long at = address - one.region.address;
-      if (one.mirror != null && at >= 0 && at < one.region.bytes) {
+      if (one.mirror != null && one.node.isOnDisk() && at >= 0 && at < one.region.bytes) {
         return Optional.of(
             volume.of(one.mirror.file).beginSync(one.mirror.file, at, at + length, false));
       }

@@ -43,6 +43,7 @@ final class MountTable {
   }
 
   String container = "";
+  List<Integer> groups = List.of();
   private final Volume own;
   private final Map<String, Point> points = new TreeMap<>();
 
@@ -50,6 +51,10 @@ final class MountTable {
   private final Map<String, Folder> above = new TreeMap<>();
 
   private @Nullable EmptyDirs shared;
+  private long memoryBytes = Long.MAX_VALUE;
+
+  /** The part of the mode of an emptyDir that applies; null in a container of root. */
+  private @Nullable Rights toEmptyDirs;
 
   MountTable(Volume own) {
     this.own = own;
@@ -60,6 +65,12 @@ final class MountTable {
     EmptyDirs pod = given.shared();
     shared = pod;
     container = given.container();
+    memoryBytes = given.memoryBytes();
+    groups =
+        given.mounts().stream()
+            .flatMap(one -> Stream.ofNullable(one.fsGroup()))
+            .distinct()
+            .toList();
     own.advanceShared();
     FileTree tree = new FileTree(own, FileTree.INSTALLER, FileTree.Mounts.NONE, user);
     Map<String, Point> found = new TreeMap<>();
@@ -71,7 +82,12 @@ final class MountTable {
         tree.makeFolders(mount.path());
         mount.modes().forEach((path, mode) -> protect(tree.find(path), mode, mount.rights(), user));
         Inode covered = tree.find(mount.path());
-        Inode node = mount.emptyDir() == null ? covered : pod.find(mount.emptyDir(), user);
+        Inode node = mount.emptyDir() == null ? covered : pod.find(mount);
+        if (mount.emptyDir() == null && mount.fsGroup() != null) {
+          covered.joinGroupWithContent(mount.fsGroup());
+        } else if (mount.emptyDir() != null && !mount.rights().owns()) {
+          toEmptyDirs = mount.rights();
+        }
         covers.put(covered, node);
         if (unfilled.contains(mount)) {
           fills.add(() -> fill(pod.volume, covered, node, covers));
@@ -90,9 +106,23 @@ final class MountTable {
     fills.forEach(pod.volume::withoutCharge);
     points.putAll(found);
     attach();
+    showOwners();
   }
 
-  /** A kubelet's files belong to root, and to the pod's fsGroup if it has one. */
+  /**
+   * The folders of a kubelet belong to root. In a container of root, its program's user is that.
+   */
+  void showOwners() {
+    int owner = toEmptyDirs == null ? own.root.attributes.user() : 0;
+    for (Folder folder : Objects.requireNonNull(shared).foldersOfKubelet().toList()) {
+      folder.attributes = folder.attributes.withOwner(owner, -1);
+      folder.rights = toEmptyDirs;
+    }
+  }
+
+  /**
+   * A kubelet's files belong to root. Without an fsGroup, the user's group stands for the group 0.
+   */
   private static void protect(Inode file, int mode, Rights rights, int user) {
     file.attributes = file.attributes.withMode(mode);
     if (rights != Rights.OWNER) {
@@ -116,6 +146,7 @@ final class MountTable {
                       ? new RegularFile(pod, 0)
                       : Image.copyOf(original, pod);
               copy.attributes = original.attributes;
+              copy.inherit(to);
               to.put(name, copy, pod);
             }
             if (!isPoint) {
@@ -176,6 +207,21 @@ final class MountTable {
   /** The pod's file system; null on a host, and in a container without mounts. */
   @Nullable Volume sharedVolume() {
     return shared == null ? null : shared.volume;
+  }
+
+  List<String> pathsInMemory() {
+    return points.keySet().stream()
+        .filter(path -> Objects.requireNonNull(at(path)).node.isInMemory())
+        .toList();
+  }
+
+  /** Linux charges the files of a tmpfs to the container that writes them. */
+  void checkMemory() {
+    if (shared != null && shared.memoryBytesOf(container) > memoryBytes) {
+      own.refuse(
+          "The container (%s) has written more than its memory limit to an emptyDir in memory. Linux would kill it, which is not emulated. Maybe raise the limit, or keep the files on the disk?"
+              .formatted(container));
+    }
   }
 
   long sharedBytes() {

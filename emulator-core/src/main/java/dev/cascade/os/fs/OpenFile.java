@@ -101,10 +101,11 @@ public final class OpenFile {
   }
 
   private int store(RegularFile file, long start, byte[] data) {
-    long freeBytes = tree.host.freeBytes(file.cached.has(start / BLOCK_BYTES) ? 0 : BLOCK_BYTES);
+    FileTree.Host host = tree.hostOf(file);
+    long freeBytes = host.freeBytes(file.cached.has(start / BLOCK_BYTES) ? 0 : BLOCK_BYTES);
     int count = file.fitting(start, data.length, freeBytes / BLOCK_BYTES);
     ENOSPC.failIf(count == 0);
-    tree.host.change(
+    host.change(
         file.path(),
         () -> new String(data, 0, count, StandardCharsets.ISO_8859_1),
         () -> file.write(start, data, count));

@@ -184,7 +184,9 @@ final class RegularFile extends Inode {
           new Piece(
               lastChange, at + done, Arrays.equals(bytes, Blocks.ZEROS) ? Blocks.ZEROS : bytes);
       cached.write(piece.at, bytes, stored);
-      keep(piece, newer);
+      if (isOnDisk()) {
+        keep(piece, newer);
+      }
       done += part;
     }
     modified(volume.wallNanos);
@@ -213,6 +215,9 @@ final class RegularFile extends Inode {
       mirror.refresh(Math.min(size, before), Math.max(size, before));
     }
     volume.count(this);
+    if (isInMemory()) {
+      return;
+    }
     long change = volume.nextNumber();
     lastChange = change;
     lastResize = change;
@@ -279,6 +284,9 @@ final class RegularFile extends Inode {
 
   /** Makes the present content safe before any later entry of the journal. */
   void storeWithJournal() {
+    if (isInMemory()) {
+      return;
+    }
     collect(0, size());
     long change = volume.nextNumber();
     volume.log(null, () -> storeBefore(change), () -> {});

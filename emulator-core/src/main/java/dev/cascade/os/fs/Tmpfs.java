@@ -2,12 +2,18 @@ package dev.cascade.os.fs;
 
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * A file system in memory. Its changes are no effects, take no space on the disk and are in no
  * journal. The host's volume only gives it numbers and times, and counts the heap for its names.
  */
-public final class Tmpfs {
+public final class Tmpfs implements FileTree.Host {
+  /**
+   * The size of one without a limit: all memory of a machine, which is a guess at a small server.
+   */
+  public static final long BYTES_MAX = 4L << 30;
+
   /** A regular file, whose bytes lie where its processes can map them. */
   public abstract class File extends Inode {
     protected File(int mode) {
@@ -58,18 +64,49 @@ public final class Tmpfs {
     }
   }
 
+  public final long sizeBytes;
+  final IntFunction<? extends Inode> files;
+  final Inode.Folder root;
+
+  /** The space of its {@link RegularFile}s. */
+  long usedBytes;
+
   private final Volume volume;
-  private final Inode.Folder root;
-  final IntFunction<File> files;
 
   /** Takes the path at which it is mounted, and what makes a file with a mode. */
   public Tmpfs(Volume volume, String path, IntFunction<File> files) {
-    this.volume = volume;
-    this.files = files;
-    this.root = new Inode.Folder(volume, 01777);
+    this(volume, BYTES_MAX, files);
     root.name = path;
     root.links = 1;
+  }
+
+  /** Creates one whose root has yet to get a name. */
+  Tmpfs(Volume volume, long sizeBytes, IntFunction<? extends Inode> files) {
+    this.volume = volume;
+    this.sizeBytes = Region.wholeBlocks(sizeBytes);
+    this.files = files;
+    this.root = new Inode.Folder(volume, 01777);
     root.tmpfs = this;
+  }
+
+  @Override
+  public void change(String path, Supplier<String> bytes, Runnable change) {
+    change.run();
+  }
+
+  @Override
+  public long freeBytes(long neededBytes) {
+    return Math.max(0, sizeBytes - usedBytes);
+  }
+
+  /** Follows a change of a file's blocks. A write cannot exceed the size, but a mapping can. */
+  void grow(Inode file, long bytes) {
+    usedBytes += bytes;
+    if (usedBytes > sizeBytes) {
+      volume.refuse(
+          "A given or mapped file (%s) exceeds the sizeLimit of its emptyDir. For a mapping, Linux sends SIGBUS, which is not emulated. Maybe raise the limit?"
+              .formatted(file.path()));
+    }
   }
 
   public Inode root() {

@@ -169,6 +169,16 @@ public final class Volume implements HostFiles.Own {
     return Math.max(0, blocks) * BLOCK_BYTES + mountTable.sharedBytes();
   }
 
+  /** The further groups of its container's processes: the fsGroup of their pod, if any. */
+  public List<Integer> groups() {
+    return mountTable.groups;
+  }
+
+  /** The paths at which its container has an emptyDir in memory. */
+  public List<String> pathsInMemory() {
+    return mountTable.pathsInMemory();
+  }
+
   /** Adds files that take none of the space which the scenario gives to the program. */
   public void withoutCharge(Runnable installation) {
     long before = blocks;
@@ -218,8 +228,10 @@ public final class Volume implements HostFiles.Own {
   }
 
   void dirtied(RegularFile file) {
-    dirty.add(file);
-    aging.dirtied(file, nowNanos);
+    if (file.isOnDisk()) {
+      dirty.add(file);
+      aging.dirtied(file, nowNanos);
+    }
   }
 
   void cleaned(RegularFile file) {
@@ -233,10 +245,14 @@ public final class Volume implements HostFiles.Own {
     if (exists != (node.countedMemoryBytes > 0)) {
       node.existenceChanged();
     }
-    long newBlocks = exists && node.isOnDisk() ? node.blocks() : 0;
+    long newBlocks = exists ? node.blocks() : 0;
     long newBytes =
         exists ? INODE_BYTES + (long) node.links * ENTRY_BYTES + node.contentBytes() : 0;
-    blocks += newBlocks - node.countedBlocks;
+    if (node.tmpfs == null) {
+      blocks += newBlocks - node.countedBlocks;
+    } else if (node instanceof RegularFile) {
+      node.tmpfs.grow(node, (newBlocks - node.countedBlocks) * BLOCK_BYTES);
+    }
     memoryBytes += newBytes - node.countedMemoryBytes;
     freedBytes += Math.max(0, node.countedMemoryBytes - newBytes);
     node.countedBlocks = newBlocks;

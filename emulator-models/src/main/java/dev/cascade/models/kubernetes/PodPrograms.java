@@ -118,6 +118,7 @@ final class PodPrograms {
             (int)
                 Math.ceil(
                     Math.min(settings.cpuLimitCores(), node.config().cores())), // as a JVM counts
+            MemoryUse.limitBytes(null, settings.resources()),
             settings.startTime(),
             pod.version() > 0,
             sidecar == null ? pod.template().extras().mounts() : sidecar.extras().mounts(),

@@ -1,11 +1,13 @@
 package dev.cascade.models.manifest;
 
 import dev.cascade.os.fs.ContainerMounts.Rights;
+import dev.cascade.scenario.config.Tree.Mapping;
 import java.util.List;
+import java.util.Objects;
 
 /**
- * The rights that its securityContext gives a container to the files of ConfigMaps and Secrets.
- * These belong to root, and to the pod's fsGroup or else to the group 0.
+ * The rights that its securityContext gives a container to its volumes. These belong to root, and
+ * to the pod's fsGroup or else to the group 0.
  */
 final class ContainerUser {
   /** The rights that an fsGroup adds (roMask in pkg/volume/volume_linux.go). */
@@ -36,21 +38,38 @@ final class ContainerUser {
     return !ofPod.text("fsGroup").isEmpty();
   }
 
+  /** Adds the pod's fsGroup, if it has one, to the keys of a mount. */
+  Mapping withFsGroup(Mapping mount) {
+    Node group = ofPod.get("fsGroup");
+    return hasFsGroup()
+        ? Trees.put(mount, "fsGroup", Objects.requireNonNull(group.tree()), group)
+        : mount;
+  }
+
+  /** A user that only the image names may be root. */
+  private boolean mayBeRoot() {
+    String user = field("runAsUser");
+    return (!field("runAsNonRoot").equals("true") && user.isEmpty()) || user.equals("0");
+  }
+
+  Rights rightsToEmptyDirs() {
+    return mayBeRoot() ? Rights.OWNER : hasFsGroup() ? Rights.GROUP : Rights.OTHERS;
+  }
+
   /** Returns the mode that a kubelet gives a file. */
   int modeOf(int stated) {
     return hasFsGroup() ? stated | GROUP_MASK : stated;
   }
 
-  /** Returns the part of these modes that applies. A user that only the image names may be root. */
+  /** Returns the part of these modes that applies. */
   Rights rightsTo(Node mount, List<Integer> modes) {
     String user = field("runAsUser");
     String group = field("runAsGroup");
-    boolean isNonRoot = field("runAsNonRoot").equals("true");
     Rights ofRoot =
         overridesModes() && !agree(Rights.OWNER, Rights.ROOT, modes) ? Rights.ROOT : Rights.OWNER;
     if (user.equals("0")) {
       return ofRoot;
-    } else if (user.isEmpty() && !isNonRoot) {
+    } else if (mayBeRoot()) {
       return hasFsGroup() && agree(ofRoot, Rights.GROUP, modes) ? Rights.GROUP : ofRoot;
     } else if (hasFsGroup()
         || group.equals("0")

@@ -9,16 +9,17 @@ import dev.cascade.scenario.config.Tree.Sequence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Writes the volumeMounts of a container as its key {@code mounts}. */
 final class VolumeMounts {
   private final Reading reading;
-  private final Node container;
+  final ContainerUser user;
   private final List<Tree> mounts = new ArrayList<>();
 
   VolumeMounts(Reading reading, Node container) {
     this.reading = reading;
-    this.container = container;
+    this.user = new ContainerUser(reading, container);
   }
 
   /** Returns the volume that a mount names; it may not exist. */
@@ -33,21 +34,29 @@ final class VolumeMounts {
     return ("/" + mount.text("mountPath")).replaceAll("/+", "/").replaceFirst("/$", "");
   }
 
-  /** A volume without a source is one too. */
+  /** A volume without a source is one too, and one of huge pages is none. */
   static boolean isEmptyDir(Node volume) {
-    return volume.exists() && List.of("name", "emptyDir").containsAll(volume.entries().keySet());
+    return volume.exists()
+        && List.of("name", "emptyDir").containsAll(volume.entries().keySet())
+        && volume.text("emptyDir", "medium").matches("(Memory)?");
   }
 
   void addEmptyDir(Node mount, String path, String subPath) {
-    Node limit = find(mount).get("emptyDir", "sizeLimit");
-    if (limit.exists()) {
-      reading.omissions.add("sizeLimit", limit);
-    }
     String name = mount.text("name") + (subPath.isEmpty() ? "" : "/" + subPath);
     Mapping keys = put(Trees.empty(mount), "emptyDir", name, mount);
     Node medium = find(mount).get("emptyDir", "medium");
+    Node limit = find(mount).get("emptyDir", "sizeLimit");
+    if (medium.is("Memory")) {
+      keys = put(keys, "inMemory", true, medium);
+      keys =
+          limit.text().matches("0?")
+              ? keys
+              : put(keys, "sizeLimit", Objects.requireNonNull(limit.tree()), limit);
+    } else if (limit.exists()) {
+      reading.omissions.add("sizeLimit", limit);
+    }
     add(
-        medium.text().isEmpty() ? keys : put(keys, "inMemory", true, medium),
+        withRights(keys, user.rightsToEmptyDirs(), mount),
         path,
         mount.get("readOnly").is("true"),
         mount);
@@ -57,7 +66,6 @@ final class VolumeMounts {
   void addFiles(Node mount, String path, Map<String, Node> modes) {
     Mapping keys = Trees.empty(mount);
     if (modes.values().stream().anyMatch(Node::exists)) {
-      ContainerUser user = new ContainerUser(reading, container);
       Mapping stated = keys;
       List<Integer> numbers = new ArrayList<>();
       for (Map.Entry<String, Node> file : modes.entrySet()) {
@@ -67,15 +75,18 @@ final class VolumeMounts {
           stated = put(stated, file.getKey(), Integer.toOctalString(numbers.getLast()), mode);
         }
       }
-      keys = put(keys, "modes", stated, mount);
-      Rights rights = user.rightsTo(mount, numbers);
-      keys = rights == Rights.OWNER ? keys : put(keys, "rights", rights, mount);
+      keys = withRights(put(keys, "modes", stated, mount), user.rightsTo(mount, numbers), mount);
     }
     add(keys, path, true, mount);
   }
 
+  private static Mapping withRights(Mapping keys, Rights rights, Node mount) {
+    return rights == Rights.OWNER ? keys : put(keys, "rights", rights, mount);
+  }
+
   private void add(Mapping keys, String path, boolean isReadOnly, Node mount) {
-    mounts.add(put(put(keys, "path", path, mount), "readOnly", isReadOnly, mount));
+    mounts.add(
+        put(put(user.withFsGroup(keys), "path", path, mount), "readOnly", isReadOnly, mount));
   }
 
   /** For kubectl, as in YAML 1.1, a number with a leading zero is octal. */

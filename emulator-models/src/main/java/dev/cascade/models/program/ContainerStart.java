@@ -12,6 +12,7 @@ import java.util.function.Consumer;
  *
  * @param program the container's full name, as {@code cluster/web} or {@code cluster/web.proxy}
  * @param cores the processors that the program is told of
+ * @param memoryBytes the limit of its memory
  * @param startTime time until the program begins
  * @param isUpgraded whether a rollout has made its pod
  * @param onBoot gets true whenever the program opens a port, and false if it is ready without one
@@ -20,6 +21,7 @@ public record ContainerStart(
     String program,
     Age age,
     int cores,
+    long memoryBytes,
     Duration startTime,
     boolean isUpgraded,
     List<MountConfig> mounts,

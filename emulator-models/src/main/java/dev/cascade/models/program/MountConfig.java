@@ -2,7 +2,9 @@ package dev.cascade.models.program;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import dev.cascade.node.Size;
 import dev.cascade.os.fs.ContainerMounts;
+import dev.cascade.os.fs.Tmpfs;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,8 +18,14 @@ public record MountConfig(
         @Nullable String emptyDir,
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
-            "Whether a reboot of the node empties that emptyDir, as with medium: Memory.")
+            "Whether that emptyDir is a tmpfs, as with medium: Memory. It does not use the disk, and a reboot of the node empties it.")
         boolean inMemory,
+    @JsonPropertyDescription(
+            "Size of that tmpfs, beyond which writes fail with ENOSPC; none if absent.")
+        @Nullable Size sizeLimit,
+    @JsonPropertyDescription(
+            "Group of the volume, of new files in it, and a further one of the program; none if absent.")
+        @Nullable Integer fsGroup,
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription("Whether each change fails with EROFS, as in a ConfigMap.")
         boolean readOnly,
@@ -26,7 +34,7 @@ public record MountConfig(
         Map<String, String> modes,
     @JsonProperty(defaultValue = "owner")
         @JsonPropertyDescription(
-            "Part of those modes that applies to the program. With any but owner, their files belong to root.")
+            "Part of those modes, or of the emptyDir's, that applies to the program. With group or others, those files or the emptyDir belong to root.")
         ContainerMounts.Rights rights) {
   public MountConfig {
     modes = Collections.unmodifiableMap(new TreeMap<>(modes));
@@ -44,6 +52,14 @@ public record MountConfig(
       throw new IllegalArgumentException(
           "Only an emptyDir can be inMemory. Maybe give the mount (%s) one?".formatted(path));
     }
+    if (sizeLimit != null && (!inMemory || sizeLimit.bytes() == 0)) {
+      throw new IllegalArgumentException(
+          "The sizeLimit of the mount (%s) needs inMemory, and must be above 0. Maybe leave it out?"
+              .formatted(path));
+    }
+    if (fsGroup != null && fsGroup < 0) {
+      throw new IllegalArgumentException("The fsGroup (%d) cannot be negative.".formatted(fsGroup));
+    }
     for (String mode : modes.values()) {
       if (!mode.matches("0?[0-7]{1,3}")) {
         throw new IllegalArgumentException(
@@ -59,6 +75,8 @@ public record MountConfig(
   ContainerMounts.Mount forFiles() {
     Map<String, Integer> numbers = new TreeMap<>();
     modes.forEach((file, mode) -> numbers.put(file, Integer.parseInt(mode, 8)));
-    return new ContainerMounts.Mount(path, emptyDir, inMemory, readOnly, numbers, rights);
+    long bytes = sizeLimit == null ? Tmpfs.BYTES_MAX : sizeLimit.bytes();
+    return new ContainerMounts.Mount(
+        path, emptyDir, inMemory ? bytes : null, fsGroup, readOnly, numbers, rights);
   }
 }

@@ -80,6 +80,7 @@ public final class ProgramPods {
       new ContainerMounts(
               (EmptyDirs) PodControl.filesOf(env, EmptyDirs::new),
               start.program(),
+              start.memoryBytes(),
               start.mounts().stream().map(MountConfig::forFiles).toList())
           .installOn(new HostDisk(env).volume);
     }

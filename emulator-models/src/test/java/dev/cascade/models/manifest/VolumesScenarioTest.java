@@ -1,5 +1,7 @@
 package dev.cascade.models.manifest;
 
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.jvm.JvmProgram;
@@ -10,11 +12,15 @@ import dev.cascade.run.RunResult;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,6 +117,111 @@ class VolumesScenarioTest {
         .contains("disk: oneall, memory: given", "some late writes are lost");
   }
 
+  /** Describes the volumes, and fills the one in memory. */
+  public static final class Filler {
+    private Filler() {}
+
+    public static void main(String[] arguments) throws Exception {
+      Path file = Files.createFile(Path.of("/memory/file"));
+      FileStore store = Files.getFileStore(file);
+      System.out.println("group " + Files.getAttribute(file, "unix:gid"));
+      System.out.println(store.type() + " " + store.getTotalSpace());
+      try {
+        Files.setPosixFilePermissions(Path.of("/disk"), Set.of());
+      } catch (IOException denied) {
+        System.out.println(denied.getMessage());
+      }
+      try (FileChannel channel = FileChannel.open(file, READ, WRITE)) {
+        Thread.sleep(1_000);
+        long before = System.nanoTime();
+        channel.map(MapMode.READ_WRITE, 0, 1).force();
+        channel.force(true);
+        System.out.println("seconds " + (System.nanoTime() - before) / 1_000_000_000);
+        Files.write(file, new byte[2 << 20]);
+      } catch (IOException full) {
+        System.out.println(full.getMessage() + " at " + Files.size(file));
+      }
+      Thread.sleep(99_000);
+    }
+  }
+
+  private static Deployment keeperWith(Path folder, int user, String size) throws IOException {
+    String manifest =
+        Files.readString(KEEPER)
+            .replace("runAsGroup: 999", "fsGroup: 1000680000")
+            .replace("Memory}", "Memory, sizeLimit: %s}".formatted(size))
+            .replace("runAsUser: 999", "runAsUser: " + user);
+    return Deployment.fromManifest(
+        Files.writeString(folder.resolve("a.yaml"), manifest).toString());
+  }
+
+  @Test
+  void anEmptyDirHasItsGroupAndOneInMemoryIgnoresTheDisk(@TempDir Path folder) throws IOException {
+    String script =
+        """
+        mkdir /disk/inner; echo a > /disk/inner/file; sed -i s/a/b/ /disk/inner/file
+        echo > /tmp/own; chgrp 1000680000 /tmp/own; touch /disk
+        stat -c '%n %a %u %g' /disk /memory /disk/inner /disk/inner/file /tmp/own
+        id -G; chmod 700 /disk; sleep 1
+        grep memory /proc/mounts; stat -f -c '%T %b %a' /memory
+        before=$(date +%s); echo a > /memory/file; sync /memory/file /memory
+        echo seconds $(($(date +%s) - before))
+        head -c 2M /dev/zero > /memory/file; wc -c /memory/file
+        rm /memory/file; echo a > /memory/file && echo has room again
+        sleep 99
+        """;
+    Deployment keeper = keeperWith(folder, 999, "1Mi");
+    String slow = "{at: 500ms, action: disk, target: cluster, latency: 3s, duration: 9s}";
+
+    assertThat(logOf(keeper.image("keeper", LinuxProgram.of("keeper", 1).script(script)), 2, slow))
+        .containsSubsequence(
+            "/disk 2777 0 1000680000",
+            "/memory 3777 0 1000680000",
+            "/disk/inner 2755 1000 1000680000",
+            "/disk/inner/file 644 1000 1000680000",
+            "/tmp/own 644 1000 1000680000",
+            "1000 1000680000",
+            "'/disk': Operation not permitted",
+            "tmpfs /memory tmpfs",
+            "tmpfs 256 256",
+            "seconds 0",
+            "No space left on device",
+            "1048576 /memory/file",
+            "has room again")
+        .containsOnlyOnce("not permitted");
+    assertThat(
+            logOf(keeper.image("keeper", JvmProgram.of("keeper", 1).main(Filler.class)), 2, slow))
+        .containsSubsequence(
+            "group 1000680000",
+            "tmpfs 1048576",
+            "/disk: Operation not permitted",
+            "seconds 0",
+            "No space left on device at 1048576");
+  }
+
+  @Test
+  void anEmptyDirInMemoryTakesNoSpaceOfTheDiskButOfTheMemoryLimit(@TempDir Path folder)
+      throws IOException {
+    String script =
+        """
+        free() { stat -f -c %a /disk; }; before=$(free)
+        chmod 700 /disk && head -c 64K /dev/zero > /memory/a && echo took $((before - $(free)))
+        head -c 7M /dev/zero > /memory/a
+        """;
+    Deployment keeper =
+        keeperWith(folder, 0, "8Mi")
+            .with("resources: {limits: {memory: 6Mi}}")
+            .image("keeper", LinuxProgram.of("keeper", 1).script(script));
+
+    RunResult run =
+        Emulation.of(
+                Scenario.named("volumes").duration(Duration.ofSeconds(1)).entry(keeper.entry()))
+            .run();
+
+    assertThat(run.recording().log()).anyMatch(line -> line.endsWith("took 0"));
+    assertThat(String.valueOf(run.end().failure())).contains("more than its memory limit");
+  }
+
   /** Reads its key, as the root of an emulated JVM. */
   public static final class KeyReader {
     private KeyReader() {}
@@ -125,7 +236,7 @@ class VolumesScenarioTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"runAsGroup, Permission denied, 400 0 0", "fsGroup, read 6, 440 0 1000"})
+  @CsvSource({"runAsGroup, Permission denied, 400 0 0", "fsGroup, read 6, 440 0 999"})
   void anotherUserThanRootNeedsAnFsGroupToReadAPrivateFile(
       String field, String outcome, String status, @TempDir Path folder) throws IOException {
     Path file =
