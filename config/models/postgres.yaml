@@ -16,6 +16,9 @@ schema: []
 # Name of the database. If absent, that of the entry, deployment or sidecar. (a text)
 # database:
 
+# Superuser that owns the database and runs the scripts. (a text)
+owner: postgres
+
 # Superusers beside postgres. They exist before the scripts run. (a list, each a text)
 roles: []
 

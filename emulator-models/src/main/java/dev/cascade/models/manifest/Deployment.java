@@ -8,6 +8,7 @@ import dev.cascade.models.kubernetes.KubernetesModel;
 import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.load.LoadConfig;
 import dev.cascade.models.load.LoadModel;
+import dev.cascade.models.postgres.Postgres;
 import dev.cascade.node.Resources;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.ScenarioSource;
@@ -97,6 +98,22 @@ public final class Deployment {
   public Deployment image(String image, LinuxProgram program) {
     var entry = program.entry();
     return image(image, "linux", entry, entry.config());
+  }
+
+  /**
+   * The same for PostgreSQL, as {@code model: postgres}. The manifest names its database, and has
+   * its initial scripts unless it has a {@code schema}.
+   *
+   * @throws IllegalArgumentException if it has standbys, or is {@code logging}
+   */
+  public Deployment image(String image, Postgres server) {
+    var entry = server.entry();
+    if (entry.replicas() != 1) {
+      throw new IllegalArgumentException(
+          "The PostgreSQL (%s) has standbys, but each pod is a server of its own. Maybe add its entry() to the scenario?"
+              .formatted(entry.name()));
+    }
+    return image(image, "postgres", entry, entry.config());
   }
 
   private <C extends Record> Deployment image(

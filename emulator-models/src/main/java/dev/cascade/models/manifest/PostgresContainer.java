@@ -3,11 +3,14 @@ package dev.cascade.models.manifest;
 import static dev.cascade.models.manifest.Trees.put;
 
 import dev.cascade.linux.Command;
+import dev.cascade.os.fs.ContainerMounts.Rights;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,12 +25,31 @@ record PostgresContainer(Reading reading, Node container, ContainerEnvironment e
   private static final Pattern SETTING =
       Pattern.compile("(?:-c|--)([\\w.-]+)=(.*)", Pattern.DOTALL);
 
+  /** The innermost mount at or above PGDATA holds the server's files. */
+  private boolean holdsData(Node mount) {
+    return container.items("volumeMounts").stream()
+        .map(VolumeMounts::folderOf)
+        .filter(folder -> (dataFolder() + "/").startsWith(folder + "/"))
+        .max(Comparator.comparingInt(String::length))
+        .equals(Optional.of(VolumeMounts.folderOf(mount)));
+  }
+
+  private String dataFolder() {
+    return environment.variables().getOrDefault("PGDATA", PGDATA).replaceFirst("/+$", "");
+  }
+
   /** Only the emptyDir with the server's files, and the initial scripts, have an effect. */
   private void mount(Node mount, boolean hasSchema, Map<String, DataSource.Entry> scripts) {
     String folder = VolumeMounts.folderOf(mount);
-    String data = environment.variables().getOrDefault("PGDATA", PGDATA);
-    if (VolumeMounts.isEmptyDir(environment.volumes.find(mount))
-        && (data + "/").startsWith(folder + "/")) {
+    if (VolumeMounts.isEmptyDir(environment.volumes.find(mount)) && holdsData(mount)) {
+      if (folder.equals(dataFolder())
+          && environment.volumes.user.rightsToEmptyDirs() != Rights.OWNER) {
+        reading.refuse(
+            mount,
+            "The volume (%s) belongs to root and is PGDATA itself, so initdb fails in a container of another user. Maybe set PGDATA to %s/pgdata?",
+            mount.text("name"),
+            folder);
+      }
       environment.volumes.addEmptyDir(mount, Command.HOME, mount.text("subPath"));
     } else if ((folder + "/").startsWith(SCRIPTS) && !hasSchema) {
       scripts.putAll(scriptsOf(mount));
@@ -76,6 +98,7 @@ record PostgresContainer(Reading reading, Node container, ContainerEnvironment e
       List<Tree> all =
           scripts.entrySet().stream().map(one -> script(one.getKey(), one.getValue())).toList();
       read = put(read, "schema", new Tree.Sequence(container.location(), all), container);
+      read = put(read, "database", "postgres", container); // unless a variable names another
     }
     Map<String, DataSource.Entry> variables = environment.ofManifest();
     variables.values().removeIf(entry -> entry.text().isEmpty());
@@ -88,7 +111,7 @@ record PostgresContainer(Reading reading, Node container, ContainerEnvironment e
     DataSource.Entry user = variables.get("POSTGRES_USER");
     DataSource.Entry database = variables.getOrDefault("POSTGRES_DB", user);
     if (user != null) {
-      read = put(read, "roles", List.of(user.text()), user.place());
+      read = put(read, "owner", user.text(), user.place());
     }
     if (database != null) {
       read = put(read, "database", database.text(), database.place());

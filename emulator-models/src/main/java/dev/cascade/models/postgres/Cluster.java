@@ -68,7 +68,7 @@ record Cluster(String database, PostgresConfig config) {
       pg_ctl start --silent --timeout=600 -o "-h '' -c fsync=off -c synchronous_standby_names= -c log_min_messages=log"
       run() { psql --quiet --no-psqlrc --set=ON_ERROR_STOP=1 --output=/dev/null --file="$1"; }
       run /data/create.sql
-      export PGDATABASE='%s'
+      export PGDATABASE=%s PGUSER=%s
       cd /data/schema
       for script in %s; do base64 -d $script.base64 > $script; run $script; rm $script; done
       echo 'select pg_switch_wal()' | run -
@@ -88,22 +88,18 @@ record Cluster(String database, PostgresConfig config) {
     database = Objects.requireNonNullElse(config.database(), database);
   }
 
-  /** The whole server as one program, for a host or a pod. */
-  LinuxProgram program() {
-    return filling(server("", Map.of()), INITIALIZE);
-  }
-
   /**
-   * The same set-up in two steps, so that all entries of one installation share the first, which
-   * takes longest. All hosts share both, as a standby needs the files of its primary.
+   * The set-up has two steps, so that all entries of one installation share the first, which takes
+   * longest. All hosts share both, as a standby needs the files of its primary.
    */
   Images.Recipe image() {
     Images.Recipe first = on("", shell(":").setUp(INITIALIZE)).image();
-    Images.Recipe second = on(database + "-1", filling(shell(":"), "")).image();
+    Images.Recipe second = on(database + "-1", filling()).image();
     return new Images.Recipe(first, second.files(), second.command());
   }
 
-  private LinuxProgram filling(LinuxProgram program, String before) {
+  private LinuxProgram filling() {
+    LinuxProgram program = shell(":");
     Map<String, String> scripts = scripts();
     for (Map.Entry<String, String> script : scripts.entrySet()) {
       program = program.encodedFile("schema/" + script.getKey() + ".base64", script.getValue());
@@ -112,9 +108,8 @@ record Cluster(String database, PostgresConfig config) {
         .file("settings.conf", settings())
         .file("create.sql", creation())
         .setUp(
-            before
-                + FILL.formatted(
-                    database.replace("'", "'\\''"), String.join(" ", scripts.keySet())));
+            FILL.formatted(
+                quoted(database), quoted(config.owner()), String.join(" ", scripts.keySet())));
   }
 
   /**
@@ -142,8 +137,7 @@ record Cluster(String database, PostgresConfig config) {
         .environment("PGDATA", "/data/pg")
         .environment("PGHOST", "/tmp")
         .environment("PGUSER", FIRST_ROLE)
-        .stopSignal("SIGINT")
-        .waitingFor(PostgresConfig.READY);
+        .stopSignal("SIGINT");
   }
 
   /**
@@ -158,6 +152,10 @@ record Cluster(String database, PostgresConfig config) {
   /** Returns the real path of the server's binary, under the same condition. */
   String binary() {
     return on("", shell(":")).locate(SERVER);
+  }
+
+  private static String quoted(String word) {
+    return "'" + word.replace("'", "'\\''") + "'";
   }
 
   private String settings() {
@@ -176,17 +174,25 @@ record Cluster(String database, PostgresConfig config) {
 
   private String creation() {
     return forEach(
-            Stream.concat(Stream.of(DEFAULT_ROLE), config.roles().stream())
+            Stream.concat(Stream.of(DEFAULT_ROLE, config.owner()), config.roles().stream())
                 .filter(role -> !role.equals(FIRST_ROLE)),
             "create role %s superuser login")
         + forEach(
-            Stream.of(database).filter(name -> !name.equals(FIRST_ROLE)), "create database %s");
+            Stream.of(database).filter(name -> !name.equals(FIRST_ROLE)), "create database %s")
+        + (config.owner().equals(FIRST_ROLE)
+            ? ""
+            : "alter database %s owner to %s;\n"
+                .formatted(identifier(database), identifier(config.owner())));
+  }
+
+  private static String identifier(String name) {
+    return '"' + name.replace("\"", "\"\"") + '"';
   }
 
   private static String forEach(Stream<String> names, String statement) {
     return names
         .distinct()
-        .map(name -> statement.replace("%s", '"' + name.replace("\"", "\"\"") + '"') + ";\n")
+        .map(name -> statement.replace("%s", identifier(name)) + ";\n")
         .collect(Collectors.joining());
   }
 

@@ -123,30 +123,6 @@ public final class Postgres {
   }
 
   /**
-   * Returns the server as a program, for a pod or for further settings.
-   *
-   * @throws IllegalArgumentException if none is installed, or a script or a setting is unfit
-   * @throws IllegalStateException if it has standbys
-   */
-  public LinuxProgram program() {
-    if (hosts > 1 || config.synchronous()) {
-      throw new IllegalStateException(
-          "The PostgreSQL (%s) has standbys or is synchronous, but a program cannot fail over. Maybe use its entry()?"
-              .formatted(name));
-    }
-    for (String key : config.settings().keySet()) {
-      PostgresModel.refusalOf(key, hosts)
-          .ifPresent(
-              refusal -> {
-                throw new IllegalArgumentException(refusal);
-              });
-    }
-    LinuxProgram program = new Cluster(name, withScripts()).program();
-    program = lines == null ? program : program.logging(lines);
-    return config.diskSpace() == null ? program : program.diskSpace(config.diskSpace().size());
-  }
-
-  /**
    * Returns an entry for {@code ScenarioBuilder.entry}, spread over these zones.
    *
    * @throws IllegalArgumentException if a script is missing, or neither UTF-8 nor UTF-16

@@ -26,6 +26,9 @@ public record PostgresConfig(
     @JsonPropertyDescription(
             "Name of the database. If absent, that of the entry, deployment or sidecar.")
         @Nullable String database,
+    @JsonPropertyDescription("Superuser that owns the database and runs the scripts.")
+        @JsonProperty(defaultValue = "postgres")
+        String owner,
     @JsonPropertyDescription("Superusers beside postgres. They exist before the scripts run.")
         List<String> roles,
     @JsonPropertyDescription("Installed extensions that the database has before the scripts run.")
@@ -49,7 +52,8 @@ public record PostgresConfig(
         @JsonProperty(defaultValue = "5s")
         Duration restartAfter)
     implements ProgramConfig {
-  static final ReadyWhen READY = new ReadyWhen(null, "database system is ready to accept", true);
+  private static final ReadyWhen READY =
+      new ReadyWhen(null, "database system is ready to accept", true);
 
   /** The default of Kubernetes. */
   private static final Duration GRACE = Duration.ofSeconds(30);
@@ -72,8 +76,9 @@ public record PostgresConfig(
     roles = List.copyOf(roles);
     extensions = List.copyOf(extensions);
     settings = Collections.unmodifiableMap(new TreeMap<>(settings));
-    if (database != null && database.isBlank()) {
-      throw new IllegalArgumentException("The name of the database is empty. Maybe leave it out?");
+    if ((database != null && database.isBlank()) || owner.isBlank()) {
+      throw new IllegalArgumentException(
+          "The database or its owner has an empty name. Maybe leave it out?");
     }
     if (restartAfter.toNanos() <= 0) {
       throw new IllegalArgumentException("The restartAfter must be longer than zero.");

@@ -157,7 +157,7 @@ public record PostgresModel(String name, @Nullable Consumer<String> lines)
 
   @Override
   public void checkCode(PostgresConfig config) {
-    var unused = Cluster.on("", new Cluster("db", config).program());
+    var unused = new Cluster("db", config).image();
   }
 
   @Override
@@ -187,7 +187,7 @@ public record PostgresModel(String name, @Nullable Consumer<String> lines)
   }
 
   /** Says why an entry with this many hosts cannot have a setting. */
-  static Optional<String> refusalOf(String key, int hosts) {
+  private static Optional<String> refusalOf(String key, int hosts) {
     String plain = key.toLowerCase(Locale.ROOT);
     return !SETTING.matcher(key).matches()
             || OWN_SETTINGS.contains(plain)

@@ -179,10 +179,20 @@ class ManifestShorthandTest {
     Node read = read(manifest, "model: postgres");
 
     assertThat(line(read, "config", "settings")).isEqualTo("{fsync: off, max_connections: 9}");
-    assertThat(line(read, "config", "roles")).isEqualTo("[shop]");
+    assertThat(read.text("config", "owner")).isEqualTo("shop");
     assertThat(read.text("config", "database")).isEqualTo("shop");
     assertThat(line(read, "mounts")).contains("emptyDir: data, path: /data");
     assertThat(problems.notices().toString()).contains("here: the variable TZ (line 11).");
+
+    String onData = manifest.replace("/postgresql}]", "/postgresql/data}]");
+    String below =
+        manifest.replace(
+            "/postgresql}]", "/postgresql}, {name: kept, mountPath: /var/lib/postgresql/data}]");
+    assertThat(read(below, "model: postgres").items("mounts")).isEmpty();
+    read(
+        onData.replace("      volumes:", "      securityContext: {runAsUser: 999}\n      volumes:"),
+        "model: postgres");
+    assertThat(problems.errors().toString()).contains("initdb fails");
 
     read(manifest.replace("-c,", "-N,"), "model: postgres");
     assertThat(problems.errors().toString()).contains("without: [db.command]");
@@ -211,6 +221,7 @@ class ManifestShorthandTest {
     assertThat(read(manifest, "model: postgres").items("config", "schema"))
         .map(script -> script.text("file") + ": " + script.text("sql"))
         .containsExactly("a.sql: select $$(1)$$", "b.sql: select 2");
+    assertThat(read(manifest, "model: postgres").text("config", "database")).isEqualTo("postgres");
     assertThat(problems.all()).isEmpty();
 
     for (String other :

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.manifest.Deployment;
+import dev.cascade.node.Size;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.ModelCatalog;
@@ -98,7 +99,7 @@ class PostgresProgramScenarioTest {
     Deployment all =
         Deployment.fromManifest(Files.writeString(folder.resolve("db.yaml"), MANIFEST).toString());
     Deployment db =
-        all.named("db").image("postgres", Postgres.named("db").schema(schema.toString()).program());
+        all.named("db").image("postgres", Postgres.named("db").schema(schema.toString()));
     Deployment app =
         all.named("app")
             .image("app", client("sleep 2; sql 'table v'; sql 'show max_connections'; sleep 99"));
@@ -163,7 +164,7 @@ class PostgresProgramScenarioTest {
   }
 
   @Test
-  void podRunsTheInitialScriptsOfItsManifest(@TempDir Path folder) throws IOException {
+  void podRunsTheInitialScriptsOfItsManifestAsItsUser(@TempDir Path folder) throws IOException {
     Files.writeString(
         folder.resolve("db.yaml"),
         """
@@ -171,7 +172,7 @@ class PostgresProgramScenarioTest {
         metadata: {name: init}
         data:
           2-rows.sql: do $$ begin insert into note values (length('$(a)')); end $$;
-          1-tables.sql: create table note (n int);
+          1-tables.sql: create schema clerk; create table note (n int); table clerk.note;
         ---
         kind: Deployment
         metadata: {name: store}
@@ -187,7 +188,21 @@ class PostgresProgramScenarioTest {
         """);
     String db = "manifest: db.yaml, images: {postgres: {model: postgres}}";
 
+    Deployment inJava =
+        Deployment.fromManifest(folder.resolve("db.yaml").toString())
+            .image("postgres", Postgres.named("store"));
+
     assertThat(answersOf(cluster(folder, db, "store", ""))).containsExactly("2");
+    assertThat(inJava.entry().config().deployments().getFirst().config().config())
+        .isInstanceOfSatisfying(
+            PostgresConfig.class,
+            config -> {
+              assertThat(config.schema())
+                  .map(PostgresConfig.Script::file)
+                  .containsExactly("1-tables.sql", "2-rows.sql");
+              assertThat(config.database()).isEqualTo("shop");
+              assertThat(config.owner()).isEqualTo("clerk");
+            });
   }
 
   @Test
@@ -200,9 +215,21 @@ class PostgresProgramScenarioTest {
   }
 
   @Test
-  void programRefusesStandbysAndCascadesOwnSettings() {
-    assertThatThrownBy(DB.standbys(1)::program).hasMessageContaining("cannot fail over");
-    assertThatThrownBy(DB.setting("port", "1")::program).hasMessageContaining("sets itself");
+  void podRefusesWhatOnlyAnEntryCanHave(@TempDir Path folder) throws IOException {
+    Deployment db =
+        Deployment.fromManifest(Files.writeString(folder.resolve("db.yaml"), MANIFEST).toString())
+            .named("db");
+
+    assertThatThrownBy(() -> db.image("postgres", DB.standbys(1)))
+        .hasMessageContaining("has standbys");
+    assertThatThrownBy(db.image("postgres", DB.diskSpace(Size.parse("1Gi")))::entry)
+        .hasMessageContaining("diskSpace");
+    assertThatThrownBy(
+            () ->
+                Emulation.of(
+                    Scenario.named("pods")
+                        .entry(db.image("postgres", DB.setting("port", "1")).entry())))
+        .hasMessageContaining("sets itself");
   }
 
   /** The tables take half of a host's 256 MiB, and their log would take more than the rest. */
