@@ -40,6 +40,17 @@ probe range_and_exec_linger_for_each_socket_but_exit_does_not => sub {
     seconds(sub { status($closer) });
   } sub { call(436, 3, 99, 0) }, sub { exec 'true' }, sub { };
 };
+probe lower_descriptors_close_after_a_lingering => sub {
+  map {
+    my ($end, $signal) = @$_;
+    my ($low, $lower, $x, $y, $high, $higher) = (channel(), narrow(), channel());
+    fill(lingering($x, 1));
+    my $closer = child(sub { nap(); $end->() });
+    close $_ for $lower, $x, $higher;
+    nap(0.3);
+    (map { events($_, 1) } $low, $high), kill($signal, $closer), status($closer), events($low, 1);
+  } [sub { call(436, 3, 99, 0) }, 0], [sub { exec 'true' }, 0], [sub { exec 'true' }, 9];
+};
 probe reset_or_signal_ends_a_lingering => sub {
   $SIG{ALRM} = sub { };
   map {

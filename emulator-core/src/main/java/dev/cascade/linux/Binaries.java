@@ -139,7 +139,7 @@ final class Binaries {
       Limits.resizeStack(task.process);
     }
     reset(task);
-    return InternetSocket.linger(task, task.process.descriptors.closeForExec(), 0);
+    return Closing.of(task, task.process.descriptors.removeForExec(), 0);
   }
 
   /** The stack begins with a count and two lists of addresses, of which the second is not empty. */

@@ -57,9 +57,7 @@ final class DescriptorCalls {
   void register(Calls calls) {
     calls.on(
         Call.CLOSE,
-        task ->
-            InternetSocket.linger(
-                task, List.of(task.process.descriptors.close(task.intArgument(0))), 0));
+        task -> Closing.of(task, List.of(task.process.descriptors.remove(task.intArgument(0))), 0));
     calls.on(Call.CLOSE_RANGE, DescriptorCalls::closeRange);
     calls.on(Call.DUP, task -> task.process.descriptors.addFrom(0, first(task), false));
     calls.on(Call.DUP2, task -> replace(task, false));
@@ -92,10 +90,10 @@ final class DescriptorCalls {
       if (number >= first && number <= last && (flags & RANGE_AT_EXEC) != 0) {
         descriptors.closesOnExec.set(number);
       } else if (number >= first && number <= last) {
-        closed.add(descriptors.close(number));
+        closed.add(descriptors.remove(number));
       }
     }
-    return InternetSocket.linger(task, closed, 0);
+    return Closing.of(task, closed, 0);
   }
 
   private long openCounter(Task task) {
@@ -114,11 +112,14 @@ final class DescriptorCalls {
     Description source = first(task);
     int target = task.intArgument(1);
     EBADF.failIf(target < 0 || target >= task.process.limits.descriptors());
-    Description closed = task.process.descriptors.find(target);
-    if (target != task.intArgument(0)) {
-      task.process.descriptors.set(target, source, closesOnExec);
+    if (target == task.intArgument(0)) {
+      return target;
     }
-    return closed == null ? target : InternetSocket.linger(task, List.of(closed), target);
+    Descriptors descriptors = task.process.descriptors;
+    List<Description> closed =
+        descriptors.find(target) == null ? List.of() : List.of(descriptors.remove(target));
+    descriptors.set(target, source, closesOnExec);
+    return Closing.of(task, closed, target);
   }
 
   private void openPipe(Task task, int flags) {

@@ -77,18 +77,16 @@ final class Descriptors {
     return number;
   }
 
+  /** Takes a number that is free. */
   void set(int number, Description description, boolean closes) {
     description.references++;
-    if (used.get(number)) {
-      close(number);
-    }
     open.put(number, description);
     used.set(number);
     closesOnExec.set(number, closes);
   }
 
-  @CanIgnoreReturnValue
-  Description close(int number) {
+  /** Frees a number. The caller must release its description. */
+  Description remove(int number) {
     Description closed = getAny(number);
     open.remove(number);
     used.clear(number);
@@ -96,12 +94,11 @@ final class Descriptors {
     if (closed instanceof DiskFile file && !file.has(Disk.O_PATH)) {
       file.machine.disk.recordLocks.release(this, file.node());
     }
-    closed.release();
     return closed;
   }
 
-  List<Description> closeForExec() {
-    return IntStream.of(closesOnExec.stream().toArray()).mapToObj(this::close).toList();
+  List<Description> removeForExec() {
+    return IntStream.of(closesOnExec.stream().toArray()).mapToObj(this::remove).toList();
   }
 
   List<Integer> numbers() {
@@ -109,6 +106,6 @@ final class Descriptors {
   }
 
   void closeAll() {
-    numbers().forEach(this::close);
+    numbers().forEach(number -> remove(number).release());
   }
 }

@@ -11,9 +11,7 @@ import dev.cascade.os.net.TcpSocket;
 import dev.cascade.os.net.UdpSocket;
 import dev.cascade.os.tcp.IpPort;
 import java.nio.ByteBuffer;
-import java.util.List;
 import java.util.Objects;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A socket of TCP or UDP, on the network stack that JVM programs use too. */
@@ -230,30 +228,5 @@ final class InternetSocket extends Socket {
     if (!machine.isEnding) {
       socket.close();
     }
-  }
-
-  /**
-   * Returns the result of a call that has closed descriptors, or lets it wait for one socket after
-   * the other. Linux lingers also for one that does not block, and reports no timeout or signal.
-   */
-  static long linger(Task task, List<Description> closed, long result) {
-    for (int i = 0; i < closed.size(); i++) {
-      if (closed.get(i) instanceof InternetSocket one
-          && one.references == 0
-          && one.socket instanceof TcpSocket stream
-          && stream.lingerNanos() > 0
-          && stream.isLingering()) {
-        List<Description> rest = closed.stream().skip(i).filter(any -> !any.equals(one)).toList();
-        LongSupplier next = () -> linger(task, rest, result);
-        return one.machine.await(
-            task,
-            new Wait(
-                () -> stream.isLingering() ? Wait.GOES_ON : next.getAsLong(),
-                one.machine.clocks.after(stream.lingerNanos()),
-                next,
-                () -> result));
-      }
-    }
-    return result;
   }
 }

@@ -301,6 +301,7 @@ final class Processes {
     List<Group> all = all();
     all.forEach(Processes::killReal);
     machine.isEnding = true;
+    machine.tasks.forEach(Task::endWait);
     all.forEach(process -> process.descriptors.closeAll());
     machine.sharedFiles.close();
     machine.disk.copies.close();

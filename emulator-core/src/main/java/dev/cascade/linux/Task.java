@@ -2,8 +2,10 @@ package dev.cascade.linux;
 
 import dev.cascade.linux.ptrace.Memory;
 import dev.cascade.linux.ptrace.Tracee;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,6 +49,9 @@ final class Task {
 
   /** Stays open during its wait, even if another thread closes the descriptor. */
   private @Nullable Description held;
+
+  /** The descriptions that its call has yet to close; see {@link Closing}. */
+  final Deque<Description> unclosed = new ArrayDeque<>();
 
   @Nullable Wait wait;
 
@@ -105,6 +110,9 @@ final class Task {
     if (held != null) {
       held.release();
       held = null;
+    }
+    while (!unclosed.isEmpty()) {
+      unclosed.pop().release();
     }
   }
 
