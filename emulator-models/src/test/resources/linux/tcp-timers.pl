@@ -40,6 +40,14 @@ probe range_and_exec_linger_for_each_socket_but_exit_does_not => sub {
     seconds(sub { status($closer) });
   } sub { call(436, 3, 99, 0) }, sub { exec 'true' }, sub { };
 };
+probe socket_keeps_its_role => sub {
+  my ($closed, $refused, $x, $y, $l, $unused) = (bound(tcp()), tcp(), linked(), listener(), tcp());
+  my ($connecting, $full) = stuck(tcp());
+  connect $refused, getsockname $closed;
+  connect $_, pack 'x16' for $x, $y, $l, $unused;
+  shutdown $connecting, 2;
+  ok(connect $l, getsockname $closed), map { ok(listen $_, 1) } $refused, $x, $y, $connecting, $l, $unused;
+};
 probe lower_descriptors_close_after_a_lingering => sub {
   map {
     my ($end, $signal) = @$_;

@@ -32,6 +32,14 @@ public final class TcpSocket extends IpSocket {
   /** The seconds after which Linux 6.12 gives up a connect, for a TCP_SYNCNT of 1 to 6. */
   private static final List<Integer> CONNECT_SECONDS = List.of(3, 7, 19, 35, 67, 131);
 
+  /** As in Linux 7.3, a socket that has connected can never listen, and the other way round. */
+  private enum Role {
+    UNDECIDED,
+    CONNECTS,
+    LISTENS
+  }
+
+  private Role role = Role.UNDECIDED;
   private Conversation conversation;
   private @Nullable Socket connection;
   private @Nullable Backlog backlog;
@@ -73,13 +81,14 @@ public final class TcpSocket extends IpSocket {
 
   /** Opens its port for connections, or changes the backlog's length. It binds if necessary. */
   public void listen(int length) {
-    Errno.EINVAL.failIf(connection != null);
+    Errno.EINVAL.failIf(role == Role.CONNECTS);
     if (backlog != null) {
       backlog.resize(length);
       return;
     }
     bindIfNecessary();
     namespace.tcpPorts.requireFree(this, local);
+    role = Role.LISTENS;
     backlog = new Backlog(this);
     backlog.resize(length);
     process.listens(local.port());
@@ -127,6 +136,7 @@ public final class TcpSocket extends IpSocket {
   public boolean connect(IpPort wanted) {
     Errno.EISCONN.failIf(backlog != null || (connection != null && connection.isConnected()));
     Errno.EALREADY.failIf(connection != null);
+    Errno.EINVAL.failIf(role == Role.LISTENS);
     long connectNanos = connectNanos();
     IpPort target = resolved(wanted);
     ModelBridge.Route route = network.routeTo(target);
@@ -222,6 +232,7 @@ public final class TcpSocket extends IpSocket {
   }
 
   private void attach(Socket socket) {
+    role = Role.CONNECTS;
     connection = socket;
     hasLeftPort = false;
     noteUse(Phase.UNUSED);
