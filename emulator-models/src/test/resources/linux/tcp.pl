@@ -89,8 +89,16 @@ probe both_fins_free_that_port_or_leave_it_to_time_wait => sub {
     shutdown $ends[$_], 1;
     shutdown readable($ends[1 - $_]), 1;
     nap(0.01) until info($x, 'C') == 7;
-    ok(bind tcp(), getsockname $x), ok(bound($x));
+    my $at = getsockname $x;
+    ok(bind tcp(), $at), ok(bound($x)), ok(bind tcp(), $at);
   } 0, 1;
+};
+probe reset_before_the_accept_frees_the_port => sub {
+  my ($l, $s) = (listener(), tcp());
+  connect $s, my $at = getsockname $l;
+  close lingering($s, 0);
+  my $c = accepted(settled($l));
+  ok(close $l), ok(bind tcp(), $at);
 };
 probe unspecified_address_resets_a_connection => sub {
   my ($x, $y, $l) = (linked(), listener());

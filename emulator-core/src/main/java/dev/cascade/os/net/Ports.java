@@ -18,8 +18,11 @@ import java.util.function.Predicate;
 final class Ports<S extends IpSocket> {
   private final Map<Integer, List<S>> byPort = new TreeMap<>();
 
+  /** A socket with the addresses of its ended connection; it may have others since. */
+  private record Closed(IpSocket socket, IpPort local, IpPort remote) {}
+
   /** The closed sockets that still hold their ports, as in TIME_WAIT. */
-  private final Map<Integer, Set<S>> closed = new TreeMap<>();
+  private final Map<Integer, Set<Closed>> closed = new TreeMap<>();
 
   private int next = -1;
 
@@ -31,15 +34,17 @@ final class Ports<S extends IpSocket> {
   }
 
   void requireFree(S socket, IpPort wanted) {
-    List<S> holders = new ArrayList<>(byPort.getOrDefault(wanted.port(), List.of()));
-    holders.addAll(closedAt(wanted.port()));
-    for (S other : holders) {
-      if (!other.equals(socket)
-          && (other.local.covers(wanted) || wanted.covers(other.local))
-          && !other.sharesPortWith(socket)) {
-        throw Errno.EADDRINUSE.failure();
-      }
+    for (S other : byPort.getOrDefault(wanted.port(), List.of())) {
+      Errno.EADDRINUSE.failIf(
+          !other.equals(socket) && overlap(other.local, wanted) && !other.sharesPortWith(socket));
     }
+    for (Closed old : closedAt(wanted.port())) {
+      Errno.EADDRINUSE.failIf(overlap(old.local(), wanted) && !old.socket().sharesPortWith(socket));
+    }
+  }
+
+  private static boolean overlap(IpPort one, IpPort other) {
+    return one.covers(other) || other.covers(one);
   }
 
   void add(S socket, IpPort local) {
@@ -66,16 +71,17 @@ final class Ports<S extends IpSocket> {
   /** Keeps a closed socket's port; returns the action that frees it. */
   Runnable hold(S socket) {
     int port = socket.local.port();
-    Set<S> holders = closed.computeIfAbsent(port, any -> new LinkedHashSet<>());
-    holders.add(socket);
+    Closed old = new Closed(socket, socket.local, socket.remote);
+    Set<Closed> holders = closed.computeIfAbsent(port, any -> new LinkedHashSet<>());
+    holders.add(old);
     return () -> {
-      if (holders.remove(socket) && holders.isEmpty()) {
+      if (holders.remove(old) && holders.isEmpty()) {
         closed.remove(port);
       }
     };
   }
 
-  private Set<S> closedAt(int port) {
+  private Set<Closed> closedAt(int port) {
     return closed.getOrDefault(port, Collections.emptySet());
   }
 
@@ -89,7 +95,7 @@ final class Ports<S extends IpSocket> {
             .allMatch(
                 old ->
                     target.port() != 0
-                        && (!old.remote.equals(target) || socket.namespace.isOwn(target.ip())));
+                        && (!old.remote().equals(target) || socket.namespace.isOwn(target.ip())));
   }
 
   private int freePort(S socket) {

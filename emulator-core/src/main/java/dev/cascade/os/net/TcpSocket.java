@@ -241,6 +241,7 @@ public final class TcpSocket extends IpSocket {
       socket.input.joinPieces();
     }
     configure();
+    leavePortIfOver(socket); // a reset may have come before the accept
     changed(events());
     socket.watch(
         change -> {
@@ -249,13 +250,7 @@ public final class TcpSocket extends IpSocket {
             noteConnect(errorOf(socket));
             configure();
           }
-          if (socket.error() != null) {
-            namespace.tcpPorts.removeUnlessChosen(this);
-          } else if (socket.isOver() && bound.port() == 0 && !hasLeftPort) {
-            hasLeftPort = true;
-            namespace.tcpPorts.remove(this);
-            socket.onPortFree(namespace.tcpPorts.hold(this));
-          }
+          leavePortIfOver(socket);
           changed(
               switch (change) {
                 case DATA -> IN & events();
@@ -263,6 +258,16 @@ public final class TcpSocket extends IpSocket {
                 case STATE -> ANY_EVENT;
               });
         });
+  }
+
+  private void leavePortIfOver(Socket socket) {
+    if (socket.error() != null) {
+      namespace.tcpPorts.removeUnlessChosen(this);
+    } else if (socket.isOver() && bound.port() == 0 && !hasLeftPort) {
+      hasLeftPort = true;
+      namespace.tcpPorts.remove(this);
+      socket.onPortFree(namespace.tcpPorts.hold(this));
+    }
   }
 
   private void noteUse(Phase use) {
