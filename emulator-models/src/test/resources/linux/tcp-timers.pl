@@ -40,6 +40,16 @@ probe range_and_exec_linger_for_each_socket_but_exit_does_not => sub {
     seconds(sub { status($closer) });
   } sub { call(436, 3, 99, 0) }, sub { exec 'true' }, sub { };
 };
+probe dropped_syn_waits_for_its_repeat => sub {
+  my ($s, $l) = stuck(tcp());
+  accepted($l);
+  events($s, 4, 900), events($s, 4, 300);
+};
+probe deferred_data_waits_for_room => sub {
+  my $l = listener(with(tcp(), IPPROTO_TCP, 9, 5), 0);
+  my @clients = map { connect my $s = tcp(), getsockname $l; $s } 1, 2;
+  (map { put($_, 'a') } @clients), get(accepted($l)), events($l), get(accepted($l));
+};
 probe socket_keeps_its_role => sub {
   my ($closed, $refused, $x, $y, $l, $unused) = (bound(tcp()), tcp(), linked(), listener(), tcp());
   my ($connecting, $full) = stuck(tcp());

@@ -47,6 +47,11 @@ probe next_call_sees_what_loopback_has_sent => sub {
   put($x, 'a'), get($y), put($x, 'b'), call(232, $epoll, $ready, 1, 0), get($y), put($x, 'x' x 20_000), length get($y, 99_999),
     ok(shutdown $x, 1), events($y), get($y), ok(close lingering($y, 0)), events($x);
 };
+probe next_call_sees_the_end_of_a_connect => sub {
+  my ($l, $closed, $s, $refused) = (unblock(listener()), bound(tcp()), unblock(tcp()), unblock(tcp()));
+  ok(connect $s, getsockname $l), put($s, 'a'), get(unblock(accepted($l))),
+    ok(connect $refused, getsockname $closed), ok(listen $closed, 1), events($refused), pending($refused);
+};
 probe shutdown_ends_a_connect => sub {
   my ($s, $l) = stuck(tcp());
   info($s, 'C'), ok(shutdown $s, 1), events($s), get($s), get($s), events($s), ok(connect $s, getsockname(my $other = listener())),

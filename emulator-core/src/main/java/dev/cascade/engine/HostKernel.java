@@ -166,6 +166,11 @@ public abstract class HostKernel {
     return Optional.ofNullable(env.runtime().shard().directory().registry(entry));
   }
 
+  /** The times at which a lost SYN is sent again, counted from the first. */
+  protected final List<Duration> synRetransmits() {
+    return env.runtime().shard().transport().network().spec().synRetransmits();
+  }
+
   /** Whether a host has a kernel too. */
   public final boolean runsOn(HostInfo host) {
     return env.runtime().shard().machines().kernels.containsKey(host.entry());

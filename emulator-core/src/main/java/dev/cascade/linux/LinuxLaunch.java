@@ -260,11 +260,6 @@ public final class LinuxLaunch {
     }
 
     @Override
-    public boolean skipsLoopback() {
-      return true;
-    }
-
-    @Override
     public String threadName() {
       return machine.caller == null ? "" : machine.caller.name;
     }

@@ -5,6 +5,7 @@ import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.os.Errno;
 import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.net.NotEmulatedException;
+import dev.cascade.os.net.OpenSockets;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.Inet6Address;
@@ -25,13 +26,19 @@ final class NetCalls {
     return HostNetwork.ofProcess(GuestJvm.current().env());
   }
 
-  /** Makes a call that has no errors, but may be refused. */
+  /**
+   * Makes a call that has no errors, but may be refused. As on Linux, what it sends to its own
+   * program arrives before it returns.
+   */
   static <T extends @Nullable Object> T call(Supplier<T> call) {
     GuestThread thread = GuestThread.current();
+    OpenSockets open = thread.jvm().part(ProcessSockets.class).open;
     return thread.systemCall(
         () -> {
           try {
-            return call.get();
+            T result = call.get();
+            open.deliverOwnPackets();
+            return result;
           } catch (NotEmulatedException refused) {
             // The system call stops the thread, and the first failure is the one reported.
             thread

@@ -32,11 +32,12 @@ abstract class SocketDescriptor<S extends IpSocket> extends Pollable {
 
   @Override
   public void close() {
-    GuestThread.current()
-        .systemRun(
+    var unused =
+        NetCalls.call(
             () -> {
               preClose();
               socket.close();
+              return true;
             });
   }
 }

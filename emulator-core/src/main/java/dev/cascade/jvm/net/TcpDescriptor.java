@@ -5,6 +5,7 @@ import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.os.Errno;
 import dev.cascade.os.net.OpenSockets;
 import dev.cascade.os.net.TcpSocket;
+import dev.cascade.os.tcp.Socket;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.net.ConnectException;
@@ -58,7 +59,11 @@ final class TcpDescriptor extends SocketDescriptor<TcpSocket> {
     }
     byte[] bytes = load(base, offset, Math.min(length, socket.roomBytes()));
     int count = NetCalls.call(() -> socket.write(bytes, false), TcpDescriptor::streamException);
-    return count == 0 ? idle(UNAVAILABLE) : count;
+    if (count == 0) {
+      return idle(UNAVAILABLE);
+    }
+    // A thread that reads its own bytes would never wait.
+    return socket.findConnection().filter(Socket::isDirect).isPresent() ? idle(count) : count;
   }
 
   private static IOException readException(Errno errno) {

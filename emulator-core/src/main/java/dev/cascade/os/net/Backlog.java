@@ -45,30 +45,24 @@ final class Backlog {
     length = wanted < 0 ? LENGTH_MAX : Math.min(wanted, LENGTH_MAX);
   }
 
-  /** Linux holds one more than the length. It drops further SYNs, which their clients repeat. */
-  void arrived(Packet.Syn syn) {
-    HostNetwork network = listener.network;
+  /**
+   * Returns whether it has room for a SYN. Linux holds one more than the length, and drops further
+   * ones.
+   */
+  boolean arrived(Packet.Syn syn) {
     if (isFull()) {
-      network.env().discard(syn, "backlog-full");
-      return;
+      listener.network.tcp.discard(syn);
+      return false;
     }
-    Socket socket =
-        network.tcp.accept(syn, listener.process.caller.skipsLoopback() && isFromOwnProcess(syn));
+    Socket socket = listener.network.tcp.accept(syn);
     Connection connection = new Connection(socket, syn.from(), syn.to());
     listener.sizeBuffers(socket);
     establish(connection, listener.namespace.isOwn(syn.from().ip()));
+    return true;
   }
 
   private boolean isFull() {
     return ready.size() > length || halfOpen.size() == LENGTH_MAX;
-  }
-
-  private boolean isFromOwnProcess(Packet.Syn syn) {
-    return !listener
-        .namespace
-        .tcpPorts
-        .at(syn.from(), one -> one.isConnecting() && one.process.equals(listener.process))
-        .isEmpty();
   }
 
   /** The handshake of a client on the same host is complete when its connect returns. */

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -115,11 +116,11 @@ public final class HostNetwork extends HostKernel {
     if (message instanceof Step step) {
       step.work().run();
     } else if (message instanceof Packet.Syn syn) {
-      arrived(syn);
+      var unused = arrived(syn);
     } else if (message instanceof Packet.Datagram query && query.to().equals(NameServer.ADDRESS)) {
       NameServer.answer(this, query);
     } else if (message instanceof Packet.Datagram datagram) {
-      deliver(datagram);
+      deliver(datagram, env()::dropped, notice -> env().send(datagram.sender(), notice));
     } else if (message instanceof Packet.Unreachable notice) {
       namespace
           .udpPorts
@@ -132,19 +133,26 @@ public final class HostNetwork extends HostKernel {
     }
   }
 
-  private void arrived(Packet.Syn sent) {
+  /** Returns whether it has answered. */
+  private boolean arrived(Packet.Syn sent) {
     if (meetsOutage(sent.replyTo().client(), env().self())) {
-      env().refuse(sent, "closed");
-      return;
+      tcp.refuse(sent);
+      return true;
     }
     IpPort to = sent.to();
     if (!namespace.isOwn(to.ip()) && pod() != null) { // it was sent to a service
       to = new IpPort(namespace.ip(), bridge.targetPort(to.port()).orElse(0));
     }
-    Packet.Syn syn = new Packet.Syn(sent.replyTo(), sent.from(), to);
-    Ports.choose(namespace.tcpPorts.at(to, TcpSocket::isListening), syn.from())
-        .ifPresentOrElse(
-            listener -> listener.backlog().arrived(syn), () -> env().refuse(sent, "closed"));
+    Optional<TcpSocket> listener = listenerAt(to, sent.from());
+    if (listener.isEmpty()) {
+      tcp.refuse(sent);
+      return true;
+    }
+    return listener.get().backlog().arrived(new Packet.Syn(sent.replyTo(), sent.from(), to));
+  }
+
+  private Optional<TcpSocket> listenerAt(IpPort to, IpPort from) {
+    return Ports.choose(namespace.tcpPorts.at(to, TcpSocket::isListening), from);
   }
 
   /** Whether other hosts can connect to a port. */
@@ -163,7 +171,7 @@ public final class HostNetwork extends HostKernel {
             Ipv4.ofHost(client.host()),
             Kernel.EPHEMERAL_PORT + (int) (connection.connection() % Kernel.EPHEMERAL_PORTS));
     IpPort to = new IpPort(namespace.ip(), port);
-    return Ports.choose(namespace.tcpPorts.at(to, TcpSocket::isListening), from)
+    return listenerAt(to, from)
         .map(listener -> listener.backlog().admit(client, from, to))
         .orElse(null);
   }
@@ -198,39 +206,41 @@ public final class HostNetwork extends HostKernel {
     return kernel == null ? null : new ModelBridge.Route(kernel, null);
   }
 
-  /** Begins a connection, and returns the program's end. */
-  Socket connect(ModelBridge.Route route, IpPort local, IpPort remote) {
+  /**
+   * Begins a connection, and returns the program's end. One to its own host takes no time, as on
+   * Linux, unless another program listens there: diagrams and searches need to see that traffic.
+   */
+  Socket connect(OpenSockets process, ModelBridge.Route route, IpPort local, IpPort remote) {
     Consumer<Kernel.Pair> model = route.model();
     if (model == null) {
-      return tcp.connect(route.via(), local, remote);
+      return namespace.isOwn(remote.ip())
+              && listenerAt(remote, local).map(one -> one.process.equals(process)).orElse(true)
+          ? tcp.connectDirectly(local, remote, this::arrived, synRetransmits())
+          : tcp.connect(route.via(), local, remote);
     }
     Kernel.Pair pair = tcp.pair(route.via(), true);
     model.accept(pair);
     return pair.client();
   }
 
-  private void deliver(Packet.Datagram datagram) {
+  /** Delivers a datagram of this host, or refuses it, within the call that sends it. */
+  void deliverAtOnce(Packet.Datagram datagram) {
+    ((LowLevel) env()).requireInRepeat(datagram.bytes());
+    deliver(datagram, tcp::dropAtOnce, this::handle);
+  }
+
+  private void deliver(
+      Packet.Datagram datagram, BiConsumer<Packet, String> drop, Consumer<Packet> answer) {
     List<UdpSocket> open = receiversOf(datagram);
     boolean isTaken = false;
     for (UdpSocket socket : open) {
       isTaken |= socket.offer(datagram);
     }
     if (!isTaken) {
-      env().dropped(datagram, open.isEmpty() ? "closed" : "receive-buffer-full");
+      drop.accept(datagram, open.isEmpty() ? "closed" : "receive-buffer-full");
     }
     if (open.isEmpty() && !Ipv4.isGroup(datagram.to().ip())) {
-      env().send(datagram.sender(), new Packet.Unreachable(datagram.to(), datagram.from()));
-    }
-  }
-
-  /** Delivers a datagram of this host, or refuses it, within the call that sends it. */
-  void deliverAtOnce(Packet.Datagram datagram) {
-    List<UdpSocket> open = receiversOf(datagram);
-    for (UdpSocket socket : open) {
-      var unused = socket.offer(datagram);
-    }
-    if (open.isEmpty() && !Ipv4.isGroup(datagram.to().ip())) {
-      handle(new Packet.Unreachable(datagram.to(), datagram.from()));
+      answer.accept(new Packet.Unreachable(datagram.to(), datagram.from()));
     }
   }
 

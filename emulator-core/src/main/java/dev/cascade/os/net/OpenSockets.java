@@ -33,15 +33,6 @@ public final class OpenSockets {
       return false;
     }
 
-    /**
-     * Whether its datagrams to its own host, and its connections to itself, take no time, as on
-     * Linux. The engine's loopback delays and reorders packets, but shows them to faults and
-     * diagrams.
-     */
-    default boolean skipsLoopback() {
-      return false;
-    }
-
     /** Reports that the calling thread writes to a server. */
     default void writesTo(String host, int port) {}
   }

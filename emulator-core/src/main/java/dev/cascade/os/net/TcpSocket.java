@@ -149,7 +149,7 @@ public final class TcpSocket extends IpSocket {
     isConnecting = true;
     isAborted = false;
     noteMiss(target, "no answer");
-    Socket socket = network.connect(route, local, remote);
+    Socket socket = network.connect(process, route, local, remote);
     attach(socket);
     cancelTimer =
         network.tcp.afterJiffies(connectNanos, () -> socket.fail(Socket.Failure.TIMED_OUT))::cancel;

@@ -1,5 +1,7 @@
 package dev.cascade.os.net;
 
+import dev.cascade.engine.HostKernel;
+import dev.cascade.engine.check.Meaning;
 import dev.cascade.node.Address;
 import dev.cascade.os.Errno;
 import dev.cascade.os.tcp.IpPort;
@@ -177,10 +179,13 @@ public final class UdpSocket extends IpSocket {
                     Math.min(source.port(), target.port()),
                     process.caller.threadName()));
     for (Address receiver : receivers) {
-      if (process.caller.skipsLoopback()
-          && receiver.equals(network.env().self())
-          && !target.equals(NameServer.ADDRESS)) {
-        network.deliverAtOnce(datagram);
+      if (receiver.equals(network.env().self()) && !target.equals(NameServer.ADDRESS)) {
+        HostKernel.sendAsEffect(
+            process.env,
+            receiver,
+            datagram,
+            Meaning.UNKNOWN,
+            () -> network.deliverAtOnce(datagram));
       } else {
         process.env.send(receiver, datagram);
       }

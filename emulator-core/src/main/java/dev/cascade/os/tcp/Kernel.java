@@ -28,12 +28,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The TCP connections of a host. They live as long as the actor that holds them. */
 public final class Kernel {
   private static final String DROPPED = "connection-dropped";
+  private static final String BACKLOG_FULL = "backlog-full";
 
   /** The start of Linux's ip_local_port_range. */
   public static final int EPHEMERAL_PORT = 32768;
@@ -52,7 +55,7 @@ public final class Kernel {
   /** The packets between the ends of pairs, which their windows bound. */
   private final Deque<Packet.Connected> paired = new ArrayDeque<>();
 
-  /** The same for connections that skip the loopback. */
+  /** The same for the connections of a program to itself. */
   private final Deque<Packet.Connected> direct = new ArrayDeque<>();
 
   /** The connections that faults have dropped in silence; at most one for each. */
@@ -77,7 +80,7 @@ public final class Kernel {
 
   public void arrived(Packet packet) {
     if (packet instanceof Packet.Connected connected && isDropped(connected.to())) {
-      dropped(packet, DROPPED);
+      env.dropped(packet, DROPPED);
       return;
     }
     if (packet instanceof Segment segment) {
@@ -96,22 +99,51 @@ public final class Kernel {
     return Optional.ofNullable(sockets.get(end));
   }
 
-  /**
-   * Answers a SYN.
-   *
-   * @param skipsLoopback whether the packets of a client in this kernel wait only for {@link
-   *     #deliverDirect}
-   */
-  public Socket accept(Syn syn, boolean skipsLoopback) {
+  /** Answers a SYN. */
+  public Socket accept(Syn syn) {
     Socket socket = open(new End(syn.replyTo(), true), syn.replyTo().client());
     find(new End(syn.replyTo(), false))
         .ifPresent(
             client -> {
-              socket.loopback.join(client, skipsLoopback);
-              client.loopback.join(socket, skipsLoopback);
+              socket.loopback.join(client);
+              client.loopback.join(socket);
             });
     socket.write(Part.ACCEPT, "", Label.NONE);
     return socket;
+  }
+
+  /** Answers a SYN for a closed port. */
+  public void refuse(Syn syn) {
+    End client = new End(syn.replyTo(), false);
+    if (isDirect(client)) {
+      dropAtOnce(syn, "closed");
+      send(self(), new Rst(client, 0));
+    } else {
+      env.refuse(syn, "closed");
+    }
+  }
+
+  /** Drops a SYN that finds no room. Its client repeats it. */
+  public void discard(Syn syn) {
+    if (isDirect(new End(syn.replyTo(), false))) {
+      dropAtOnce(syn, BACKLOG_FULL);
+    } else {
+      env.discard(syn, BACKLOG_FULL);
+    }
+  }
+
+  /** Counts a packet that a server without room has not taken. */
+  void discard(Packet.Connected packet) {
+    if (packet.to().isPaired()) {
+      dropAtOnce(packet, BACKLOG_FULL);
+    } else {
+      env.dropped(packet, BACKLOG_FULL);
+    }
+  }
+
+  /** Counts the loss of a packet that has not crossed the engine's network. */
+  public void dropAtOnce(Packet packet, String reason) {
+    ((LowLevel) env).sendInVain(self(), packet, reason);
   }
 
   /** Opens a pair, one end of which stands for a peer. The server has yet to write its ACCEPT. */
@@ -155,6 +187,32 @@ public final class Kernel {
     return open(opened.get(0), to);
   }
 
+  /**
+   * Begins a connection whose packets wait only for {@link #deliverDirect}.
+   *
+   * @param server takes the SYN, and returns whether it has answered
+   * @param repeats the times for further SYNs, counted from the first
+   */
+  public Socket connectDirectly(
+      IpPort local, IpPort remote, Predicate<Syn> server, List<Duration> repeats) {
+    Syn syn = new Syn(new ReplyTo(self(), - ++pairs), local, remote);
+    Socket client = open(new End(syn.replyTo(), false), self());
+    repeatUntil(() -> client.error() != null || server.test(syn), Duration.ZERO, repeats);
+    return client;
+  }
+
+  private void repeatUntil(BooleanSupplier attempt, Duration passed, List<Duration> times) {
+    if (!attempt.getAsBoolean() && !times.isEmpty()) {
+      afterJiffies(
+          times.getFirst().minus(passed).toNanos(),
+          () -> repeatUntil(attempt, times.getFirst(), times.subList(1, times.size())));
+    }
+  }
+
+  boolean isDirect(End end) {
+    return end.isPaired() && end.connection().client().equals(self());
+  }
+
   void forget(End end, int unconfirmedMessages) {
     Socket socket = sockets.remove(end);
     if (socket == null) {
@@ -162,7 +220,7 @@ public final class Kernel {
     }
     unconfirmed.accept(unconfirmedMessages);
     if (end.isPaired()) {
-      if (!socket.isConnected() || socket.error() == Socket.Failure.TIMED_OUT) {
+      if (!isDirect(end) && (!socket.isConnected() || socket.error() == Socket.Failure.TIMED_OUT)) {
         send(socket.peer(), new Rst(end.other(), 0));
       }
     } else if (end.isServer()) {
@@ -189,10 +247,6 @@ public final class Kernel {
     if (timer != null) {
       timer.cancel();
     }
-  }
-
-  void dropped(Packet packet, String reason) {
-    env.dropped(packet, reason);
   }
 
   ProgramFaults faults() {
@@ -234,19 +288,17 @@ public final class Kernel {
     }
     if (!packet.to().isPaired()) {
       env.send(to, packet);
-      return;
+    } else if (isDirect(packet.to())) {
+      if (packet instanceof Segment segment) {
+        ((LowLevel) env).requireInRepeat(segment.bytes());
+      }
+      enqueue(direct, packet);
+    } else {
+      enqueue(paired, packet);
     }
-    enqueue(paired, packet);
   }
 
-  void sendDirectly(Packet.Connected packet) {
-    if (packet instanceof Segment segment) {
-      ((LowLevel) env).requireInRepeat(segment.bytes());
-    }
-    enqueue(direct, packet);
-  }
-
-  /** Delivers the packets that skip the loopback now, and not at the end of this instant. */
+  /** Delivers what programs have sent to themselves now, and not at the end of this instant. */
   public void deliverDirect() {
     deliver(direct);
   }
@@ -262,7 +314,7 @@ public final class Kernel {
     while (!queue.isEmpty()) {
       Packet.Connected next = queue.element(); // it stays, so that answers start no further timer
       if (isDropped(next.to())) {
-        ((LowLevel) env).sendInVain(self(), next, DROPPED);
+        dropAtOnce(next, DROPPED);
       } else {
         arrived(next);
       }

@@ -14,21 +14,14 @@ final class Loopback {
   private final Socket socket;
   private final Kernel kernel;
   private @Nullable Socket peer;
-  private boolean isDirect;
 
   Loopback(Socket socket, Kernel kernel) {
     this.socket = socket;
     this.kernel = kernel;
   }
 
-  void join(Socket other, boolean skipsEngine) {
+  void join(Socket other) {
     peer = other;
-    isDirect = skipsEngine;
-  }
-
-  /** Whether all its packets skip the engine's loopback. */
-  boolean isDirect() {
-    return isDirect;
   }
 
   /** Lets a peer that takes no more data answer a write. */

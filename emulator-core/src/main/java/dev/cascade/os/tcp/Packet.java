@@ -36,7 +36,7 @@ public sealed interface Packet extends WireMessage {
 
   /** One of the two ends of a connection. */
   record End(ReplyTo connection, boolean isServer) {
-    /** Whether it belongs to a {@link Kernel.Pair}; no request has a negative number. */
+    /** Whether one kernel has opened both ends; no request has a negative number. */
     boolean isPaired() {
       return connection.connection() < 0;
     }

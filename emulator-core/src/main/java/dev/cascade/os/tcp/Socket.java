@@ -151,7 +151,7 @@ public final class Socket {
   public void send(String all, RandomStream random, Labels labels) {
     String bytes = middlebox.passWrite(all, labels);
     if (!output.append(bytes, labels.of(bytes.length(), true))) {
-      Pieces.write(output, bytes, loopback.isDirect() ? 0 : Pieces.drawCut(bytes, random), labels);
+      Pieces.write(output, bytes, isDirect() ? 0 : Pieces.drawCut(bytes, random), labels);
     }
     loopback.meetRefusal();
   }
@@ -206,18 +206,14 @@ public final class Socket {
 
   void emit(Packet.Connected packet) {
     statistics.emitted(packet, mssBytes());
-    if (loopback.isDirect()) {
-      kernel.sendDirectly(packet);
-    } else {
-      kernel.send(peer, packet);
-    }
+    kernel.send(peer, packet);
   }
 
-  private boolean hears(Packet packet) {
+  private boolean hears(Packet.Connected packet) {
     if (packet instanceof Ack && admission != null && kernel.nowNanos() < deferredUntilNanos) {
       return true;
     } else if (admission != null && !admission.getAsBoolean()) {
-      kernel.dropped(packet, "backlog-full");
+      kernel.discard(packet);
       return false;
     }
     admission = null;
@@ -311,6 +307,11 @@ public final class Socket {
                   || kernel.find(end.other()).filter(other -> !other.hasSentFin()).isPresent());
     }
     write(Part.FIN, "", finLabel.get());
+  }
+
+  /** Whether it connects a program to itself, so that its packets take no time. */
+  public boolean isDirect() {
+    return kernel.isDirect(end);
   }
 
   private boolean isLocal() {

@@ -22,7 +22,6 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -136,16 +135,40 @@ final class SocketProbes {
     }
   }
 
-  public static Object http2PrefaceComesInOneRead() throws Exception {
-    byte[] preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-    int least = preface.length;
-    for (int i = 0; i < 50; i++) {
-      try (Pair pair = Pair.of(new Socket())) {
-        pair.client.getOutputStream().write(preface);
-        least = Math.min(least, pair.server.getInputStream().read(new byte[100]));
+  public static Object nextCallSeesWhatLoopbackHasSent() throws Exception {
+    try (ServerSocketChannel listener = ServerSocketChannel.open().bind(anyPort());
+        SocketChannel client = SocketChannel.open()) {
+      listener.configureBlocking(false);
+      client.configureBlocking(false);
+      boolean isConnected = client.connect(listener.getLocalAddress()) || client.finishConnect();
+      try (SocketChannel server = listener.accept()) {
+        server.configureBlocking(false);
+        ByteBuffer room = ByteBuffer.allocate(9_999);
+        int written = client.write(ByteBuffer.allocate(5_000));
+        int read = server.read(room);
+        client.shutdownOutput();
+        return List.of(isConnected, written, read, server.read(room));
       }
     }
-    return least;
+  }
+
+  public static Object datagramArrivesWithinItsCall() throws Exception {
+    try (DatagramChannel channel = DatagramChannel.open().bind(anyPort())) {
+      channel.configureBlocking(false);
+      channel.send(ByteBuffer.allocate(1), channel.getLocalAddress());
+      return channel.getLocalAddress().equals(channel.receive(ByteBuffer.allocate(9)));
+    }
+  }
+
+  public static Object timePassesForAThreadThatReadsItsOwnBytes() throws Exception {
+    try (Pair pair = Pair.of(new Socket())) {
+      Future<String> sleeper = beside(() -> Thread.sleep(1));
+      while (!sleeper.isDone()) {
+        pair.server.getOutputStream().write(1);
+        pair.read();
+      }
+      return sleeper.get();
+    }
   }
 
   static String rebind(SocketAddress address, boolean reuses) throws IOException {

@@ -67,6 +67,8 @@ class LinuxNetworkScenarioTest {
             "close_lingers_until_all_is_confirmed: ok | 0.2 s | exit 0",
             "last_close_lingers_for_its_time_at_most: ok | 0.0 s | ok | 1.0 s | x",
             "range_and_exec_linger_for_each_socket_but_exit_does_not: exit 0 | 2.0 s | exit 0 | 2.0 s | exit 0 | 0.0 s",
+            "dropped_syn_waits_for_its_repeat: 0x0 | 0x4",
+            "deferred_data_waits_for_room: 1 | 1 | a | 0x0 | a",
             "socket_keeps_its_role: EINVAL | EINVAL | EINVAL | EINVAL | EINVAL | ok | ok",
             "lower_descriptors_close_after_a_lingering: 0x0 | 0x10 | 1 | exit 0 | 0x10 | 0x0 | 0x10 | 1 | exit 0 | 0x10 | 0x0 | 0x10 | 1 | signal 9 | 0x10",
             "reset_or_signal_ends_a_lingering: ok | 0.2 s | ok | 0.2 s",
