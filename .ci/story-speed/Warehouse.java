@@ -40,7 +40,7 @@ public class Warehouse {
   void order() {
     transaction.executeWithoutResult(
         _ -> {
-          sumOf(5, 26);
+          sumOf(5, 30);
           row(1).amount--;
           row(2).amount++;
         });

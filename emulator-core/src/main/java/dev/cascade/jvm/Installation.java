@@ -293,10 +293,11 @@ public final class Installation implements ClassFileTransformer {
   private static List<Class<?>> unseen() {
     List<Class<?>> concerned = new ArrayList<>();
     for (Class<?> type : Internals.AGENT.getAllLoadedClasses()) {
+      if (!JdkClasses.contains(type.getModule())) {
+        continue;
+      }
       String name = type.getName().replace('.', '/');
-      if (JdkClasses.contains(type.getModule())
-          && Internals.AGENT.isModifiableClass(type)
-          && SEEN.add(name)) {
+      if (Internals.AGENT.isModifiableClass(type) && SEEN.add(name)) {
         byte[] file = JdkClasses.file(name);
         if (file != null
             && JdkRewriter.installed().concerns(name, file, !UNSAFE.shouldBeInitialized(type))) {

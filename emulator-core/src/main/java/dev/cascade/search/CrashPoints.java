@@ -5,7 +5,6 @@ import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.Sighting;
 import dev.cascade.engine.check.TurnEffect;
-import dev.cascade.engine.dump.RunningProgram;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.node.HostInfo;
 import dev.cascade.random.Hash64;
@@ -141,7 +140,7 @@ final class CrashPoints {
 
   private long placed(long name, TurnEffect effect) {
     return programOf(effect)
-        .map(life -> life.running().map(RunningProgram::callSite).orElse(0L))
+        .map(life -> life.running().map(one -> one.callSite().hash()).orElse(0L))
         .map(site -> Hash64.combine(Hash64.combine(name, site), Patterns.withoutDigits(previous)))
         .orElse(name);
   }

@@ -13,13 +13,17 @@ public interface RunningProgram {
   List<ReachedPlace> places();
 
   /**
-   * Hashes the program's frames in the system call that is under way, equally in each run; 0 if
-   * there is none.
+   * The code that makes a system call.
+   *
+   * @param hash that of the program's frames, equal in each run
+   * @param caller the user's innermost frame, as {@code Shop.sell:42}; empty if there is none
    */
-  long callSite();
+  record CallSite(long hash, String caller) {
+    public static final CallSite NONE = new CallSite(0, "");
+  }
 
-  /** Returns the user's innermost frame in that call, as {@code Shop.sell:42}; else empty. */
-  String caller();
+  /** That of the system call that is under way. */
+  CallSite callSite();
 
   /**
    * Returns the threads with an {@link OpenCall} that have neither begun nor ended an operation

@@ -135,6 +135,12 @@ public final class RunningStory {
     injector.accept(fault, effect);
   }
 
+  /** Gives the method more time to end. */
+  public void allow(Duration more) {
+    deadlineNanos =
+        deadlineNanos == Long.MAX_VALUE ? deadlineNanos : deadlineNanos + more.toNanos();
+  }
+
   /** Hears the responses that the story's program reads. */
   public HttpCalls httpCalls() {
     return attempts;

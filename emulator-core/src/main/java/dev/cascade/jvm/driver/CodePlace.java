@@ -2,6 +2,7 @@ package dev.cascade.jvm.driver;
 
 import dev.cascade.jvm.classes.ClassPath;
 import dev.cascade.jvm.classes.Loaders;
+import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,9 +47,13 @@ final class CodePlace {
   }
 
   static CodePlace of(GuestThread thread) {
-    ClassPath path = thread.jvm().part(Loaders.class).path();
-    String main = thread.jvm().launch().mainClass();
-    return new CodePlace(thread.stack(), main, type -> path.isOwn(type, main));
+    return of(thread.jvm(), thread.stack());
+  }
+
+  static CodePlace of(GuestJvm jvm, List<StackTraceElement> stack) {
+    ClassPath path = jvm.part(Loaders.class).path();
+    String main = jvm.launch().mainClass();
+    return new CodePlace(stack, main, type -> path.isOwn(type, main));
   }
 
   private int first(int from, IntPredicate test) {

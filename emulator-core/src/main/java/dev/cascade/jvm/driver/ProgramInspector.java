@@ -26,7 +26,9 @@ import dev.cascade.jvm.process.StallPlaces;
 import dev.cascade.jvm.process.Threads;
 import dev.cascade.random.Hash64;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -38,8 +40,12 @@ public final class ProgramInspector implements RunningProgram {
   /** The time in which a worker takes a task, connects and sends its request; a guess. */
   private static final long FIRST_REQUEST_NANOS = 20_000_000;
 
+  /** Stacks that are kept, as idle work has the same few again and again. */
+  private static final int SITES_MAX = 200;
+
   private final GuestJvm jvm;
   private final DriverCode code;
+  private final Map<List<StackTraceElement>, CallSite> sites = new LinkedHashMap<>();
 
   public ProgramInspector(GuestJvm jvm) {
     this.jvm = jvm;
@@ -65,12 +71,22 @@ public final class ProgramInspector implements RunningProgram {
     return places == null ? List.of() : places.reached();
   }
 
-  /** Shared classes run their static initializers from other frames, so the hash ends there. */
   @Override
-  public long callSite() {
+  public CallSite callSite() {
     GuestThread caller = GuestThread.carried();
+    if (caller == null) {
+      return CallSite.NONE;
+    } else if (sites.size() == SITES_MAX) {
+      sites.clear();
+    }
+    return sites.computeIfAbsent(
+        caller.stack(), stack -> new CallSite(hashOf(stack), CodePlace.of(jvm, stack).ownLine()));
+  }
+
+  /** Shared classes run their static initializers from other frames, so the hash ends there. */
+  private static long hashOf(List<StackTraceElement> stack) {
     long site = 0;
-    for (StackTraceElement frame : caller == null ? List.<StackTraceElement>of() : caller.stack()) {
+    for (StackTraceElement frame : stack) {
       if (frame.getModuleName() == null) {
         site =
             Hash64.combine(
@@ -82,12 +98,6 @@ public final class ProgramInspector implements RunningProgram {
       }
     }
     return site;
-  }
-
-  @Override
-  public String caller() {
-    GuestThread thread = GuestThread.carried();
-    return thread == null ? "" : CodePlace.of(thread).ownLine();
   }
 
   @Override

@@ -5,20 +5,19 @@ import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.RunningStory.Phase;
 import dev.cascade.study.story.Point.Kind;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /**
- * Points that can share one run, in which their attempt is made again with each one's fault. They
- * have one kind of fault and one peer, and nothing lasts before any of them.
+ * Points that can share one run. They have one kind of fault and one peer. Their attempt is made
+ * again with each one's fault, so nothing may last before any of them.
  *
  * @param links in the order of their steps, so that no cache has a step before its fault
  * @param faults their number; the last link gets all that exceed the links
- * @param isInOneTry whether its links are delays that one try outlasts, one after the other
+ * @param isInOneTry whether its links are delays that a single try outlasts, one after the other
  */
 record Chain(List<Point> links, int faults, boolean isInOneTry) {
   /** More than the pools of HikariCP, node-postgres and Apache's HttpClient hold by default. */
@@ -27,7 +26,19 @@ record Chain(List<Point> links, int faults, boolean isInOneTry) {
   /** More are split, so that cores share them, and a break loses less; a guess. */
   private static final int LINKS_MAX = 60;
 
-  private record Sort(int attempt, Kind kind, String sender, String receiver) {}
+  /** The delays of one try, which must fit into a run beside its settling. */
+  private static final Duration DELAYS_MAX = Duration.ofHours(1);
+
+  private record Sort(int attempt, Kind kind, String sender, String receiver) {
+    static Sort of(Point point) {
+      SeenEffect write = point.step().first();
+      return new Sort(
+          point.step().setting.attempts(),
+          point.kind(),
+          write.sender().name(),
+          write.receiver().name());
+    }
+  }
 
   /** Repeats the last fault, to use up a pool that leaks. Each delay may take a minute. */
   static Chain of(List<Point> links) {
@@ -35,9 +46,8 @@ record Chain(List<Point> links, int faults, boolean isInOneTry) {
     return new Chain(List.copyOf(links), Math.max(least, links.size() + 1), false);
   }
 
-  /** Splits delays so that each try ends within the time that a story has. */
-  static List<Chain> inOneTry(List<Point> links, Duration delay) {
-    int size = (int) RunningStory.PATIENCE.minusSeconds(30).dividedBy(delay);
+  /** Splits delays into tries of a size. */
+  static List<Chain> inOneTry(List<Point> links, int size) {
     return links.stream()
         .gather(Gatherers.windowFixed(Math.clamp(size, 1, LINKS_MAX)))
         .filter(some -> some.size() > 1)
@@ -45,43 +55,54 @@ record Chain(List<Point> links, int faults, boolean isInOneTry) {
         .toList();
   }
 
+  /** Makes the chains for those points of one sort before which nothing lasts. */
+  static List<Chain> repeating(List<Point> links, StoryRun listing) {
+    long firstHarm = firstHarm(links.getFirst(), listing);
+    return links.stream()
+        .filter(one -> one.step().first().index <= firstHarm)
+        // A delayed request arrives in the end.
+        .filter(one -> one.kind() != Kind.DELAY || listing.watch.proofs().leavesNothing(one.step()))
+        .gather(Gatherers.windowFixed(LINKS_MAX))
+        .map(Chain::of)
+        .toList();
+  }
+
   Chain withLinks(List<Point> others) {
     return new Chain(others, faults, isInOneTry);
   }
 
-  /** Returns the chains for some points of a run without a fault. */
-  static List<Chain> among(List<Point> points, StoryRun listing) {
-    Map<Sort, List<Point>> sorts = new LinkedHashMap<>();
-    Map<Sort, Long> firstHarms = new LinkedHashMap<>();
-    for (Point one : points) {
-      if (canBeLink(one, listing)) {
-        SeenEffect write = one.step().first();
-        Sort sort =
-            new Sort(
-                one.step().setting.attempts(),
-                one.kind(),
-                write.sender().name(),
-                write.receiver().name());
-        if (write.index <= firstHarms.computeIfAbsent(sort, any -> firstHarm(one, listing))) {
-          sorts.computeIfAbsent(sort, any -> new ArrayList<>()).add(one);
-        }
-      }
-    }
-    List<Chain> chains = new ArrayList<>();
-    for (List<Point> links : sorts.values()) {
-      links.sort(Comparator.comparing(Point::write, SeenEffect.ORDER));
-      links.stream().gather(Gatherers.windowFixed(LINKS_MAX)).map(Chain::of).forEach(chains::add);
-    }
-    return chains;
+  /** Returns the first chains for some points of a run without a fault. */
+  static List<Chain> among(List<Point> points, StoryRun listing, Duration delay) {
+    return points.stream()
+        .filter(one -> canBeLink(one, listing))
+        .sorted(Comparator.comparing(Point::write, SeenEffect.ORDER))
+        .collect(Collectors.groupingBy(Sort::of, LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .flatMap(
+            links ->
+                (canShareOneTry(links, listing, delay)
+                        ? inOneTry(links, (int) DELAYS_MAX.dividedBy(delay))
+                        : repeating(links, listing))
+                    .stream())
+        .toList();
+  }
+
+  /** A job whose rounds are rare would meet each delay alone, but in one try only the first. */
+  private static boolean canShareOneTry(List<Point> links, StoryRun listing, Duration delay) {
+    return links.getFirst().kind() == Kind.DELAY
+        && !listing
+            .watch
+            .knownBackground()
+            .hasRareRoundIn(
+                links.getFirst().write().timeNanos(),
+                links.getLast().write().timeNanos() + delay.toNanos(),
+                delay);
   }
 
   private static boolean canBeLink(Point point, StoryRun listing) {
     StoryRow step = point.step();
-    return switch (point.kind()) {
-          case LOST_REQUEST, HTTP_503 -> true;
-          case DELAY -> listing.watch.proofs().leavesNothing(step); // it arrives in the end
-          default -> false;
-        }
+    return List.of(Kind.LOST_REQUEST, Kind.HTTP_503, Kind.DELAY).contains(point.kind())
         && step.first().equals(point.trigger().before())
         && !step.first().identity.equals(Identity.NONE)
         && step.isNew

@@ -16,11 +16,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The runs of one chain, and of what is left of it whenever a run breaks off. */
 final class ChainRuns {
-  /** A further run must be able to save more than it costs. */
+  /** A further run must be able to save more than it costs; a guess. */
   private static final int LINKS_PER_RUN = 3;
 
-  /** After this many runs whose first link is not harmless, the others are probably not either. */
+  /** It gives up after this many runs in which even the first try did harm; a guess. */
   private static final int FRUITLESS_MAX = 2;
+
+  /** The delays of a try after which a token of five minutes, as is common, is still valid. */
+  private static final Duration FEW_DELAYS = Duration.ofSeconds(270);
 
   private final StorySearch search;
   private final Duration rest;
@@ -42,7 +45,7 @@ final class ChainRuns {
   static ChainRuns of(Chain chain, StorySearch search, Duration rest, boolean isQuick) {
     ChainRuns runs = new ChainRuns(search, rest, isQuick);
     if (chain.isInOneTry()) {
-      runs.runInOneTry(chain);
+      runs.runInOneTry(chain.links());
       return runs;
     }
     runs.waiting.add(chain);
@@ -81,57 +84,66 @@ final class ChainRuns {
     return run.outcome() == Outcome.HOLDS && run.need.isMet();
   }
 
-  /** If no timer changes its course during all those delays, none does during one of them. */
-  private boolean runInOneTry(Chain chain) {
-    StoryRun run = runOf(chain);
-    boolean counts =
-        Objects.requireNonNull(run.watch.chain()).triggers().size() == chain.faults()
-            && isUndisturbed(run);
-    if (counts) {
-      chain.links().forEach(link -> passes.put(link, PointVerdict.ofChain(run)));
+  /**
+   * If no timer changes its course during many delays, none does during one of them. Tries all, and
+   * then as many as the service has outlasted. One with a timeout gets chains of repeats.
+   */
+  private void runInOneTry(List<Point> links) {
+    int few = (int) FEW_DELAYS.dividedBy(search.terms().delay());
+    for (int size = links.size(); size > 1; ) {
+      List<Chain> tries = Chain.inOneTry(links, size);
+      StoryRun run = runOf(tries.getFirst());
+      int met = watchOf(run).triggers().size();
+      if (met == size && holds(run) && run.course().equals(search.first().course())) {
+        tries.getFirst().links().forEach(link -> passes.put(link, PointVerdict.ofChain(run)));
+        followers.addAll(tries.subList(1, tries.size()));
+        return;
+      } else if (met == 1) {
+        followers.addAll(Chain.repeating(links, search.first()));
+      }
+      size = met < size ? met - 1 : few < size ? few : 0;
     }
-    return counts;
   }
 
-  private boolean isUndisturbed(StoryRun run) {
-    return holds(run) && run.course().equals(search.first().course());
-  }
-
-  /** The first few show whether the service has the patience for that. */
-  private void delayInOneTry(List<Point> links) {
-    List<Chain> all = Chain.inOneTry(links, search.terms().delay());
-    if (!all.isEmpty() && runInOneTry(all.getFirst())) {
-      followers.addAll(all.subList(1, all.size()));
-    }
+  private static ChainWatch watchOf(StoryRun run) {
+    return Objects.requireNonNull(run.watch.chain());
   }
 
   private void run(Chain chain) {
     StoryRun run = runOf(chain);
-    ChainWatch watch = Objects.requireNonNull(run.watch.chain());
-    List<Attempt> tries = run.story().repeater().tries();
+    ChainWatch watch = watchOf(run);
     int met = watch.triggers().size();
     if (met == 0 || run.outcome() == Outcome.REFUSED) {
       return;
-    }
-    BitSet harmless = watch.harmlessTries(run);
-    if (watch.isStuck(run.story())) {
-      StoryRun fromZero = run.watch.isPrepared() ? search.run(chain, rest) : run;
-      if (Objects.requireNonNull(fromZero.watch.chain()).isStuck(fromZero.story())) {
-        leak =
-            search.leakAfter(chain, fromZero, rest).map(one -> new Leak(chain, one)).orElse(null);
-      }
+    } else if (watch.isStuck(run.story())) {
+      lookForLeak(chain, run);
     }
     faultsSurvived = Math.max(faultsSurvived, met - 1);
-    fruitless += harmless.get(0) ? 0 : 1;
-    int tried = Math.min(met, chain.links().size());
-    List<Point> untried = chain.links().subList(tried, chain.links().size());
-    if (holds(run) && tries.size() == 1) { // it is the run that the link would have had alone
+    if (holds(run) && run.story().repeater().tries().size() == 1) { // as it would have had alone
       passes.put(chain.linkOf(0), PointVerdict.of(StoryDigest.of(run)));
-      if (chain.linkOf(0).kind() == Point.Kind.DELAY && isUndisturbed(run)) {
-        delayInOneTry(untried);
-        return;
-      }
     }
+    if (!watch.hasAskedService()) {
+      judgeLinks(chain, run);
+    }
+  }
+
+  private void lookForLeak(Chain chain, StoryRun stuck) {
+    StoryRun fromZero = stuck.watch.isPrepared() ? search.run(chain, rest) : stuck;
+    if (watchOf(fromZero).isStuck(fromZero.story())) {
+      leak = search.leakAfter(chain, fromZero, rest).map(one -> new Leak(chain, one)).orElse(null);
+    }
+  }
+
+  /**
+   * Passes the harmless links if the run's check counts for them, and plans runs for the others.
+   */
+  private void judgeLinks(Chain chain, StoryRun run) {
+    ChainWatch watch = watchOf(run);
+    List<Attempt> tries = run.story().repeater().tries();
+    int met = watch.triggers().size();
+    int tried = Math.min(met, chain.links().size());
+    BitSet harmless = watch.harmlessTries(run);
+    fruitless += harmless.get(0) ? 0 : 1;
     boolean counts = holds(run) && tries.size() > 1 && watch.isHarmlessToTheEnd(run);
     List<Point> again = new ArrayList<>();
     for (int i = harmless.nextSetBit(0); i >= 0 && i < tried; i = harmless.nextSetBit(i + 1)) {
@@ -141,12 +153,14 @@ final class ChainRuns {
         again.add(chain.linkOf(i));
       }
     }
-    int firstBad = harmless.nextClearBit(0);
-    if (counts || met < tries.size() || (tried <= firstBad && firstBad < met)) {
-      // Not a link has ended it, but the tries before: so a chain without repeats, and a new one.
+    List<Point> untried = chain.links().subList(tried, chain.links().size());
+    int firstHarm = harmless.nextClearBit(0);
+    boolean hasMissedFault = met < tries.size(); // as behind an open breaker
+    boolean hasHarmfulRepeat = tried <= firstHarm && firstHarm < met;
+    if (counts || hasMissedFault || hasHarmfulRepeat) { // fewer faults may do
       add(new Chain(again, again.size(), false));
       addWhole(untried);
-    } else if (firstBad < met) {
+    } else if (firstHarm < met) { // the others go on without that link
       again.addAll(untried);
       addWhole(again);
     }

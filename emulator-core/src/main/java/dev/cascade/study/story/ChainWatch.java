@@ -4,6 +4,8 @@ import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.fault.Fault;
+import dev.cascade.fault.ProgramFault;
+import dev.cascade.node.HostInfo;
 import dev.cascade.study.story.Point.Trigger;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,6 +21,7 @@ import java.util.stream.Collectors;
 final class ChainWatch {
   private final Chain chain;
   private final Set<Long> listed;
+  private final Set<Long> listedKinds;
   private final List<Trigger> triggers = new ArrayList<>();
 
   /** The tries whose step the next one has sent again. */
@@ -29,6 +32,9 @@ final class ChainWatch {
    */
   private final Map<Object, Integer> lost = new LinkedHashMap<>();
 
+  private boolean hasAskedService;
+  private boolean hasOtherWork;
+
   /** Takes the run that has listed the chain's points. */
   ChainWatch(Chain chain, StoryRun listing) {
     this.chain = chain;
@@ -37,6 +43,32 @@ final class ChainWatch {
             .filter(row -> row.setting.attempts() == chain.attempt())
             .map(row -> row.first().identity.content())
             .collect(Collectors.toCollection(TreeSet::new));
+    this.listedKinds =
+        listing.watch.steps().rows().stream()
+            .map(row -> row.seen().kind())
+            .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Takes each row that an idle system does not have. */
+  void addNew(StoryRow row) {
+    StoryRow step = chain.links().getFirst().step();
+    SeenEffect seen = row.seen();
+    HostInfo service = step.seen().sender();
+    if (!row.isWork()) {
+      return;
+    } else if (row.setting.rests() > step.setting.rests()) {
+      hasAskedService |= seen.sender().equals(service) || seen.receiver().equals(service);
+    } else if (row.isActing() && seen.sender().equals(service)) {
+      hasOtherWork |= !listedKinds.contains(seen.kind());
+    }
+  }
+
+  /**
+   * Whether the service takes part in what follows the settling. The check may then depend on its
+   * memory, in which a later try may have mended what an earlier one has broken.
+   */
+  boolean hasAskedService() {
+    return hasAskedService;
   }
 
   /** Takes a client's write that is about to happen. */
@@ -54,6 +86,8 @@ final class ChainWatch {
       story.injectBefore(seen.effect(), fault);
       if (link.kind() != Point.Kind.DELAY) {
         lost.put(stream.connection(), seen.index);
+      } else if (chain.isInOneTry() && triggers.size() > 1) {
+        story.allow(((ProgramFault.Hold) fault).hold());
       }
     }
   }
@@ -88,10 +122,13 @@ final class ChainWatch {
     return List.copyOf(triggers);
   }
 
-  /** Whether a later try has succeeded, so that the rest of the run can show nothing. */
+  /** Whether the rest of the run can show nothing, as a try has taken another course. */
   boolean isBroken(RunningStory story) {
     List<Attempt> tries = story.repeater().tries();
-    return tries.size() > 1 && tries.getLast().hasEnded() && tries.getLast().failure().isEmpty();
+    boolean hasEnded = !tries.isEmpty() && tries.getLast().hasEnded();
+    return chain.isInOneTry()
+        ? !triggers.isEmpty() && (hasOtherWork || (hasEnded && triggers.size() < chain.faults()))
+        : tries.size() > 1 && hasEnded && tries.getLast().failure().isEmpty();
   }
 
   /** Whether a try has failed without its fault, as that of a service whose pool is used up. */

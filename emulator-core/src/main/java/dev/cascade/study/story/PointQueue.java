@@ -76,7 +76,7 @@ final class PointQueue {
       equals
           .entrySet()
           .removeIf(one -> one.getKey().looksAhead() && !scouts.containsAll(one.getValue()));
-      Chain.among(asWritten(), search.first()).forEach(one -> likelyLinks.addAll(one.links()));
+      chainsAmong(asWritten()).forEach(one -> likelyLinks.addAll(one.links()));
       isPrepared = search.quickStart().paysFor(wanted.size() - equals.size());
     }
   }
@@ -257,7 +257,11 @@ final class PointQueue {
             .filter(one -> !one.looksAhead() || failsAndHolds(judgementOf(one).orElseThrow()))
             .toList();
     chains = new ArrayList<>();
-    Chain.among(candidates, search.first()).forEach(this::add);
+    chainsAmong(candidates).forEach(this::add);
+  }
+
+  private List<Chain> chainsAmong(List<Point> points) {
+    return Chain.among(points, search.first(), search.terms().delay());
   }
 
   private static boolean failsAndHolds(PointVerdict scout) {

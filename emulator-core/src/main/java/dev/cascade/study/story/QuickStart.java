@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,12 +22,16 @@ final class QuickStart {
   /** Preparing costs four runs, and saves half of each later one at best. */
   private static final int POINTS_MIN = 16;
 
+  /** Those that need a run, with the default faults. */
+  private static final int POINTS_PER_STEP = 3;
+
   private final StorySearch fromZero;
   private final StorySearch.Listener listener;
 
   /** The points from the prepared start, by their lasting names. */
   private final Map<String, Point> twins = new TreeMap<>();
 
+  private @Nullable CompletableFuture<PreparedStart> early;
   private @Nullable StorySearch prepared;
   private volatile @Nullable String problem;
 
@@ -37,6 +42,20 @@ final class QuickStart {
 
   boolean paysFor(int points) {
     return points >= POINTS_MIN && fromZero.canGainByPreparing(CHANGES_MIN);
+  }
+
+  /** Begins the first start on another thread, if a story with so many steps will probably ask. */
+  synchronized void prepareBeside(int steps) {
+    if (early == null && paysFor(steps * POINTS_PER_STEP)) {
+      early = StoryRunner.begin(fromZero::prepare, true);
+    }
+  }
+
+  /** Waits for that thread, whose run ends with the story. */
+  synchronized void awaitEnd() {
+    if (early != null) {
+      var unused = early.handle((_, _) -> true).join();
+    }
   }
 
   /** Says why it was tried in vain. */
@@ -68,7 +87,7 @@ final class QuickStart {
   /** The first caller prepares, and the others wait for it. */
   private synchronized Optional<StorySearch> prepared() {
     if (prepared == null && problem == null) {
-      PreparedStart start = fromZero.prepare();
+      PreparedStart start = early == null ? fromZero.prepare() : early.join();
       problem = start.problem().orElse(null);
       if (problem == null) {
         StorySearch other = fromZero.from(start);

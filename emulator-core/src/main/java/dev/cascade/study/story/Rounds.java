@@ -172,6 +172,26 @@ final class Rounds {
                     .filter(round -> round.fits(sample.content())));
   }
 
+  /**
+   * Whether a job has a round in a span, and is not known to have one in each period.
+   *
+   * @param endNanos the end of the time from which the rounds are
+   */
+  boolean hasRareRoundIn(long fromNanos, long untilNanos, long endNanos, Duration period) {
+    return grouped(all, Round::job).values().stream()
+        .filter(job -> job.getFirst().first.kind() != Kind.ROUTINE)
+        .map(job -> job.stream().flatMap(one -> one.timesNanos.stream()).sorted().toList())
+        .filter(times -> times.stream().anyMatch(time -> fromNanos <= time && time <= untilNanos))
+        .anyMatch(times -> isRare(times, endNanos, period.toNanos()));
+  }
+
+  private static boolean isRare(List<Long> times, long endNanos, long periodNanos) {
+    return times.getLast() - times.getFirst() < periodNanos / 2
+        || endNanos - times.getLast() > periodNanos
+        || IntStream.range(1, times.size())
+            .anyMatch(i -> times.get(i) - times.get(i - 1) > periodNanos);
+  }
+
   /** The longest wait, from a time on, for the next round of a job of some kind. */
   Duration longestPeriod(long fromNanos, Predicate<Kind> isWanted) {
     long longest = 0;

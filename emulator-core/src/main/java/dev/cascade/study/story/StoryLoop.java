@@ -313,5 +313,6 @@ public final class StoryLoop implements AutoCloseable {
     if (runs != null) {
       runs.close();
     }
+    search.quickStart().awaitEnd();
   }
 }

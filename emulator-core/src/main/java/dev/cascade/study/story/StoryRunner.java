@@ -70,19 +70,19 @@ final class StoryRunner {
   }
 
   /** Begins a run on a thread of its own, or makes it in this one. */
-  CompletableFuture<StoryRun> begin(StoryPlan plan, boolean isParallel) {
+  static <T> CompletableFuture<T> begin(Supplier<T> run, boolean isParallel) {
     if (!isParallel) {
-      return CompletableFuture.completedFuture(run(plan));
+      return CompletableFuture.completedFuture(run.get());
     }
     try (RunPool pool = RunPool.here(1)) {
       return CompletableFuture.supplyAsync(
-          () -> run(plan),
+          run,
           job -> {
             var unused =
                 pool.submitHere(
                     () -> {
                       job.run();
-                      return plan;
+                      return job;
                     });
           });
     }

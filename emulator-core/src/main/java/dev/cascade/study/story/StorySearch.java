@@ -89,7 +89,7 @@ final class StorySearch {
     points.clear();
     StoryPlan idlePlan =
         planOf(Mode.IDLE).resting(RunningStory.REST.plus(terms.lookAhead()).plus(IDLE_MARGIN));
-    CompletableFuture<StoryRun> idleRun = runner.begin(idlePlan, isParallel);
+    CompletableFuture<StoryRun> idleRun = StoryRunner.begin(() -> runner.run(idlePlan), isParallel);
     CompletableFuture<Background> ofIdle =
         idleRun.handle(
             (run, failed) -> failed == null ? run.watch.background() : Background.UNKNOWN);
@@ -120,6 +120,9 @@ final class StorySearch {
     Background whole = idleOnly.with(far.watch.late().lasting(far.story()));
     runner.compareWith(() -> whole);
 
+    if (isParallel) {
+      quickStart.prepareBeside(StoryPoints.stepsOf(far.watch, terms).size());
+    }
     Duration rest = restFor(far.need);
     StoryRun first = runner.run(planOf(Mode.AS_WRITTEN).resting(rest));
     StoryRun last = listed(first, () -> StoryMistakes.in(first, terms));

@@ -4,9 +4,11 @@ import dev.cascade.engine.Engine;
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.check.Protocol;
 import dev.cascade.engine.check.RunsStories;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.dump.RunningProgram;
+import dev.cascade.engine.dump.RunningProgram.CallSite;
 import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.RunningStory.Phase;
@@ -212,8 +214,15 @@ final class StoryWatch implements Run.Witness, Cues {
     } else if (phase == Phase.STARTING && effect.stream() == null) {
       return;
     }
-    boolean hasPlace = isWatched && !effect.host().entry().equals(RunsStories.ENTRY);
-    SeenEffect seen = seen(nowNanos, effect, hasPlace ? program.running() : Optional.empty());
+    boolean hasPlace =
+        isWatched
+            && !effect.host().entry().equals(RunsStories.ENTRY)
+            && !(phase == Phase.STARTING && program.isUnready() && isSql(effect));
+    CallSite site =
+        hasPlace
+            ? program.running().map(RunningProgram::callSite).orElse(CallSite.NONE)
+            : CallSite.NONE;
+    SeenEffect seen = seen(nowNanos, effect, site);
     seen.index = effects++;
     if (isOfStep && effect.stream() != null && !seen.isReply()) {
       identify(seen, effect.stream());
@@ -234,6 +243,12 @@ final class StoryWatch implements Run.Witness, Cues {
             story().restsEnded(),
             receiver != null && inspection().programOn(receiver).isEmpty(),
             program.isUnready()));
+  }
+
+  /** Migrations have thousands of statements, and none is a long poll that outlasts the start. */
+  private static boolean isSql(TurnEffect effect) {
+    Protocol protocol = Objects.requireNonNull(effect.stream()).meaning().protocol();
+    return protocol == Protocol.POSTGRES || protocol == Protocol.MYSQL;
   }
 
   private static boolean isChange(TurnEffect effect) {
@@ -271,19 +286,13 @@ final class StoryWatch implements Run.Witness, Cues {
         || inspection().programOn(host).filter(one -> !one.isInfrastructure()).isPresent();
   }
 
-  private SeenEffect seen(long nowNanos, TurnEffect effect, Optional<RunningProgram> program) {
+  private SeenEffect seen(long nowNanos, TurnEffect effect, CallSite site) {
     if (lastWrites.size() == REMEMBERED_MAX) {
       lastWrites.clear();
     }
     TurnEffect previous =
         effect.stream() == null ? null : lastWrites.put(effect.stream().id(), effect);
-    return new SeenEffect(
-        nowNanos,
-        effect,
-        ofInstant,
-        program.map(RunningProgram::callSite).orElse(0L),
-        program.map(RunningProgram::caller).orElse(""),
-        previous);
+    return new SeenEffect(nowNanos, effect, ofInstant, site.hash(), site.caller(), previous);
   }
 
   private void add(StoryRow row) {
@@ -302,6 +311,9 @@ final class StoryWatch implements Run.Witness, Cues {
         && row.meaning().outcome() == MessageOutcome.REFUSED
         && refusals.size() < REFUSALS_MAX) {
       refusals.add(row);
+    }
+    if (chain != null && like.isEmpty()) {
+      chain.addNew(row);
     }
     if (row.isActing()) {
       row.isOfIdleKind = background.kinds().contains(row.seen().kind());
@@ -360,7 +372,12 @@ final class StoryWatch implements Run.Witness, Cues {
 
   /** What an idle run has shown. */
   Background background() {
-    return Background.of(late.rounds(), kinds, story().begunNanos());
+    return Background.of(late.rounds(), kinds, story().begunNanos(), story().nowNanos());
+  }
+
+  /** What it has taken for idle work. */
+  Background knownBackground() {
+    return background;
   }
 
   StepFilter steps() {

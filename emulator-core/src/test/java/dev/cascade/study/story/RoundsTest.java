@@ -65,6 +65,25 @@ class RoundsTest {
     assertThat(idle.like(sample(0, start + "1"))).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "5, 65, 300, 65, false",
+    "5, 65, 300, 9, true",
+    "1, 9, 300, 9, false",
+    "5, 65, 366, 65, true",
+    "5, 65, 300, 600, true"
+  })
+  void jobIsRareUnlessEachPeriodIsSeenToHaveARound(
+      long from, long until, long end, long period, boolean isRare) {
+    long second = Duration.ofSeconds(1).toNanos();
+
+    assertThat(
+            rounds(round -> "SET a")
+                .hasRareRoundIn(
+                    from * second, until * second, end * second, Duration.ofSeconds(period)))
+        .isEqualTo(isRare);
+  }
+
   @Test
   void roundsThatHaveStoppedDoNotGoOn() {
     Rounds some = rounds(round -> "SET a");

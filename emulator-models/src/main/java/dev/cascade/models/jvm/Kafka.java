@@ -10,7 +10,7 @@ public final class Kafka {
   private static final int PORT = 9092;
   private static final String FILE = "/etc/server.properties";
 
-  /** Few threads and internal partitions, and a small buffer, make runs cheap. */
+  /** Few threads and partitions, a small buffer and no idle records make runs cheap. */
   private static final String SETTINGS =
       """
     process.roles=broker,controller
@@ -30,6 +30,7 @@ public final class Kafka {
     num.io.threads=2
     num.network.threads=1
     background.threads=2
+    metadata.max.idle.interval.ms=0
     """;
 
   private final String name;

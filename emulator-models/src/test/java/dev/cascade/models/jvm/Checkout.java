@@ -31,6 +31,7 @@ final class Checkout {
   private final Semaphore pool = new Semaphore(CONNECTIONS);
   private final Map<Integer, Integer> prices = new TreeMap<>();
   private Connection db;
+  private boolean isJammed;
   private int failures;
   private long openUntilMillis;
 
@@ -61,6 +62,19 @@ final class Checkout {
     if (has("registers") && new File("registered").createNewFile()) {
       StoryPrograms.call("ledger/add?clients");
     }
+    if (has("reaps")) {
+      var unused =
+          Executors.newSingleThreadScheduledExecutor()
+              .scheduleAtFixedRate(this::reap, 30, 1200, TimeUnit.SECONDS);
+    }
+  }
+
+  private void reap() {
+    try (Connection own = DriverManager.getConnection(url)) {
+      query(own, "delete from orders where not exists (select from receipts)");
+    } catch (SQLException failed) {
+      throw new IllegalStateException(failed);
+    }
   }
 
   private boolean has(String quirk) {
@@ -73,7 +87,7 @@ final class Checkout {
     try {
       body =
           switch (exchange.getRequestURI().getPath()) {
-            case "/cart" -> total();
+            case "/cart" -> isJammed ? 0 : total();
             case "/unpaid" ->
                 query("select count(*) from orders") - query("select count(*) from receipts");
             default -> order();
@@ -123,7 +137,9 @@ final class Checkout {
   private int priceOf(int item) throws SQLException {
     try {
       long fromMillis = System.currentTimeMillis();
+      isJammed |= item == 3 && has("jams");
       int price = query("select price from prices where item = " + item);
+      isJammed &= item != 3;
       return item == 4 && has("expires") && System.currentTimeMillis() - fromMillis > 60_000
           ? 0
           : price;

@@ -117,6 +117,14 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     assertThat(printed).contains("from zero in each run", "Maybe a stub forgets");
   }
 
+  @Test
+  @Tag("long")
+  void delaysAfterALastingChangeShareATry() {
+    launch("delays", "hides");
+
+    assertThat(ways).containsEntry("delay of INSERT receipts", "in a chain");
+  }
+
   @ParameterizedTest
   @Tag("long")
   @CsvSource({
@@ -124,6 +132,7 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     "delays, none, ",
     "delays, impatient, ",
     "delays, expires, delay of SELECT prices #4",
+    "delays, hides reaps, delay of SELECT prices #8",
     "order, swallows, loss of SELECT prices #3",
     "order, hides, kill before SELECT prices #8",
     "order, hides async, kill before SELECT prices #8",
@@ -131,6 +140,7 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     "order, links async, kill before SELECT prices #8",
     "cart, caches, ",
     "cart, caches poisons, loss of SELECT prices #3",
+    "cart, jams, loss of SELECT prices #3",
     "countsItsCalls, none, "
   })
   void eachPointHasTheVerdictThatItGetsAlone(String story, String quirks, String failing) {
