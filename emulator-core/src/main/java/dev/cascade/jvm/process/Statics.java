@@ -3,6 +3,7 @@ package dev.cascade.jvm.process;
 import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import static dev.cascade.jvm.hook.Internals.UNSAFE;
 
+import dev.cascade.engine.Watchdog;
 import dev.cascade.jvm.hook.Hook;
 import dev.cascade.jvm.hook.JdkStatics;
 import dev.cascade.jvm.hook.StaticLayout;
@@ -65,6 +66,7 @@ public final class Statics {
       }
       return begun;
     }
+    Watchdog.noteProgress(thread.jvm().env()); // a start with shared classes loads none
     StaticLayout layout = layouts.apply(id);
     Fields fields = new Fields(layout);
     byId = id < byId.length ? byId : Arrays.copyOf(byId, 2 * id);

@@ -25,9 +25,6 @@ final class Proofs {
   /** Rows that are kept. With more, it proves nothing. */
   private static final int KEPT_MAX = 20_000;
 
-  /** PostgreSQL's ReadyForQuery, without the status that follows it. */
-  private static final String READY = "Z\0\0\0\5";
-
   private final Map<String, ServerTraces> servers = new TreeMap<>();
 
   /** The rows that an idle system does not have, or whose transaction has had such a row. */
@@ -74,7 +71,7 @@ final class Proofs {
     } else if (row.request == null && lastRequests.containsKey(connection)) {
       unfinished.add(lastRequests.get(connection));
     } else if (row.meaning().protocol() == Protocol.POSTGRES) {
-      if (stream.bytes().endsWith(READY + "I")) {
+      if (Traffic.endsRound(stream) && stream.bytes().endsWith("I")) {
         inTransaction.remove(connection);
       } else if (!isLikeIdleWork || suspects.contains(row.request)) {
         inTransaction.add(connection);
@@ -128,8 +125,7 @@ final class Proofs {
 
   private static boolean isReady(StoryRow reply) {
     TurnEffect.Stream stream = reply.seen().effect().stream();
-    return stream != null
-        && stream.bytes().startsWith(READY, stream.bytes().length() - READY.length() - 1);
+    return stream != null && Traffic.endsRound(stream);
   }
 
   private static boolean hasOnly(StoryRow row, List<MessageEffect> harmless) {

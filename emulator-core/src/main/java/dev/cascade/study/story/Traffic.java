@@ -1,10 +1,12 @@
 package dev.cascade.study.story;
 
+import dev.cascade.engine.check.Protocol;
 import dev.cascade.engine.check.TurnEffect;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,9 @@ final class Traffic {
 
   /** Rows that wait behind an unfinished one. With more, that one ends where it is. */
   private static final int WAITING_MAX = 10_000;
+
+  /** PostgreSQL's ReadyForQuery, without the status that follows it. */
+  private static final String READY = "Z\0\0\0\5";
 
   private final Consumer<StoryRow> sink;
   private final OpenRequests<StoryRow> requests = new OpenRequests<>();
@@ -40,7 +45,7 @@ final class Traffic {
     unfinished.values().removeIf(other -> isEndedBy(other, stream, seen.timeNanos()));
     StoryRow request = stream.isFromServer() ? requests.answeredBy(stream) : null;
     StoryRow row = unfinished.remove(stream.id());
-    if (row != null && (request == null || request.equals(row.request))) {
+    if (row != null && (request == null || request.equals(row.request)) && goesOn(row, stream)) {
       row.add(seen);
     } else {
       row = new StoryRow(seen, setting, request);
@@ -49,9 +54,23 @@ final class Traffic {
     if (!stream.isFromServer()) {
       requests.add(stream, row);
     }
-    if (stream.isPart() || (seen.isUnreadable() && (stream.isFromServer() || isFull(stream)))) {
+    if (stream.isPart()
+        || endsRound(stream)
+        || (seen.isUnreadable() && (stream.isFromServer() || isFull(stream)))) {
       unfinished.put(stream.id(), row);
     }
+  }
+
+  /** Whether it ends with PostgreSQL's ReadyForQuery, which never comes unasked. */
+  static boolean endsRound(TurnEffect.Stream write) {
+    return write.isFromServer()
+        && write.meaning().protocol() == Protocol.POSTGRES
+        && write.bytes().startsWith(READY, write.bytes().length() - READY.length() - 1);
+  }
+
+  /** One write may have several rounds, as pgjdbc sends BEGIN with the first statement. */
+  private static boolean goesOn(StoryRow row, TurnEffect.Stream next) {
+    return !endsRound(Objects.requireNonNull(streamOf(row))) || next.isPart() || endsRound(next);
   }
 
   /** A pause ends a message, and so does its peer's write, unless that interrupts a large one. */

@@ -2,6 +2,7 @@ package dev.cascade.study.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.engine.check.Protocol;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,22 @@ class TrafficTest {
         .map(StoryRow::head)
         .containsExactly("GET events", "200 head", "event 1", "event 2");
     assertThat(rows.subList(1, 4)).allMatch(row -> rows.get(0).equals(row.request));
+  }
+
+  @Test
+  void roundsOfOneWriteHaveOneReplyOfWhichNoNotificationIsPart() {
+    String ready = "Z\0\0\0\5T";
+    List<String> writes =
+        List.of("BEGIN and SELECT", "BEGIN done" + ready, "SELECT done" + ready, "notification");
+    for (int i = 0; i < writes.size(); i++) {
+      traffic.add(
+          Rows.write(i / 1000.0, "a", i > 0, writes.get(i), false, Protocol.POSTGRES), Rows.ACTING);
+    }
+    traffic.passOn(Long.MAX_VALUE);
+
+    assertThat(rows).map(StoryRow::writes).containsExactly(1, 2, 1);
+    assertThat(rows.get(0).reply()).contains(rows.get(1));
+    assertThat(rows.get(2).request).isNull();
   }
 
   @Test

@@ -16,8 +16,10 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class Jars {
   private final List<Path> standard;
   private final List<Class<?>> mains;
+
+  /** By the paths and a main class, as each start of a program would open all jars for it. */
+  private final Map<List<Object>, Boolean> hasMain = new ConcurrentHashMap<>();
 
   /** The command that allows only the standard jars; null if any are allowed. */
   private final @Nullable String strictCommand;
@@ -98,7 +103,8 @@ final class Jars {
     List<Path> paths = pathsOf(config, isUpgraded);
     config.extras().withoutJars().forEach(name -> paths.removeIf(named(name)));
     for (Class<?> main : mains) {
-      if (!hasClass(paths, main.getName())) {
+      if (!hasMain.computeIfAbsent(
+          List.of(List.copyOf(paths), main), any -> hasClass(paths, main.getName()))) {
         paths.addAll(0, locationOf(main));
       }
     }
