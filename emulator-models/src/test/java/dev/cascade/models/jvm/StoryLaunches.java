@@ -40,9 +40,11 @@ abstract class StoryLaunches {
             .selectors(selector)
             .configurationParameters(settings);
     Stream.of(point).forEach(one -> request.configurationParameter("cascade.point", one));
+    AloneVerdicts verdicts = new AloneVerdicts();
     LauncherFactory.create()
         .execute(
             request.build(),
+            verdicts,
             new TestExecutionListener() {
               @Override
               public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
@@ -56,6 +58,9 @@ abstract class StoryLaunches {
                 }
               }
             });
+    if (Boolean.getBoolean("cascade.compareAlone") && !settings.containsKey("cascade.short")) {
+      assertThat(verdicts.differences()).isEmpty();
+    }
   }
 
   void launch(Class<?> type, String method, String... point) {
