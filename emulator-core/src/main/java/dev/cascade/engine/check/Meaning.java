@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param outcome REFUSED if the write has bytes of any reply that is an error
  * @param httpStatus of the final response to which the bytes belong, from the end of its head on;
  *     the highest of several, and 0 without one
- * @param gist what it asks for, free of the handles that depend on a session's past; null if its
- *     bytes are that already
+ * @param gist what it asks for or answers, free of the handles that depend on a session's past;
+ *     null if its bytes are that already
  */
 public record Meaning(
     List<MessageEffect> effects,

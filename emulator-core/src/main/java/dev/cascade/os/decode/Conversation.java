@@ -138,7 +138,7 @@ public final class Conversation {
     if (message.role() != Role.HIDDEN) {
       unanswered = isFromClient ? unanswered.followedBy(direction.current) : Names.HIDDEN;
     }
-    if (isFromClient && first() instanceof PostgresDecoder postgres) {
+    if (first() instanceof PostgresDecoder postgres) {
       direction.isLiteral = postgres.gist().isEmpty();
       postgres.gist().ifPresent(found.gist::append);
     }
@@ -185,7 +185,7 @@ public final class Conversation {
                 found.outcome,
                 isHttp ? Protocol.HTTP : storeProtocol(),
                 found.httpStatus,
-                isFromClient && first() instanceof PostgresDecoder ? found.gist.toString() : null)
+                first() instanceof PostgresDecoder ? found.gist.toString() : null)
             : Meaning.UNKNOWN,
         found.httpRequestsBegun,
         found.httpRequestsEnded,

@@ -87,7 +87,7 @@ final class PostgresDecoder implements SqlDecoder {
   private final PostgresGist gists = new PostgresGist();
   private @Nullable String gist;
 
-  /** Returns that of the client's last message; empty if its bytes stand for themselves. */
+  /** Returns that of the last message; empty if its bytes stand for themselves. */
   Optional<String> gist() {
     return Optional.ofNullable(gist);
   }
@@ -142,6 +142,8 @@ final class PostgresDecoder implements SqlDecoder {
       return null;
     } else if (isFromClient) {
       gist = gists.of(type, bytes.position(1 + Integer.BYTES), size <= VISIBLE_BYTES);
+    } else {
+      gist = PostgresGist.ofReply(type);
     }
     return isFromClient
         ? Names.message(size, name)

@@ -31,6 +31,11 @@ final class PostgresGist {
     };
   }
 
+  /** Descriptions and confirmations come only with some forms of a query. */
+  static @Nullable String ofReply(char type) {
+    return "123Tnt".indexOf(type) >= 0 ? "" : null;
+  }
+
   private @Nullable String parse(ByteBuffer body, boolean isWhole) {
     String name = PostgresDecoder.name(body);
     String text = PostgresDecoder.string(body);

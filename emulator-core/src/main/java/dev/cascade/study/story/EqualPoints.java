@@ -66,9 +66,9 @@ final class EqualPoints {
 
   private boolean follows(Point kill, Point before) {
     StoryRow step = before.step();
-    return isInert(step)
+    return (step.reply().isPresent() ? isInert(step) : proofs.leavesNothing(step))
         && kill.trigger().action().equals(before.trigger().action())
-        && kill.write().index == step.reply().orElseThrow().seen().index + 1
+        && proofs.isQuietBetween(step.reply().orElse(step).seen(), kill.write())
         && kill.write().timeNanos() - step.seen().timeNanos() < StepFilter.WORK_NANOS;
   }
 

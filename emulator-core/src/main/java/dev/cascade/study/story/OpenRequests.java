@@ -1,6 +1,7 @@
 package dev.cascade.study.story;
 
 import dev.cascade.engine.check.TurnEffect;
+import dev.cascade.engine.check.TurnEffect.Naming;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -17,8 +18,10 @@ final class OpenRequests<T> {
 
   private final Map<Object, Exchange<T>> byConnection = new LinkedHashMap<>();
 
+  private record Open<T>(T request, boolean isRoutine) {}
+
   private static final class Exchange<T> {
-    private final Deque<T> open = new ArrayDeque<>();
+    private final Deque<Open<T>> open = new ArrayDeque<>();
     private boolean isAnswered;
     private boolean isInReply;
     private @Nullable T answered;
@@ -33,9 +36,10 @@ final class OpenRequests<T> {
     if (byConnection.size() == CONNECTIONS_MAX) {
       byConnection.clear();
     }
-    Deque<T> open = byConnection.computeIfAbsent(stream.connection(), any -> new Exchange<>()).open;
+    Deque<Open<T>> open =
+        byConnection.computeIfAbsent(stream.connection(), any -> new Exchange<>()).open;
     if (!stream.isPart() && open.size() < OPEN_MAX) {
-      open.add(request);
+      open.add(new Open<>(request, stream.naming() == Naming.ROUTINE));
     }
   }
 
@@ -45,7 +49,17 @@ final class OpenRequests<T> {
     if (exchange == null) {
       return null;
     }
-    exchange.answered = exchange.isInReply ? exchange.answered : exchange.open.poll();
+    if (!exchange.isInReply) {
+      Open<T> next = exchange.open.poll();
+      // The reply to a prepare has no name, and so is no effect.
+      while (next != null
+          && next.isRoutine
+          && stream.naming() == Naming.MESSAGE
+          && !exchange.open.isEmpty()) {
+        next = exchange.open.poll();
+      }
+      exchange.answered = next == null ? null : next.request;
+    }
     exchange.isAnswered = true;
     exchange.isInReply = stream.isPart();
     return exchange.answered;

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,9 @@ final class Proofs {
 
   /** The requests after whose reply the server has sent more. */
   private final Set<StoryRow> unfinished = new LinkedHashSet<>();
+
+  /** PostgreSQL's prepares, pings and logins, by their places among the effects. */
+  private final Map<Integer, StoryRow> routine = new TreeMap<>();
 
   /** Takes each effect of the run, of any host. */
   void add(long nowNanos, TurnEffect effect, long skewNanos) {
@@ -56,6 +60,11 @@ final class Proofs {
     }
     if (stream == null) {
       return;
+    }
+    if (row.meaning().protocol() == Protocol.POSTGRES
+        && !row.isWork()
+        && routine.size() < KEPT_MAX) {
+      routine.put(row.seen().index, row);
     }
     Object connection = stream.connection();
     if (!stream.isFromServer()) {
@@ -117,6 +126,14 @@ final class Proofs {
       case KAFKA -> row.isWork() && hasOnly(row, List.of(READS));
       case HTTP, OTHER -> false;
     };
+  }
+
+  /** Whether the programs do nothing between two effects but routine that leaves nothing. */
+  boolean isQuietBetween(SeenEffect one, SeenEffect later) {
+    return one.index < later.index
+        && IntStream.range(one.index + 1, later.index)
+            .mapToObj(routine::get)
+            .allMatch(row -> row != null && (row.seen().isReply() || leavesNothing(row)));
   }
 
   private @Nullable ServerTraces serverOf(StoryRow request) {

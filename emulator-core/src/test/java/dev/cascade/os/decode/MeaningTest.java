@@ -77,6 +77,22 @@ class MeaningTest {
     assertThat(gistOf(query("select 1"))).isNotEqualTo(gistOf(query("select 2")));
   }
 
+  @Test
+  void replyHasOneGistWithAndWithoutItsDescription() {
+    logInToPostgres();
+    String end = postgres('C', "SELECT 1\0") + postgres('Z', "I");
+    String seven = postgres('D', "\0\1\0\0\0\1" + 7) + end;
+    List<String> gists =
+        Stream.of(
+                postgres('1', "") + postgres('2', "") + postgres('T', "\0\0") + seven,
+                postgres('2', "") + seven,
+                postgres('2', "") + seven.replace('7', '8'))
+            .map(reply -> conversation.next(Writes.bytesOf(reply), false).meaning().gist())
+            .toList();
+
+    assertThat(gists.get(1)).isEqualTo(gists.get(0)).isNotEqualTo(gists.get(2));
+  }
+
   private void logInToMySql() {
     MySqlWrites.login(0).all().forEach(one -> conversation.next(one.bytes(), one.isFromClient()));
   }

@@ -10,6 +10,8 @@ import dev.cascade.engine.check.Protocol;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.node.Address;
 import dev.cascade.node.MessageEffect;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +94,26 @@ class ProofsTest {
 
     assertThat(proofs.leavesNothing(exchange(1, protocol, READS, false))).isEqualTo(isProven);
     assertThat(proofs.leavesNothing(exchange(2, protocol, READS, false))).isTrue();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"NONE, false, true", "NONE, true, false", "READS, false, false"})
+  void onlyRoutineThatLeavesNothingKeepsTwoStepsNeighbours(
+      MessageEffect effect, boolean serverWrites, boolean isQuiet) {
+    startServer(Protocol.POSTGRES);
+    List<SeenEffect> writes = new ArrayList<>();
+    for (MessageEffect one : List.of(READS, effect, READS)) {
+      MessageEffect[] effects =
+          one == MessageEffect.NONE ? new MessageEffect[0] : new MessageEffect[] {one};
+      SeenEffect write =
+          Rows.write(writes.size(), "a", false, "ask", false, Protocol.POSTGRES, effects);
+      write.index = writes.size();
+      writes.add(write);
+      proofs.add(new StoryRow(write, Rows.ACTING, null), true);
+    }
+    serverWrites(serverWrites ? 1.01 : 9, "/tmp/export.csv", "bytes");
+
+    assertThat(proofs.isQuietBetween(writes.get(0), writes.get(2))).isEqualTo(isQuiet);
   }
 
   @Test

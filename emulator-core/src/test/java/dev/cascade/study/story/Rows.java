@@ -19,7 +19,7 @@ final class Rows {
 
   private Rows() {}
 
-  /** The name is the first word of the bytes. */
+  /** The name is the first word of the bytes. Only a prepare is routine. */
   static SeenEffect write(
       double second,
       String connection,
@@ -46,7 +46,7 @@ final class Rows {
             connection,
             isReply,
             bytes,
-            TurnEffect.Naming.MESSAGE,
+            name.equals("prepare") ? TurnEffect.Naming.ROUTINE : TurnEffect.Naming.MESSAGE,
             isPart,
             new Meaning(List.of(effects), MessageOutcome.NONE, protocol, 0, null));
     TurnEffect effect =

@@ -62,6 +62,17 @@ class TrafficTest {
   }
 
   @Test
+  void prepareWhoseReplyIsNoEffectDoesNotTakeThatOfItsStatement() {
+    write(0, false, "prepare", false);
+    write(0.001, false, "INSERT", false);
+    write(0.002, true, "INSERT done", false);
+    traffic.passOn(Long.MAX_VALUE);
+
+    assertThat(rows.get(0).reply()).isEmpty();
+    assertThat(rows.get(1).reply()).contains(rows.get(2));
+  }
+
+  @Test
   void pushHasNoRequest() {
     write(0, false, "LISTEN", false);
     write(0.001, true, "done", false);
