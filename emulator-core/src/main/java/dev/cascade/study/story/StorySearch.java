@@ -250,6 +250,9 @@ final class StorySearch {
       }
     }
     Duration needed = restFor(far.need);
+    if (needed.toSeconds() >= far.need.had().toSeconds()) { // that would be the same run
+      return far;
+    }
     StoryRun early =
         near != null && needed.equals(rest)
             ? near
