@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -66,22 +65,23 @@ final class QuickStart {
   /** See {@link StorySearch#run(Point, Duration)}. */
   StoryRun run(Point point, @Nullable Duration rest) {
     return prepared()
-        .map(search -> search.run(twinOf(point), rest))
+        .flatMap(search -> twinOf(point).map(twin -> search.run(twin, rest)))
         .filter(run -> run.outcome() == Outcome.HOLDS)
         .orElseGet(() -> fromZero.run(point, rest));
   }
 
   StoryRun run(Chain chain, Duration rest) {
-    return prepared()
-        .map(
-            search ->
-                search.run(
-                    chain.withLinks(chain.links().stream().map(this::twinOf).toList()), rest))
-        .orElseGet(() -> fromZero.run(chain, rest));
+    StorySearch search = prepared().orElse(null);
+    List<Point> links = chain.links().stream().flatMap(link -> twinOf(link).stream()).toList();
+    return search == null || links.size() < chain.links().size()
+        ? fromZero.run(chain, rest)
+        : search.run(chain.withLinks(links), rest);
   }
 
-  private Point twinOf(Point point) {
-    return Objects.requireNonNull(twins.get(point.lastingName()));
+  /** Two jobs of one instant may swap their places. Their points then run from zero. */
+  private Optional<Point> twinOf(Point point) {
+    return Optional.ofNullable(twins.get(point.lastingName()))
+        .filter(twin -> twin.step().plainName().equals(point.step().plainName()));
   }
 
   /** The first caller prepares, and the others wait for it. */
@@ -113,11 +113,17 @@ final class QuickStart {
     return firstDifference(factsOf(fromZero), factsOf(other));
   }
 
-  /** All that a fault can meet: the new steps in their order with their replies, and the points. */
+  /** All that a fault can meet: the new steps in their order with their replies, and the others. */
   private static List<String> factsOf(StorySearch search) {
     List<String> facts = new ArrayList<>();
     search.listings().values().forEach(run -> facts.addAll(run.course()));
-    search.points().stream().map(Point::lastingName).sorted().forEach(facts::add);
+    search.points().stream()
+        .map(Point::step)
+        .distinct()
+        .filter(StoryRow::isWork)
+        .map(StoryRow::plainName)
+        .sorted()
+        .forEach(facts::add);
     return facts;
   }
 

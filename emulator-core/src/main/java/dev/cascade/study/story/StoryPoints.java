@@ -64,6 +64,7 @@ final class StoryPoints {
     this.mode = mode;
     this.rests = watch.story().rests();
     this.changes = Changes.among(steps);
+    changes.removeIf(watch.proofs()::leavesNothing); // as an UPDATE of no row
     changes.addAll(watch.proofs().hiddenChanges(steps, changes));
     this.names = new StepNames(steps, terms);
   }

@@ -7,6 +7,7 @@ import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.node.MessageEffect;
 import dev.cascade.random.Hash64;
+import dev.cascade.text.Masking;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -179,6 +180,11 @@ final class StoryRow {
   /** The size of what its content has only a hash of. */
   long restBytes() {
     return sizeBytes - bytes.length();
+  }
+
+  /** Its name without ids, and so without what differs between two starts. */
+  String plainName() {
+    return Patterns.withoutIds(Masking.masked(last.nameAlone()), "N");
   }
 
   /** Whether the story itself has sent it. */

@@ -1,6 +1,5 @@
 package dev.cascade.study.story;
 
-import dev.cascade.engine.check.Patterns;
 import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.RunningStory.Phase;
@@ -13,7 +12,6 @@ import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.explore.SearchRun;
-import dev.cascade.text.Masking;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -164,7 +162,7 @@ public final class StoryRun {
             watch.steps().rows().stream()
                 .filter(row -> row.isNew && row.isWork())
                 .flatMap(row -> Stream.concat(Stream.of(row), row.reply().stream()))
-                .map(row -> Patterns.withoutIds(Masking.masked(row.seen().nameAlone()), "N")),
+                .map(StoryRow::plainName),
             story().attempts().stream()
                 .map(
                     one ->
