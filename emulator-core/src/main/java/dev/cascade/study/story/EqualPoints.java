@@ -65,19 +65,21 @@ final class EqualPoints {
   }
 
   private boolean follows(Point kill, Point before) {
-    StoryRow step = before.step();
-    return (step.reply().isPresent() ? isInert(step) : proofs.leavesNothing(step))
-        && kill.trigger().action().equals(before.trigger().action())
-        && proofs.isQuietBetween(step.reply().orElse(step).seen(), kill.write())
-        && kill.write().timeNanos() - step.seen().timeNanos() < StepFilter.WORK_NANOS;
+    return kill.trigger().action().equals(before.trigger().action())
+        && isSoon(before.write(), kill.write())
+        && proofs.leaveNothing(before.write().index, kill.write().index - 1);
   }
 
-  /** Whether it also has its reply at once, and no program does anything else meanwhile. */
+  /** Whether it has its reply at once, and nothing that may last happens meanwhile. */
   private boolean isInert(StoryRow step) {
-    return proofs.leavesNothing(step)
-        && step.reply()
-            .filter(reply -> reply.seen().index == step.seen().index + reply.writes())
-            .isPresent()
-        && step.lastNanos() - step.seen().timeNanos() < StepFilter.WORK_NANOS;
+    return step.reply()
+        .map(StoryRow::seen)
+        .filter(reply -> isSoon(step.seen(), reply))
+        .filter(reply -> proofs.leaveNothing(step.seen().index, reply.index))
+        .isPresent();
+  }
+
+  private static boolean isSoon(SeenEffect one, SeenEffect later) {
+    return later.timeNanos() - one.timeNanos() < StepFilter.WORK_NANOS;
   }
 }

@@ -37,8 +37,8 @@ final class Proofs {
   /** The requests after whose reply the server has sent more. */
   private final Set<StoryRow> unfinished = new LinkedHashSet<>();
 
-  /** PostgreSQL's prepares, pings and logins, by their places among the effects. */
-  private final Map<Integer, StoryRow> routine = new TreeMap<>();
+  /** The messages, by the places of their writes among the effects. */
+  private final Map<Integer, StoryRow> byPlace = new TreeMap<>();
 
   /** Takes each effect of the run, of any host. */
   void add(long nowNanos, TurnEffect effect, long skewNanos) {
@@ -61,10 +61,8 @@ final class Proofs {
     if (stream == null) {
       return;
     }
-    if (row.meaning().protocol() == Protocol.POSTGRES
-        && !row.isWork()
-        && routine.size() < KEPT_MAX) {
-      routine.put(row.seen().index, row);
+    if (byPlace.size() < KEPT_MAX) {
+      row.places().forEach(place -> byPlace.put(place, row));
     }
     Object connection = stream.connection();
     if (!stream.isFromServer()) {
@@ -128,12 +126,12 @@ final class Proofs {
     };
   }
 
-  /** Whether the programs do nothing between two effects but routine that leaves nothing. */
-  boolean isQuietBetween(SeenEffect one, SeenEffect later) {
-    return one.index < later.index
-        && IntStream.range(one.index + 1, later.index)
-            .mapToObj(routine::get)
-            .allMatch(row -> row != null && (row.seen().isReply() || leavesNothing(row)));
+  /** Whether all effects from one place to another belong to requests that leave nothing. */
+  boolean leaveNothing(int firstPlace, int lastPlace) {
+    return IntStream.rangeClosed(firstPlace, lastPlace)
+        .mapToObj(byPlace::get)
+        .map(row -> row != null && row.seen().isReply() ? row.request : row)
+        .allMatch(request -> request != null && leavesNothing(request));
   }
 
   private @Nullable ServerTraces serverOf(StoryRow request) {

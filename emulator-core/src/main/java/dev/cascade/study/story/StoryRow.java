@@ -27,6 +27,9 @@ final class StoryRow {
   /** The point, and the digits of a double. */
   private static final int FRACTION_WIDTH = 18;
 
+  /** The writes whose places are kept. */
+  private static final int PLACES_MAX = 256;
+
   final Setting setting;
 
   /** The request that a server answers with it; null for a push, and for all else. */
@@ -41,6 +44,7 @@ final class StoryRow {
   /** Whether it is a poll as in an idle system, whose reply is not. */
   boolean hasFoundWork;
 
+  private final List<Integer> places = new ArrayList<>();
   private final SeenEffect first;
   private final StringBuilder bytes = new StringBuilder();
   private final List<MessageEffect> effects = new ArrayList<>();
@@ -82,6 +86,9 @@ final class StoryRow {
   /** Takes its next part. */
   void add(SeenEffect write) {
     last = write;
+    if (places.size() < PLACES_MAX) {
+      places.add(write.index);
+    }
     if (Integer.bitCount(++writes) == 1) {
       middle = nextMiddle;
       nextMiddle = write;
@@ -107,6 +114,11 @@ final class StoryRow {
 
   SeenEffect first() {
     return first;
+  }
+
+  /** Those of its first writes; see {@link SeenEffect#index}. */
+  List<Integer> places() {
+    return places;
   }
 
   int writes() {

@@ -97,23 +97,27 @@ class ProofsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"NONE, false, true", "NONE, true, false", "READS, false, false"})
-  void onlyRoutineThatLeavesNothingKeepsTwoStepsNeighbours(
-      MessageEffect effect, boolean serverWrites, boolean isQuiet) {
-    startServer(Protocol.POSTGRES);
-    List<SeenEffect> writes = new ArrayList<>();
-    for (MessageEffect one : List.of(READS, effect, READS)) {
-      MessageEffect[] effects =
-          one == MessageEffect.NONE ? new MessageEffect[0] : new MessageEffect[] {one};
+  @CsvSource({"READS, 3, true", "CHANGES, 3, false", "CHANGES, 0, true", "READS, 4, false"})
+  void requestsThatOverlapLeaveNothingIfEachDoes(
+      MessageEffect other, int lastPlace, boolean isProven) {
+    List<StoryRow> rows = new ArrayList<>();
+    for (int place = 0; place < 4; place++) {
+      boolean isReply = place >= 2;
       SeenEffect write =
-          Rows.write(writes.size(), "a", false, "ask", false, Protocol.POSTGRES, effects);
-      write.index = writes.size();
-      writes.add(write);
-      proofs.add(new StoryRow(write, Rows.ACTING, null), true);
+          Rows.write(
+              place,
+              "" + place % 2,
+              isReply,
+              "ask",
+              false,
+              Protocol.REDIS,
+              place == 1 ? other : READS);
+      write.index = place;
+      rows.add(new StoryRow(write, Rows.ACTING, isReply ? rows.get(place - 2) : null));
+      proofs.add(rows.getLast(), false);
     }
-    serverWrites(serverWrites ? 1.01 : 9, "/tmp/export.csv", "bytes");
 
-    assertThat(proofs.isQuietBetween(writes.get(0), writes.get(2))).isEqualTo(isQuiet);
+    assertThat(proofs.leaveNothing(0, lastPlace)).isEqualTo(isProven);
   }
 
   @Test
