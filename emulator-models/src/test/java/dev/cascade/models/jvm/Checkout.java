@@ -156,8 +156,12 @@ final class Checkout {
 
   /** The view's function inserts the order, with no sign of that in the statement. */
   private void store(int total) throws SQLException {
-    if (has("hides") || has("links")) {
-      query("select id from " + (has("links") ? "linked_order" : "hidden_order"));
+    if (has("notifies")) {
+      query("select id from announced");
+    }
+    String view = has("links") ? "linked_order" : has("foreign") ? "foreign_order" : "hidden_order";
+    if (has("hides") || has("links") || has("foreign")) {
+      query("select id from " + view);
       query("select price from prices");
       query("select item from prices");
       query("insert into receipts values (%d)".formatted(total));

@@ -33,6 +33,7 @@ final class CheckoutStories {
     String quirks = System.getProperty(QUIRKS);
     Postgres db =
         DB.extension("dblink")
+            .extension("postgres_fdw")
             .schema("checkout.sql")
             .setting("synchronous_commit", quirks.contains("async") ? "off" : "on");
     ScenarioBuilder system =

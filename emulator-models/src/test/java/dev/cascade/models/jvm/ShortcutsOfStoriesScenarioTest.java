@@ -119,6 +119,18 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
 
   @Test
   @Tag("long")
+  void notificationLasts() {
+    launch("order", "notifies");
+
+    assertThat(ways)
+        .containsEntry("loss of SELECT announced", "in a chain")
+        .containsEntry("loss of the reply to SELECT announced", "alone")
+        .containsEntry("kill before BEGIN", "alone")
+        .containsEntry("loss of INSERT orders", "alone");
+  }
+
+  @Test
+  @Tag("long")
   void delaysAfterALastingChangeShareATry() {
     launch("delays", "hides");
 
@@ -138,6 +150,7 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     "order, hides async, kill before SELECT prices #8",
     "order, hides unlogged, kill before SELECT prices #8",
     "order, links async, kill before SELECT prices #8",
+    "order, foreign, kill before SELECT prices #8",
     "cart, caches, ",
     "cart, caches poisons, loss of SELECT prices #3",
     "cart, jams, loss of SELECT prices #3",
