@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 final class ChainWatch {
   private final Chain chain;
   private final Set<Long> listed;
-  private final Set<Long> listedKinds;
+  private final Set<String> listedNames;
   private final List<Trigger> triggers = new ArrayList<>();
 
   /** The tries whose step the next one has sent again. */
@@ -43,9 +43,9 @@ final class ChainWatch {
             .filter(row -> row.setting.attempts() == chain.attempt())
             .map(row -> row.first().identity.content())
             .collect(Collectors.toCollection(TreeSet::new));
-    this.listedKinds =
+    this.listedNames =
         listing.watch.steps().rows().stream()
-            .map(row -> row.seen().kind())
+            .map(StoryRow::plainName)
             .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -59,7 +59,7 @@ final class ChainWatch {
     } else if (row.setting.rests() > step.setting.rests()) {
       hasAskedService |= seen.sender().equals(service) || seen.receiver().equals(service);
     } else if (row.isActing() && seen.sender().equals(service)) {
-      hasOtherWork |= !listedKinds.contains(seen.kind());
+      hasOtherWork |= !listedNames.contains(row.plainName());
     }
   }
 

@@ -24,7 +24,8 @@ final class LateWork {
   /** Other points may have their work this much later; a guess. */
   private static final double MARGIN = 1.2;
 
-  private static final long ROUNDING_SECONDS = 10;
+  /** Coarse, as a point whose need is below that of the others has a second run. */
+  private static final long ROUNDING_SECONDS = 60;
 
   private final List<Seen> all = new ArrayList<>();
   private long keptBytes;
