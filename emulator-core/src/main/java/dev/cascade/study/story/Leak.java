@@ -43,8 +43,8 @@ public final class Leak {
                             .map(why -> "fails.\n  " + why.replaceFirst("\\.$", ""))
                             .orElse("hangs"),
                         chain.linkOf(faults - 1).name())));
-    lines.addAll(run.watch.waits());
-    run.watch.errors().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
+    lines.addAll(run.watch.atEnd().waits());
+    run.watch.atEnd().errors().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
     return lines;
   }
 }

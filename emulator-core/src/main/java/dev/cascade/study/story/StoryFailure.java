@@ -54,11 +54,11 @@ record StoryFailure(StoryRun run, StoryRun listing) {
     if (run.outcome() != Outcome.REFUSED) {
       boolean isTimeout = TIMEOUT.matcher(cause).find();
       if (isTimeout) {
-        lines.addAll(run.watch.waits());
+        lines.addAll(run.watch.atEnd().waits());
       }
       if (isTimeout
           || (point == null && (run.outcome() == Outcome.VIOLATED || failed().isPresent()))) {
-        run.watch.errors().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
+        run.watch.atEnd().errors().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
       }
     }
     lines.addAll(steps());

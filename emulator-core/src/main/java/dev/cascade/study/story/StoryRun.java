@@ -99,7 +99,7 @@ public final class StoryRun {
       return as(
           Outcome.VIOLATED,
           "The system has not started in %d minutes: %s"
-              .formatted(RunningStory.PATIENCE.toMinutes(), watch.absence()));
+              .formatted(RunningStory.PATIENCE.toMinutes(), watch.atEnd().absence()));
     } else if (result.end().failure() != null && !isViolated) {
       return as(Outcome.REFUSED, "");
     } else if (story.skipped().isPresent() && !isViolated) {
@@ -114,7 +114,7 @@ public final class StoryRun {
     } else if (isViolated) {
       return as(Outcome.VIOLATED, "");
     } else if (story.phase() == Phase.STARTING) {
-      return inconclusive("The story has not begun. " + watch.absence());
+      return inconclusive("The story has not begun. " + watch.atEnd().absence());
     } else if (story.phase() != Phase.OVER) {
       return inconclusive(
           "The run ended before the story did. Maybe that calls System.exit, or settles for hours?");

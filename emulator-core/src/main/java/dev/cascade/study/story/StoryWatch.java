@@ -17,7 +17,6 @@ import dev.cascade.node.HostInfo;
 import dev.cascade.node.MessageEffect;
 import dev.cascade.node.MessageOutcome;
 import dev.cascade.run.Run;
-import dev.cascade.run.diagram.WaitLines;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -64,7 +63,6 @@ final class StoryWatch implements Run.Witness, Cues {
   private final Set<Rounds.Sample> begunRounds = new LinkedHashSet<>();
 
   private final List<StoryRow> refusals = new ArrayList<>();
-  private final List<String> errors = new ArrayList<>();
   private Background background = Background.UNKNOWN;
   private List<TurnEffect> ofInstant = new ArrayList<>();
   private @Nullable Inspection inspection;
@@ -75,8 +73,7 @@ final class StoryWatch implements Run.Witness, Cues {
   private int lookUps;
   private int effects;
   private int changesOfStart;
-  private String absence = "";
-  private List<String> waits = List.of();
+  private ProgramsAtEnd atEnd = ProgramsAtEnd.UNKNOWN;
 
   /**
    * The circumstances of a run.
@@ -149,26 +146,7 @@ final class StoryWatch implements Run.Witness, Cues {
   /** Takes the last writes and looks at the programs, before the run is closed. */
   void finish() {
     traffic.passOn(Long.MAX_VALUE);
-    absence = story().absence().orElse("");
-    if (story().phase() != Phase.OVER) {
-      waits = WaitLines.of(inspection(), this::isService);
-    }
-    for (ProgramLife one : inspection().allPrograms()) {
-      List<String> last = one.errorsSince(story().begunNanos());
-      if (!last.isEmpty() && isService(one.shown().host())) {
-        errors.add(
-            "The last errors of %s:\n%s"
-                .formatted(one.shown().host(), String.join("\n", last).indent(2).stripTrailing()));
-      }
-    }
-  }
-
-  /** Whether a host runs a program of the user's, other than the story. */
-  private boolean isService(String host) {
-    return inspection().allPrograms().stream()
-        .filter(one -> one.shown().host().equals(host))
-        .filter(one -> !one.shown().process().equals(RunsStories.ENTRY))
-        .anyMatch(one -> !one.isInfrastructure() || terms.names(one.shown().process(), host));
+    atEnd = ProgramsAtEnd.of(inspection(), terms);
   }
 
   @Override
@@ -424,19 +402,8 @@ final class StoryWatch implements Run.Witness, Cues {
     return Optional.ofNullable(failingStart);
   }
 
-  /** Says which program did not serve at the run's end, and why. */
-  String absence() {
-    return absence;
-  }
-
-  /** The lines that show who waited at the run's end, unless the story was over. */
-  List<String> waits() {
-    return waits;
-  }
-
-  /** A text for each service that has had errors during the story. */
-  List<String> errors() {
-    return errors;
+  ProgramsAtEnd atEnd() {
+    return atEnd;
   }
 
   /** The errors with which servers have answered the story. */

@@ -123,7 +123,7 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     launch("order", "notifies");
 
     assertThat(ways)
-        .containsEntry("loss of SELECT announced", "in a chain")
+        .containsEntry("loss of SELECT prices #6", "in a chain")
         .containsEntry("loss of the reply to SELECT announced", "alone")
         .containsEntry("kill before BEGIN", "alone")
         .containsEntry("loss of INSERT orders", "alone");
@@ -134,7 +134,7 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
   void delaysAfterALastingChangeShareATry() {
     launch("delays", "hides");
 
-    assertThat(ways).containsEntry("delay of INSERT receipts", "in a chain");
+    assertThat(ways).containsEntry("delay of SELECT prices #8", "in a chain");
   }
 
   @ParameterizedTest
