@@ -39,6 +39,7 @@ record Background(
 
   /** See {@link Rounds#hasRareRoundIn}. */
   boolean hasRareRoundIn(long fromNanos, long untilNanos, Duration rarerThan) {
-    return idle.hasRareRoundIn(fromNanos, untilNanos, endNanos, rarerThan);
+    return idle.hasRareRoundIn(fromNanos, untilNanos, endNanos, rarerThan)
+        || afterwards.hasRareRoundIn(fromNanos, untilNanos, 0, rarerThan);
   }
 }

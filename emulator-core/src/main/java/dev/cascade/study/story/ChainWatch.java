@@ -49,7 +49,7 @@ final class ChainWatch {
             .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** Takes each row that an idle system does not have. */
+  /** Takes each row that is no periodic work. */
   void addNew(StoryRow row) {
     StoryRow step = chain.links().getFirst().step();
     SeenEffect seen = row.seen();

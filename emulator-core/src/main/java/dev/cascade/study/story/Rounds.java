@@ -175,7 +175,7 @@ final class Rounds {
   /**
    * Whether a job has a round in a span, and is not known to have one in each period.
    *
-   * @param endNanos the end of the time from which the rounds are
+   * @param endNanos the time until which a further round would be known
    */
   boolean hasRareRoundIn(long fromNanos, long untilNanos, long endNanos, Duration period) {
     return grouped(all, Round::job).values().stream()

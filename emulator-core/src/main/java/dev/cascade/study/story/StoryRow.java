@@ -38,6 +38,9 @@ final class StoryRow {
   /** Whether an idle system has nothing like it. */
   boolean isNew;
 
+  /** Whether it is like the rounds of a job that the story begins, and that goes on for good. */
+  boolean goesOn;
+
   /** Whether an idle system has its name and place, if perhaps not its bytes. */
   boolean isOfIdleKind;
 

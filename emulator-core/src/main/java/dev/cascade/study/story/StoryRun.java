@@ -156,11 +156,14 @@ public final class StoryRun {
                                     work.words())));
   }
 
-  /** Its new work in order, with the replies and the statuses, in words without ids. */
+  /**
+   * Its new work in order, apart from periodic jobs, with the replies and the statuses, in words
+   * without ids.
+   */
   List<String> course() {
     return Stream.concat(
             watch.steps().rows().stream()
-                .filter(row -> row.isNew && row.isWork())
+                .filter(row -> row.isNew && !row.goesOn && row.isWork())
                 .flatMap(row -> Stream.concat(Stream.of(row), row.reply().stream()))
                 .map(StoryRow::plainName),
             story().attempts().stream()

@@ -290,21 +290,16 @@ final class StoryWatch implements Run.Witness, Cues {
         && refusals.size() < REFUSALS_MAX) {
       refusals.add(row);
     }
-    if (chain != null && like.isEmpty()) {
+    Optional<Rounds.Round> later = background.afterwards().like(sample);
+    row.goesOn = later.isPresent();
+    if (chain != null && like.isEmpty() && !row.goesOn) {
       chain.addNew(row);
     }
     if (row.isActing()) {
       row.isOfIdleKind = background.kinds().contains(row.seen().kind());
       proofs.add(row, like.isPresent());
       steps.offer(
-          row,
-          like.or(
-                  () ->
-                      background
-                          .afterwards()
-                          .like(sample)
-                          .filter(round -> !begunRounds.add(round.first())))
-              .orElse(null));
+          row, like.or(() -> later.filter(round -> !begunRounds.add(round.first()))).orElse(null));
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -31,6 +32,7 @@ final class Checkout {
   private final Semaphore pool = new Semaphore(CONNECTIONS);
   private final Map<Integer, Integer> prices = new TreeMap<>();
   private Connection db;
+  private Future<?> poller;
   private boolean isJammed;
   private int failures;
   private long openUntilMillis;
@@ -65,13 +67,17 @@ final class Checkout {
     if (has("reaps")) {
       var unused =
           Executors.newSingleThreadScheduledExecutor()
-              .scheduleAtFixedRate(this::reap, 30, 1200, TimeUnit.SECONDS);
+              .scheduleAtFixedRate(
+                  () -> job("delete from orders where not exists (select from receipts)"),
+                  30,
+                  1200,
+                  TimeUnit.SECONDS);
     }
   }
 
-  private void reap() {
+  private void job(String sql) {
     try (Connection own = DriverManager.getConnection(url)) {
-      query(own, "delete from orders where not exists (select from receipts)");
+      query(own, sql);
     } catch (SQLException failed) {
       throw new IllegalStateException(failed);
     }
@@ -104,6 +110,11 @@ final class Checkout {
   }
 
   private int order() throws SQLException, InterruptedException {
+    if (has("polls") && poller == null) {
+      poller =
+          Executors.newSingleThreadScheduledExecutor()
+              .scheduleAtFixedRate(() -> job("select count(*) from steps"), 1, 1, TimeUnit.SECONDS);
+    }
     if (System.currentTimeMillis() < openUntilMillis) {
       throw new IllegalStateException("The breaker is open.");
     } else if (!pool.tryAcquire(2, TimeUnit.SECONDS)) {

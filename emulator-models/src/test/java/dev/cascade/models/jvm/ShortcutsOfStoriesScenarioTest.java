@@ -117,6 +117,15 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     assertThat(printed).contains("from zero in each run", "Maybe a stub forgets");
   }
 
+  @ParameterizedTest
+  @Tag("long")
+  @CsvSource({"delays, delay", "losses, loss"})
+  void jobThatTheFirstRequestBeginsBreaksNoChain(String story, String fault) {
+    launch(story, "polls");
+
+    assertThat(ways).containsEntry(fault + " of SELECT prices #4", "in a chain");
+  }
+
   @Test
   @Tag("long")
   void notificationLasts() {
