@@ -1,5 +1,6 @@
 package dev.cascade.study.story;
 
+import java.util.function.BooleanSupplier;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.RunningStory.Rest;
 import java.time.Duration;
@@ -35,8 +36,10 @@ final class LateWork {
    * A row that an idle system does not have.
    *
    * @param isUnexplained whether it follows a short settling, and the check has not caused it
+   * @param isPoll whether it is a request of an idle job that has left nothing; known after the
+   *     run. One round of a rare job does not show which of its bytes vary. A new reply is work
    */
-  record Seen(Rounds.Sample sample, String words, boolean isUnexplained) {}
+  record Seen(Rounds.Sample sample, String words, boolean isUnexplained, BooleanSupplier isPoll) {}
 
   /**
    * The need of a run, by its settling that needs most.
@@ -149,6 +152,7 @@ final class LateWork {
     List<Seen> work = new ArrayList<>();
     for (Seen one : rows) {
       if (one.sample.kind() != Rounds.Kind.ROUTINE
+          && !one.isPoll.getAsBoolean()
           && lasting.like(one.sample).map(round -> met.add(round.first())).orElse(true)) {
         work.add(one);
       }

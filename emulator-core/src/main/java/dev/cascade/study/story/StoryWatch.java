@@ -1,5 +1,6 @@
 package dev.cascade.study.story;
 
+import java.util.function.BooleanSupplier;
 import dev.cascade.engine.Engine;
 import dev.cascade.engine.Inspection;
 import dev.cascade.engine.check.Cues;
@@ -279,10 +280,13 @@ final class StoryWatch implements Run.Witness, Cues {
     }
     Rounds.Sample sample = Rounds.Sample.of(row);
     Optional<Rounds.Round> like = background.idle().like(sample);
+    row.isOfIdleKind = background.kinds().contains(row.seen().kind());
     if (row.isOwn() && !row.seen().isReply()) {
       lastOwn = isWatched(row.seen().receiver()) && row.seen().isOnConnection() ? row : lastOwn;
     } else if (like.isEmpty()) {
-      late.add(new LateWork.Seen(sample, isIdle ? "" : row.seen().words(), isUnexplained(row)));
+      BooleanSupplier isPoll = row.isOfIdleKind ? () -> proofs.leavesNothing(row) : () -> false;
+      String words = isIdle ? "" : row.seen().words();
+      late.add(new LateWork.Seen(sample, words, isUnexplained(row), isPoll));
     }
     if (row.request != null
         && row.request.isOwn()
@@ -296,7 +300,6 @@ final class StoryWatch implements Run.Witness, Cues {
       chain.addNew(row);
     }
     if (row.isActing()) {
-      row.isOfIdleKind = background.kinds().contains(row.seen().kind());
       proofs.add(row, like.isPresent());
       steps.offer(
           row, like.or(() -> later.filter(round -> !begunRounds.add(round.first()))).orElse(null));

@@ -64,6 +64,14 @@ final class Checkout {
     if (has("registers") && new File("registered").createNewFile()) {
       StoryPrograms.call("ledger/add?clients");
     }
+    if (has("sweeps")) {
+      var unused =
+          Executors.newSingleThreadScheduledExecutor()
+              .schedule(
+                  () -> job("select id from steps where id > " + System.currentTimeMillis()),
+                  5,
+                  TimeUnit.MINUTES);
+    }
     if (has("reaps")) {
       var unused =
           Executors.newSingleThreadScheduledExecutor()

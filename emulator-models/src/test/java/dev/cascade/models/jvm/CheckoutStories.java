@@ -78,6 +78,11 @@ final class CheckoutStories {
     order(story);
   }
 
+  @AtEachStep(of = "shop", faults = KILL)
+  void kills(Story story) throws Exception {
+    order(story);
+  }
+
   @AtEachStep(of = "shop", faults = AtEachStep.Fault.DELAY, lookAhead = "0s")
   void delays(Story story) throws Exception {
     boolean isConfirmed =

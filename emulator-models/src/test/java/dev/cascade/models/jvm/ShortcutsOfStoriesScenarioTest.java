@@ -128,6 +128,12 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
 
   @Test
   @Tag("long")
+  void rareQueryThatFindsNothingIsNoLateWorkAfterARestart() {
+    assertThat(launch("kills", "sweeps")).contains("settled 1m looked");
+  }
+
+  @Test
+  @Tag("long")
   void notificationLasts() {
     launch("order", "notifies");
 
