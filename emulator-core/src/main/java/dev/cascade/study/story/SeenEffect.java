@@ -94,6 +94,11 @@ final class SeenEffect {
     return effect.stream() != null && effect.stream().naming() == TurnEffect.Naming.ROUTINE;
   }
 
+  /** Whether the code that has made it is known, unlike that of a Linux program. */
+  boolean hasPlace() {
+    return site != 0;
+  }
+
   /** Equal for effects of one name from the same code. Any thread may send a routine message. */
   long kind() {
     long name = Patterns.withoutDigits(isRoutine() ? effect.shown() : effect.label());

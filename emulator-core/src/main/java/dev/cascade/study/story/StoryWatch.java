@@ -40,7 +40,7 @@ final class StoryWatch implements Run.Witness, Cues {
   /** Error replies to the story that are kept; it has a few. */
   private static final int REFUSALS_MAX = 100;
 
-  /** The time for which a request of the check may explain work; a guess at a slow query. */
+  /** The time for which a request of the story may explain work; a guess at a slow query. */
   private static final long CHECK_NANOS = 1_000_000_000;
 
   private final StoryTerms terms;
@@ -280,7 +280,8 @@ final class StoryWatch implements Run.Witness, Cues {
     }
     Rounds.Sample sample = Rounds.Sample.of(row);
     Optional<Rounds.Round> like = background.idle().like(sample);
-    row.isOfIdleKind = background.kinds().contains(row.seen().kind());
+    row.isOfIdleKind =
+        background.kinds().contains(row.seen().kind()) && !(like.isEmpty() && servesStory(row));
     if (row.isOwn() && !row.seen().isReply()) {
       lastOwn = isWatched(row.seen().receiver()) && row.seen().isOnConnection() ? row : lastOwn;
     } else if (like.isEmpty()) {
@@ -306,6 +307,23 @@ final class StoryWatch implements Run.Witness, Cues {
     }
   }
 
+  /** Without a place in the code, a request's own query has the kind of any poll of its table. */
+  private boolean servesStory(StoryRow row) {
+    return row.isWork()
+        && !row.seen().hasPlace()
+        && lastOwn != null
+        && lastOwn.seen().receiver().equals(row.seen().sender())
+        && row.first().timeNanos() - lastOwn.seen().timeNanos() < CHECK_NANOS
+        && !isAnsweredBefore(lastOwn, row);
+  }
+
+  private static boolean isAnsweredBefore(StoryRow request, StoryRow row) {
+    return request
+        .reply()
+        .filter(reply -> reply.first().timeNanos() < row.first().timeNanos())
+        .isPresent();
+  }
+
   /** The check explains the replies that it gets, and all until a program has answered it. */
   private boolean isUnexplained(StoryRow row) {
     long nowNanos = row.first().timeNanos();
@@ -315,7 +333,7 @@ final class StoryWatch implements Run.Witness, Cues {
         && !row.seen().receiver().entry().equals(RunsStories.ENTRY)
         && (lastOwn == null
             || nowNanos - lastOwn.seen().timeNanos() >= CHECK_NANOS
-            || lastOwn.reply().filter(reply -> reply.first().timeNanos() < nowNanos).isPresent());
+            || isAnsweredBefore(lastOwn, row));
   }
 
   @Override
