@@ -1,6 +1,5 @@
 package dev.cascade.study.story;
 
-import java.util.function.BooleanSupplier;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.RunningStory.Rest;
 import java.time.Duration;
@@ -9,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**

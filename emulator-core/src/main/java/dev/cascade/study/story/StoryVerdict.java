@@ -318,6 +318,8 @@ public final class StoryVerdict {
     lines.add(new Line("settled", DurationText.format(rest) + (rest.equals(asked) ? "" : cause)));
     int scouts = farPoints.size();
     Duration far = Collections.max(List.of(asked, RunningStory.REST)).plus(terms.lookAhead());
+    Duration ofPoints = search.first().plan.rest().plus(terms.lookAhead());
+    String longer = ofPoints.compareTo(far) > 0 ? DurationText.format(ofPoints) + " " : "";
     lines.add(
         new Line(
             "looked",
@@ -326,7 +328,7 @@ public final class StoryVerdict {
                     DurationText.format(far),
                     scouts == 0
                         ? ""
-                        : " and at %d point%s".formatted(scouts, scouts == 1 ? "" : "s"),
+                        : " and %sat %d point%s".formatted(longer, scouts, scouts == 1 ? "" : "s"),
                     need.isOpen()
                         ? "; work still came after %s, so maybe raise lookAhead"
                             .formatted(DurationText.brief(need.last()))
