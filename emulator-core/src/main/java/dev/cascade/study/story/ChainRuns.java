@@ -94,7 +94,9 @@ final class ChainRuns {
       List<Chain> tries = Chain.inOneTry(links, size);
       StoryRun run = runOf(tries.getFirst());
       int met = watchOf(run).triggers().size();
-      if (met == size && holds(run) && run.course().equals(search.first().course())) {
+      if (watchOf(run).hasAskedService()) {
+        return;
+      } else if (met == size && holds(run) && run.course().equals(search.first().course())) {
         tries.getFirst().links().forEach(link -> passes.put(link, PointVerdict.ofChain(run)));
         followers.addAll(tries.subList(1, tries.size()));
         return;

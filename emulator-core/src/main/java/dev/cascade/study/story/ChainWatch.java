@@ -65,7 +65,7 @@ final class ChainWatch {
 
   /**
    * Whether the service takes part in what follows the settling. The check may then depend on its
-   * memory, in which a later try may have mended what an earlier one has broken.
+   * memory, where a later try or delay may have mended what an earlier one has broken.
    */
   boolean hasAskedService() {
     return hasAskedService;

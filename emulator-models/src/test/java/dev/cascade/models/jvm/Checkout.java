@@ -36,6 +36,7 @@ final class Checkout {
   private boolean isJammed;
   private int failures;
   private long openUntilMillis;
+  private long sulksUntilMillis;
 
   private Checkout(String url, int items, List<String> quirks) {
     this.url = url;
@@ -101,7 +102,7 @@ final class Checkout {
     try {
       body =
           switch (exchange.getRequestURI().getPath()) {
-            case "/cart" -> isJammed ? 0 : total();
+            case "/cart" -> isJammed || System.currentTimeMillis() < sulksUntilMillis ? 0 : total();
             case "/unpaid" ->
                 query("select count(*) from orders") - query("select count(*) from receipts");
             default -> order();
@@ -159,6 +160,9 @@ final class Checkout {
       isJammed |= item == 3 && has("jams");
       int price = query("select price from prices where item = " + item);
       isJammed &= item != 3;
+      if (item == 3 && has("sulks") && System.currentTimeMillis() - fromMillis > 60_000) {
+        sulksUntilMillis = System.currentTimeMillis() + 90_000;
+      }
       return item == 4 && has("expires") && System.currentTimeMillis() - fromMillis > 60_000
           ? 0
           : price;

@@ -98,6 +98,12 @@ final class CheckoutStories {
     assertThat(call("shop/cart")).isEqualTo("" + ITEMS * PRICE);
   }
 
+  @AtEachStep(of = "shop", faults = AtEachStep.Fault.DELAY, lookAhead = "0s")
+  void slowCart(Story story) throws Exception {
+    delays(story);
+    assertThat(call("shop/cart")).isEqualTo("" + ITEMS * PRICE);
+  }
+
   static ScenarioBuilder withMySql() throws Exception {
     MySql db = MySql.named("db").schema("checkout-mysql.sql").setting("log_bin", "binlog");
     return Scenario.named("checkout")

@@ -169,6 +169,7 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     "cart, caches, ",
     "cart, caches poisons, loss of SELECT prices #3",
     "cart, jams, loss of SELECT prices #3",
+    "slowCart, sulks, delay of SELECT prices #3",
     "countsItsCalls, none, "
   })
   void eachPointHasTheVerdictThatItGetsAlone(String story, String quirks, String failing) {
