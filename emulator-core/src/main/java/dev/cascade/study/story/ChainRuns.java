@@ -94,7 +94,7 @@ final class ChainRuns {
       List<Chain> tries = Chain.inOneTry(links, size);
       StoryRun run = runOf(tries.getFirst());
       int met = watchOf(run).triggers().size();
-      if (watchOf(run).hasAskedService()) {
+      if (asksService(run)) {
         return;
       } else if (met == size && holds(run) && run.course().equals(search.first().course())) {
         tries.getFirst().links().forEach(link -> passes.put(link, PointVerdict.ofChain(run)));
@@ -107,6 +107,10 @@ final class ChainRuns {
     }
   }
 
+  private static boolean asksService(StoryRun run) {
+    return watchOf(run).traffic.isAskedAfter(run.story().repeater().tries());
+  }
+
   private static ChainWatch watchOf(StoryRun run) {
     return Objects.requireNonNull(run.watch.chain());
   }
@@ -117,14 +121,14 @@ final class ChainRuns {
     int met = watch.triggers().size();
     if (met == 0 || run.outcome() == Outcome.REFUSED) {
       return;
-    } else if (watch.isStuck(run.story())) {
+    } else if (watch.isStuck(run.story()) && watch.isHarmlessBeforeLastTry(run)) {
       lookForLeak(chain, run);
     }
     faultsSurvived = Math.max(faultsSurvived, met - 1);
     if (holds(run) && run.story().repeater().tries().size() == 1) { // as it would have had alone
       passes.put(chain.linkOf(0), PointVerdict.of(StoryDigest.of(run)));
     }
-    if (!watch.hasAskedService()) {
+    if (!asksService(run)) {
       judgeLinks(chain, run);
     }
   }
@@ -149,7 +153,9 @@ final class ChainRuns {
     boolean counts = holds(run) && tries.size() > 1 && watch.isHarmlessToTheEnd(run);
     List<Point> again = new ArrayList<>();
     for (int i = harmless.nextSetBit(0); i >= 0 && i < tried; i = harmless.nextSetBit(i + 1)) {
-      if (counts && endsAlike(tries.get(i), tries.getLast())) {
+      if (!watch.leavesNoSession(i, tries)) {
+        continue;
+      } else if (counts && watch.traffic.endsAsTheLast(i, tries)) {
         passes.put(chain.linkOf(i), PointVerdict.ofChain(run));
       } else {
         again.add(chain.linkOf(i));
@@ -166,15 +172,6 @@ final class ChainRuns {
       again.addAll(untried);
       addWhole(again);
     }
-  }
-
-  /** The check has seen only the last failure, and the story may have kept its status. */
-  private static boolean endsAlike(Attempt one, Attempt last) {
-    return one.status() == last.status() && sortOf(one).equals(sortOf(last));
-  }
-
-  private static String sortOf(Attempt failed) {
-    return failed.failure().orElse("").split(":", 2)[0];
   }
 
   private void addWhole(List<Point> links) {

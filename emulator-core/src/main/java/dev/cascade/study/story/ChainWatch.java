@@ -5,7 +5,6 @@ import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.fault.Fault;
 import dev.cascade.fault.ProgramFault;
-import dev.cascade.node.HostInfo;
 import dev.cascade.study.story.Point.Trigger;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -19,9 +18,9 @@ import java.util.stream.Collectors;
 
 /** Gives each try of a chain's run its fault, and tells afterwards which tries were harmless. */
 final class ChainWatch {
+  final ChainTraffic traffic;
   private final Chain chain;
   private final Set<Long> listed;
-  private final Set<String> listedNames;
   private final List<Trigger> triggers = new ArrayList<>();
 
   /** The tries whose step the next one has sent again. */
@@ -32,9 +31,6 @@ final class ChainWatch {
    */
   private final Map<Object, Integer> lost = new LinkedHashMap<>();
 
-  private boolean hasAskedService;
-  private boolean hasOtherWork;
-
   /** Takes the run that has listed the chain's points. */
   ChainWatch(Chain chain, StoryRun listing) {
     this.chain = chain;
@@ -43,32 +39,7 @@ final class ChainWatch {
             .filter(row -> row.setting.attempts() == chain.attempt())
             .map(row -> row.first().identity.content())
             .collect(Collectors.toCollection(TreeSet::new));
-    this.listedNames =
-        listing.watch.steps().rows().stream()
-            .map(StoryRow::plainName)
-            .collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  /** Takes each row that is no periodic work. */
-  void addNew(StoryRow row) {
-    StoryRow step = chain.links().getFirst().step();
-    SeenEffect seen = row.seen();
-    HostInfo service = step.seen().sender();
-    if (!row.isWork()) {
-      return;
-    } else if (row.setting.rests() > step.setting.rests()) {
-      hasAskedService |= seen.sender().equals(service) || seen.receiver().equals(service);
-    } else if (row.isActing() && seen.sender().equals(service)) {
-      hasOtherWork |= !listedNames.contains(row.plainName());
-    }
-  }
-
-  /**
-   * Whether the service takes part in what follows the settling. The check may then depend on its
-   * memory, where a later try or delay may have mended what an earlier one has broken.
-   */
-  boolean hasAskedService() {
-    return hasAskedService;
+    this.traffic = new ChainTraffic(chain, listing);
   }
 
   /** Takes a client's write that is about to happen. */
@@ -127,7 +98,8 @@ final class ChainWatch {
     List<Attempt> tries = story.repeater().tries();
     boolean hasEnded = !tries.isEmpty() && tries.getLast().hasEnded();
     return chain.isInOneTry()
-        ? !triggers.isEmpty() && (hasOtherWork || (hasEnded && triggers.size() < chain.faults()))
+        ? !triggers.isEmpty()
+            && (traffic.hasOtherWork() || (hasEnded && triggers.size() < chain.faults()))
         : tries.size() > 1 && hasEnded && tries.getLast().failure().isEmpty();
   }
 
@@ -154,6 +126,30 @@ final class ChainWatch {
               && isHarmless(run, one, isLast ? one.endNanos() : tries.get(i + 1).begunNanos()));
     }
     return harmless;
+  }
+
+  /**
+   * Whether a try's fault has ended the only connection that it has used. On any other, a later try
+   * could release a lock or a transaction that it has left. The check sees what the last has left.
+   */
+  boolean leavesNoSession(int number, List<Attempt> tries) {
+    if (number == tries.size() - 1) {
+      return true;
+    }
+    Trigger fault = triggers.get(number);
+    SeenEffect write = Objects.requireNonNull(fault.before());
+    boolean isClosed = // a delay ends early once its client has closed the connection
+        !(fault.action() instanceof ProgramFault.Hold delay)
+            || tries.get(number + 1).begunNanos() - fault.timeNanos() < delay.hold().toNanos();
+    return isClosed
+        && traffic.hasUsedOnly(
+            number, Objects.requireNonNull(write.effect().stream()).connection());
+  }
+
+  /** Whether nothing may have lasted before the last try, such as a stored failure. */
+  boolean isHarmlessBeforeLastTry(StoryRun run) {
+    List<Attempt> tries = run.story().repeater().tries();
+    return isHarmless(run, tries.getFirst(), tries.getLast().begunNanos());
   }
 
   /** Whether the last try has failed, and nothing may have lasted until the system had settled. */

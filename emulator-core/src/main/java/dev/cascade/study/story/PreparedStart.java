@@ -14,7 +14,6 @@ import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
 import dev.cascade.scenario.Scenario;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,22 +21,28 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The disks of a system that has started once and stopped cleanly, from which runs can begin. */
+/**
+ * The disks of a system that has started once, from which runs can begin. Its services are killed:
+ * what they save only at a clean stop, a point's kill would lose.
+ */
 final class PreparedStart implements Run.Witness {
+  private final StoryTerms terms;
   private final Map<String, Disks.Saved> disks = new TreeMap<>();
-  private final List<Address> stopping = new ArrayList<>();
+  private boolean isStopping;
   private Duration age = Duration.ZERO;
   private @Nullable String problem = "the system did not start and stop with another seed.";
 
-  private PreparedStart() {}
+  private PreparedStart(StoryTerms terms) {
+    this.terms = terms;
+  }
 
   /**
    * Makes the run, in this thread.
    *
    * @param idle its seed must differ from that of later runs, or they would draw the stored ids
    */
-  static PreparedStart of(Scenario idle, BooleanSupplier isStopped) {
-    PreparedStart start = new PreparedStart();
+  static PreparedStart of(Scenario idle, StoryTerms terms, BooleanSupplier isStopped) {
+    PreparedStart start = new PreparedStart(terms);
     try (Run run = new Run(idle, RunOptions.DEFAULT, RunListener.NONE, isStopped, start, false)) {
       var unused = run.execute();
     }
@@ -54,7 +59,6 @@ final class PreparedStart implements Run.Witness {
     engine.inspection().story().mustBeginWithin(RunningStory.PATIENCE);
   }
 
-  /** The services stop first, as they may need their servers for that. */
   @Override
   public boolean onTick(Engine engine, long timeNanos) {
     Inspection inspection = engine.inspection();
@@ -74,14 +78,13 @@ final class PreparedStart implements Run.Witness {
         return false;
       }
     }
-    List<ProgramLife> left = programs.stream().filter(one -> one.stop() == null).toList();
-    boolean hasService = left.stream().anyMatch(one -> !one.isInfrastructure());
-    for (ProgramLife one : left) {
-      if (one.isInfrastructure() != hasService && !stopping.contains(one.shown())) {
-        stopping.add(one.shown());
-        engine.command(one.shown(), new StopOrder(), Duration.ZERO);
-      }
+    if (!isStopping) {
+      isStopping = true;
+      programs.forEach(one -> stop(one, engine));
+      return true;
     }
+    List<ProgramLife> left =
+        programs.stream().filter(one -> isServer(one) && one.stop() == null).toList();
     if (left.isEmpty()) {
       programs.forEach(
           one -> disks.put(one.shown().host(), inspection.disksOf(one.shown().host()).saved()));
@@ -89,6 +92,20 @@ final class PreparedStart implements Run.Witness {
       problem = null;
     }
     return !left.isEmpty();
+  }
+
+  private void stop(ProgramLife program, Engine engine) {
+    if (isServer(program)) {
+      engine.command(program.shown(), new StopOrder(), Duration.ZERO);
+    } else {
+      engine.crashProcess(program.shown());
+    }
+  }
+
+  /** Whether it is ready-made, and no point kills it. */
+  private boolean isServer(ProgramLife program) {
+    Address shown = program.shown();
+    return program.isInfrastructure() && !terms.names(shown.process(), shown.host());
   }
 
   /** Gives a run that has just begun the disks, and the clocks that go with them. */

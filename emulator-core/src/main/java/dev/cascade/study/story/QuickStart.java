@@ -1,5 +1,6 @@
 package dev.cascade.study.story;
 
+import dev.cascade.study.story.Point.Kind;
 import dev.cascade.study.story.StoryRun.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -78,9 +79,13 @@ final class QuickStart {
         : search.run(chain.withLinks(links), rest);
   }
 
-  /** Two jobs of one instant may swap their places. Their points then run from zero. */
+  /**
+   * Two jobs of one instant may swap their places, and their points then run from zero. So does a
+   * power cut, which could lose what the first start has not synced.
+   */
   private Optional<Point> twinOf(Point point) {
     return Optional.ofNullable(twins.get(point.lastingName()))
+        .filter(twin -> twin.kind() != Kind.POWER_CUT && twin.kind() != Kind.POWER_CUT_AFTER)
         .filter(twin -> twin.step().plainName().equals(point.step().plainName()));
   }
 

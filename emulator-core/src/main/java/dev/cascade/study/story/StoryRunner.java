@@ -96,6 +96,7 @@ final class StoryRunner {
         withClasses(
             DrawnSteps.seeded(idle, timing.seed() ^ 1, Objects.requireNonNull(timing.schedule())),
             sharesClasses),
+        terms,
         isStopped);
   }
 

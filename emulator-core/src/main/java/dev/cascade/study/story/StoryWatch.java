@@ -298,7 +298,7 @@ final class StoryWatch implements Run.Witness, Cues {
     Optional<Rounds.Round> later = background.afterwards().like(sample);
     row.goesOn = later.isPresent();
     if (chain != null && like.isEmpty() && !row.goesOn) {
-      chain.addNew(row);
+      chain.traffic.add(row);
     }
     if (row.isActing()) {
       proofs.add(row, like.isPresent());

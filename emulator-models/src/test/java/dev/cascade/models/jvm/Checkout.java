@@ -6,6 +6,8 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -13,8 +15,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -32,6 +36,8 @@ final class Checkout {
   private final Semaphore pool = new Semaphore(CONNECTIONS);
   private final Map<Integer, Integer> prices = new TreeMap<>();
   private Connection db;
+  private Connection locker;
+  private String key = UUID.randomUUID().toString();
   private Future<?> poller;
   private boolean isJammed;
   private int failures;
@@ -65,6 +71,12 @@ final class Checkout {
     if (has("registers") && new File("registered").createNewFile()) {
       StoryPrograms.call("ledger/add?clients");
     }
+    if (has("hoards")) {
+      keepKeyAtStop(Path.of("key"));
+    }
+    if (has("locks")) {
+      locker = DriverManager.getConnection(url);
+    }
     if (has("sweeps")) {
       var unused =
           Executors.newSingleThreadScheduledExecutor()
@@ -82,6 +94,12 @@ final class Checkout {
                   1200,
                   TimeUnit.SECONDS);
     }
+  }
+
+  private void keepKeyAtStop(Path file) throws IOException {
+    key = Files.exists(file) ? Files.readString(file) : key;
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(new FutureTask<>(() -> Files.writeString(file, key))));
   }
 
   private void job(String sql) {
@@ -103,6 +121,8 @@ final class Checkout {
       body =
           switch (exchange.getRequestURI().getPath()) {
             case "/cart" -> isJammed || System.currentTimeMillis() < sulksUntilMillis ? 0 : total();
+            case "/health" -> !isJammed;
+            case "/key" -> key;
             case "/unpaid" ->
                 query("select count(*) from orders") - query("select count(*) from receipts");
             default -> order();
@@ -131,11 +151,22 @@ final class Checkout {
     }
     boolean isDone = false;
     try {
+      if (has("remembers") && query("select count(*) from steps") > 0) {
+        throw new IllegalStateException("This order has failed before.");
+      } else if (has("locks")) {
+        query(locker, "select 1 from pg_advisory_lock(1)");
+      }
       int total = total();
       store(total);
       isDone = true;
       return total;
     } finally {
+      if (has("locks") && !isJammed) {
+        query(locker, "select 1 from pg_advisory_unlock_all()");
+      }
+      if (has("remembers") && !isDone) {
+        job("insert into steps values (0)");
+      }
       pool.release(isDone || !has("leaks") ? 1 : 0);
       if (!isDone && has("breaker") && ++failures % 4 == 0) {
         openUntilMillis = System.currentTimeMillis() + 150_000;
@@ -170,6 +201,8 @@ final class Checkout {
       if (item == 3 && has("swallows")) {
         disconnect();
         return 0;
+      } else if (item == 3 && has("blames")) {
+        throw new IllegalStateException("The item is sold out.", failed);
       } else if (item == 3 && has("poisons")) {
         prices.put(item, 0);
       }

@@ -14,11 +14,16 @@ import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.testkit.AtEachStep;
 import dev.cascade.testkit.Story;
+import java.io.InputStream;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The stories of {@link Checkout} that {@link ShortcutsOfStoriesScenarioTest} runs. */
 final class CheckoutStories {
@@ -102,6 +107,48 @@ final class CheckoutStories {
   void slowCart(Story story) throws Exception {
     delays(story);
     assertThat(call("shop/cart")).isEqualTo("" + ITEMS * PRICE);
+  }
+
+  @AtEachStep(of = "shop", faults = LOST_REQUEST, lookAhead = "0s")
+  void health(Story story) throws Exception {
+    order(story);
+    assertThat(URI.create("http://shop/health").toURL().openStream()).hasContent("true");
+  }
+
+  @AtEachStep(of = "shop", faults = LOST_REQUEST, lookAhead = "0s")
+  void healthBeforeSettling(Story story) throws Exception {
+    story.attempt(() -> call("shop/orders"));
+    InputStream health = URI.create("http://shop/health").toURL().openStream();
+    story.settle();
+    assertThat(health).hasContent("true");
+  }
+
+  @AtEachStep(of = "shop", faults = LOST_REQUEST, lookAhead = "0s")
+  void excuse(Story story) throws Exception {
+    var request = HttpRequest.newBuilder(URI.create("http://shop/orders")).build();
+    HttpClient http = HttpClient.newHttpClient();
+    AtomicReference<String> body = new AtomicReference<>("");
+    story.attempt(() -> body.set(http.send(request, BodyHandlers.ofString()).body()));
+    story.settle();
+    assertThat(body.get()).doesNotContain("sold out");
+  }
+
+  @AtEachStep(of = "shop", faults = LOST_REQUEST, lookAhead = "0s")
+  void locks(Story story) throws Exception {
+    order(story);
+    try (Connection db = DriverManager.getConnection(DB.postgresUrl())) {
+      assertThat(query(db, "select count(*) from pg_locks where locktype = 'advisory'")).isZero();
+    }
+  }
+
+  @AtEachStep(
+      of = "shop",
+      faults = {KILL, LOST_REQUEST, AtEachStep.Fault.DELAY},
+      lookAhead = "0s")
+  void key(Story story) throws Exception {
+    String key = call("shop/key");
+    order(story);
+    assertThat(call("shop/key")).isEqualTo(key);
   }
 
   static ScenarioBuilder withMySql() throws Exception {

@@ -134,6 +134,14 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
 
   @Test
   @Tag("long")
+  void failureThatIsStoredAndRepeatedIsNoLeak() {
+    launch("losses", "remembers");
+
+    assertThat(statuses().values()).containsOnly(Status.SUCCESSFUL);
+  }
+
+  @Test
+  @Tag("long")
   void notificationLasts() {
     launch("order", "notifies");
 
@@ -170,6 +178,11 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     "cart, caches poisons, loss of SELECT prices #3",
     "cart, jams, loss of SELECT prices #3",
     "slowCart, sulks, delay of SELECT prices #3",
+    "health, jams, loss of SELECT prices #3",
+    "healthBeforeSettling, jams, loss of SELECT prices #3",
+    "excuse, blames, loss of SELECT prices #3",
+    "locks, locks jams, loss of SELECT prices #3",
+    "key, migrates hoards, kill before COMMIT",
     "countsItsCalls, none, "
   })
   void eachPointHasTheVerdictThatItGetsAlone(String story, String quirks, String failing) {
