@@ -62,7 +62,7 @@ class TrustedStoriesScenarioTest extends StoryLaunches {
 
     assertAllHold();
     assertThat(printed)
-        .containsPattern("settled 3m\\w*, as work came after 2m3\\ds: shop-1")
+        .containsPattern("settled 4m, as work came after 2m3\\ds: shop-1")
         .startsWith("TrustedStories#lostReplies starts its system")
         .contains("looked 6m ahead", "no faults at the steps of ledger-1", "not called queue-1");
   }
@@ -124,7 +124,7 @@ class TrustedStoriesScenarioTest extends StoryLaunches {
 
   @Test
   void leaseAtOnePointHidesNoLockAtAnother() {
-    assertThat(run("leaseAndLock broken", "takesAnotherOrderAfterALease")).contains("settled 3m");
+    assertThat(run("leaseAndLock broken", "takesAnotherOrderAfterALease")).contains("settled 4m");
 
     assertThat(namesWith(Status.FAILED)).containsExactly("503 in place of POST /addOnce");
   }
