@@ -154,6 +154,7 @@ final class Checkout {
       if (has("remembers") && query("select count(*) from steps") > 0) {
         throw new IllegalStateException("This order has failed before.");
       } else if (has("locks")) {
+        locker = locker.isClosed() ? DriverManager.getConnection(url) : locker;
         query(locker, "select 1 from pg_advisory_lock(1)");
       }
       int total = total();
