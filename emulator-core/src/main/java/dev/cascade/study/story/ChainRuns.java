@@ -153,11 +153,10 @@ final class ChainRuns {
     boolean counts = holds(run) && tries.size() > 1 && watch.isHarmlessToTheEnd(run);
     List<Point> again = new ArrayList<>();
     for (int i = harmless.nextSetBit(0); i >= 0 && i < tried; i = harmless.nextSetBit(i + 1)) {
-      if (!watch.leavesNoSession(i, tries)) {
-        continue;
-      } else if (counts && watch.traffic.endsAsTheLast(i, tries)) {
+      boolean canCount = watch.leavesNoSession(i, tries);
+      if (canCount && counts && watch.traffic.endsAsTheLast(i, tries)) {
         passes.put(chain.linkOf(i), PointVerdict.ofChain(run));
-      } else {
+      } else if (canCount) {
         again.add(chain.linkOf(i));
       }
     }
