@@ -152,8 +152,8 @@ final class LateWork {
     List<Seen> work = new ArrayList<>();
     for (Seen one : rows) {
       if (one.sample.kind() != Rounds.Kind.ROUTINE
-          && !one.isPoll.getAsBoolean()
-          && lasting.like(one.sample).map(round -> met.add(round.first())).orElse(true)) {
+          && lasting.like(one.sample).map(round -> met.add(round.first())).orElse(true)
+          && !one.isPoll.getAsBoolean()) {
         work.add(one);
       }
     }
