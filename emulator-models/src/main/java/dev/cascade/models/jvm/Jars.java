@@ -15,11 +15,12 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -32,7 +33,8 @@ final class Jars {
   private final List<Class<?>> mains;
 
   /** By the paths and a main class, as each start of a program would open all jars for it. */
-  private final Map<List<Object>, Boolean> hasMain = new ConcurrentHashMap<>();
+  private final Map<List<Object>, Boolean> hasMain =
+      Collections.synchronizedMap(new LinkedHashMap<>());
 
   /** The command that allows only the standard jars; null if any are allowed. */
   private final @Nullable String strictCommand;
