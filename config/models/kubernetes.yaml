@@ -1933,8 +1933,8 @@ deployments: []
 #       reboot of the node empties it. (true or false)
 #       inMemory: false
 
-#       Size of that tmpfs, beyond which writes fail with ENOSPC; none if absent. (a size such as
-#       512Mi)
+#       Size of that emptyDir; none if absent. Beyond it, a write to a tmpfs fails with ENOSPC, and
+#       one to the disk refuses the run. (a size such as 512Mi)
 #       sizeLimit:
 
 #       Group of the volume, of new files in it, and a further one of the program; none if absent.

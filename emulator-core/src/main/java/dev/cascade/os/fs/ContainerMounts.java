@@ -17,14 +17,15 @@ public record ContainerMounts(
    *
    * @param emptyDir a volume's name, and any subPath after a slash; null for the container's own
    *     files at this path
-   * @param tmpfsBytes the size of an emptyDir in memory; null for one on the disk
+   * @param limitBytes the sizeLimit of an emptyDir; null for none
    * @param modes the rights of the container's own files, by their paths
    * @param rights the part of those modes, or of an emptyDir's, that applies to the program
    */
   public record Mount(
       String path,
       @Nullable String emptyDir,
-      @Nullable Long tmpfsBytes,
+      boolean isInMemory,
+      @Nullable Long limitBytes,
       @Nullable Integer fsGroup,
       boolean isReadOnly,
       Map<String, Integer> modes,

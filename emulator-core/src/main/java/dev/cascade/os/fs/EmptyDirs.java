@@ -6,12 +6,15 @@ import dev.cascade.os.Errno;
 import dev.cascade.os.fs.ContainerMounts.Mount;
 import dev.cascade.os.fs.Inode.Folder;
 import dev.cascade.random.RandomStream;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +59,11 @@ public final class EmptyDirs implements HostFiles.Shared {
   private final Charges memory = new Charges();
   private @Nullable MountTable caller;
 
+  /** The growth on the disk after which a volume there may have passed its sizeLimit. */
+  private long roomBytes;
+
+  private long checkedBytes;
+
   /**
    * Makes a container's missing volumes, and returns the mounts of those that it has yet to fill.
    */
@@ -70,7 +78,8 @@ public final class EmptyDirs implements HostFiles.Shared {
 
   private EmptyDir of(Mount mount) {
     EmptyDir found = all.computeIfAbsent(nameOf(mount), _ -> make(mount));
-    if (!Objects.equals(found.first.tmpfsBytes(), mount.tmpfsBytes())
+    if (found.first.isInMemory() != mount.isInMemory()
+        || !Objects.equals(found.first.limitBytes(), mount.limitBytes())
         || !Objects.equals(found.first.fsGroup(), mount.fsGroup())) {
       throw new IllegalArgumentException(
           "The mounts of the emptyDir (%s) differ in inMemory, sizeLimit or fsGroup. Maybe give them all the same?"
@@ -81,10 +90,12 @@ public final class EmptyDirs implements HostFiles.Shared {
 
   /** Follows pkg/volume/emptydir/empty_dir.go, and changeFilePermission in volume_linux.go. */
   private EmptyDir make(Mount mount) {
+    long sizeBytes = Objects.requireNonNullElse(mount.limitBytes(), Tmpfs.BYTES_MAX);
     Folder root =
-        mount.tmpfsBytes() == null
-            ? new Folder(volume, 0777)
-            : new Tmpfs(volume, mount.tmpfsBytes(), mode -> new RegularFile(volume, mode)).root;
+        mount.isInMemory()
+            ? new Tmpfs(volume, sizeBytes, mode -> new RegularFile(volume, mode)).root
+            : new Folder(volume, 0777);
+    roomBytes = 0;
     if (mount.fsGroup() != null) {
       root.joinGroup(mount.fsGroup());
     }
@@ -150,6 +161,38 @@ public final class EmptyDirs implements HostFiles.Shared {
   long memoryBytesOf(String container) {
     charge();
     return memory.of(container);
+  }
+
+  /** Names a volume on the disk that exceeds its sizeLimit. */
+  Optional<String> oversized() {
+    roomBytes -= Math.max(0, volume.usedBytes() - checkedBytes);
+    checkedBytes = volume.usedBytes();
+    if (roomBytes >= 0) {
+      return Optional.empty();
+    }
+    roomBytes = Long.MAX_VALUE;
+    for (EmptyDir one : all.values()) {
+      Long limitBytes = one.first.limitBytes();
+      if (limitBytes != null && !one.first.isInMemory()) {
+        roomBytes = Math.min(roomBytes, limitBytes - bytesIn(one.root));
+        if (roomBytes < 0) {
+          return Optional.of(nameOf(one.first));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A file with several names counts once. */
+  private static long bytesIn(Folder root) {
+    Set<Inode> seen = new LinkedHashSet<>();
+    for (Deque<Inode> left = new ArrayDeque<>(List.of(root)); !left.isEmpty(); ) {
+      Inode next = left.remove();
+      if (seen.add(next) && next instanceof Folder folder) {
+        left.addAll(folder.entries.values());
+      }
+    }
+    return seen.stream().mapToLong(Inode::usedBytes).sum();
   }
 
   private void charge() {

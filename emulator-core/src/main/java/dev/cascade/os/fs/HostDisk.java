@@ -75,7 +75,7 @@ public final class HostDisk implements FileTree.Host {
           "The program has stored into a new block of a mapped file, and the disk is full. Linux sends SIGBUS for that, which is not emulated. Maybe leave some space free?");
     }
     settledBytes = used;
-    volume.mountTable.checkMemory();
+    volume.mountTable.checkLimits();
   }
 
   /** Gives a sync its time. Then the process gets a step, unless it has ended. */

@@ -216,8 +216,17 @@ final class MountTable {
   }
 
   /** Linux charges the files of a tmpfs to the container that writes them. */
-  void checkMemory() {
-    if (shared != null && shared.memoryBytesOf(container) > memoryBytes) {
+  void checkLimits() {
+    if (shared == null) {
+      return;
+    }
+    shared
+        .oversized()
+        .map(
+            "The emptyDir (%s) exceeds its sizeLimit. A kubelet would evict the pod, which is not emulated. Maybe raise the limit?"
+                ::formatted)
+        .ifPresent(own::refuse);
+    if (shared.memoryBytesOf(container) > memoryBytes) {
       own.refuse(
           "The container (%s) has written more than its memory limit to an emptyDir in memory. Linux would kill it, which is not emulated. Maybe raise the limit, or keep the files on the disk?"
               .formatted(container));

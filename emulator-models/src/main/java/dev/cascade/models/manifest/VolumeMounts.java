@@ -48,12 +48,9 @@ final class VolumeMounts {
     Node limit = find(mount).get("emptyDir", "sizeLimit");
     if (medium.is("Memory")) {
       keys = put(keys, "inMemory", true, medium);
-      keys =
-          limit.text().matches("0?")
-              ? keys
-              : put(keys, "sizeLimit", Objects.requireNonNull(limit.tree()), limit);
-    } else if (limit.exists()) {
-      reading.omissions.add("sizeLimit", limit);
+    }
+    if (!limit.text().matches("0?")) {
+      keys = put(keys, "sizeLimit", Objects.requireNonNull(limit.tree()), limit);
     }
     add(
         withRights(keys, user.rightsToEmptyDirs(), mount),

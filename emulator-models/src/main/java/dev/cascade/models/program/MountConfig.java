@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.node.Size;
 import dev.cascade.os.fs.ContainerMounts;
-import dev.cascade.os.fs.Tmpfs;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,7 +20,7 @@ public record MountConfig(
             "Whether that emptyDir is a tmpfs, as with medium: Memory. It does not use the disk, and a reboot of the node empties it.")
         boolean inMemory,
     @JsonPropertyDescription(
-            "Size of that tmpfs, beyond which writes fail with ENOSPC; none if absent.")
+            "Size of that emptyDir; none if absent. Beyond it, a write to a tmpfs fails with ENOSPC, and one to the disk refuses the run.")
         @Nullable Size sizeLimit,
     @JsonPropertyDescription(
             "Group of the volume, of new files in it, and a further one of the program; none if absent.")
@@ -52,9 +51,9 @@ public record MountConfig(
       throw new IllegalArgumentException(
           "Only an emptyDir can be inMemory. Maybe give the mount (%s) one?".formatted(path));
     }
-    if (sizeLimit != null && (!inMemory || sizeLimit.bytes() == 0)) {
+    if (sizeLimit != null && (emptyDir == null || sizeLimit.bytes() == 0)) {
       throw new IllegalArgumentException(
-          "The sizeLimit of the mount (%s) needs inMemory, and must be above 0. Maybe leave it out?"
+          "The sizeLimit of the mount (%s) needs an emptyDir, and must be above 0. Maybe leave it out?"
               .formatted(path));
     }
     if (fsGroup != null && fsGroup < 0) {
@@ -75,8 +74,8 @@ public record MountConfig(
   ContainerMounts.Mount forFiles() {
     Map<String, Integer> numbers = new TreeMap<>();
     modes.forEach((file, mode) -> numbers.put(file, Integer.parseInt(mode, 8)));
-    long bytes = sizeLimit == null ? Tmpfs.BYTES_MAX : sizeLimit.bytes();
+    Long bytes = sizeLimit == null ? null : sizeLimit.bytes();
     return new ContainerMounts.Mount(
-        path, emptyDir, inMemory ? bytes : null, fsGroup, readOnly, numbers, rights);
+        path, emptyDir, inMemory, bytes, fsGroup, readOnly, numbers, rights);
   }
 }

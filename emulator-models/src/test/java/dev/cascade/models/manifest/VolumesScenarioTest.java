@@ -222,6 +222,30 @@ class VolumesScenarioTest {
     assertThat(String.valueOf(run.end().failure())).contains("more than its memory limit");
   }
 
+  @Test
+  void anEmptyDirOnTheDiskThatExceedsItsSizeLimitRefusesTheRun(@TempDir Path folder)
+      throws IOException {
+    String script =
+        """
+        for i in 1 2; do rm -f /disk/a; head -c 900K /dev/zero > /disk/a; done
+        ln /disk/a /disk/link; echo a > /disk/b; echo fits; sleep 0.1
+        head -c 200K /dev/zero > /disk/b; sleep 9
+        """;
+    String manifest =
+        Files.readString(KEEPER).replace("emptyDir: {}", "emptyDir: {sizeLimit: 1Mi}");
+    Deployment keeper =
+        Deployment.fromManifest(Files.writeString(folder.resolve("a.yaml"), manifest).toString())
+            .image("keeper", LinuxProgram.of("keeper", 1).script(script));
+
+    RunResult run =
+        Emulation.of(
+                Scenario.named("volumes").duration(Duration.ofSeconds(1)).entry(keeper.entry()))
+            .run();
+
+    assertThat(run.recording().log()).anyMatch(line -> line.endsWith("fits"));
+    assertThat(String.valueOf(run.end().failure())).contains("(disk) exceeds its sizeLimit");
+  }
+
   /** Reads its key, as the root of an emulated JVM. */
   public static final class KeyReader {
     private KeyReader() {}
