@@ -228,7 +228,9 @@ class VolumesScenarioTest {
     String script =
         """
         for i in 1 2; do rm -f /disk/a; head -c 900K /dev/zero > /disk/a; done
-        ln /disk/a /disk/link; echo a > /disk/b; echo fits; sleep 0.1
+        ln /disk/a /disk/link
+        for i in 1 2; do head -c 100K /dev/zero > /disk/b; done
+        sleep 0.1; echo fits; sleep 0.1
         head -c 200K /dev/zero > /disk/b; sleep 9
         """;
     String manifest =
