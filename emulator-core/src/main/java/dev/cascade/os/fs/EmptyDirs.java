@@ -123,6 +123,11 @@ public final class EmptyDirs implements HostFiles.Shared {
   }
 
   @Override
+  public boolean hasMappedForStores() {
+    return volume.hasMappedForStores();
+  }
+
+  @Override
   public void reboot() {
     for (EmptyDir one : List.copyOf(all.values())) {
       if (one.root.isInMemory()) {
@@ -161,6 +166,11 @@ public final class EmptyDirs implements HostFiles.Shared {
   long memoryBytesOf(String container) {
     charge();
     return memory.of(container);
+  }
+
+  /** Follows the first name of a file, whose blocks have counted for no volume so far. */
+  void measureAgain() {
+    roomBytes = -1;
   }
 
   /** Names a volume on the disk that exceeds its sizeLimit. */

@@ -521,6 +521,9 @@ public final class FileTree {
     ENOENT.failIf(node.links == 0 && !node.isLinkable);
     requireRights(place.writable(), WRITE);
     change(place.path(), node, () -> bind(place, node));
+    if (node.isLinkable) {
+      points.named(node);
+    }
     node.isLinkable = false;
   }
 

@@ -233,6 +233,12 @@ final class MountTable {
     }
   }
 
+  void named(Inode nameless) {
+    if (shared != null && shared.volume.equals(own.of(nameless))) {
+      shared.measureAgain();
+    }
+  }
+
   long sharedBytes() {
     return shared == null ? 0 : shared.bytesOf(container);
   }

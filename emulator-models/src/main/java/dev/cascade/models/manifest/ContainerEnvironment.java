@@ -215,9 +215,7 @@ final class ContainerEnvironment {
     String folder = VolumeMounts.folderOf(mount);
     List<DataSource> sources = sourcesOf(mount);
     Node volume = volumes.find(mount);
-    if ((sources.isEmpty() && !VolumeMounts.isEmptyDir(volume))
-        || mount.get("subPathExpr").exists()
-        || folder.matches("(/dev/shm)?")) {
+    if ((sources.isEmpty() && !VolumeMounts.isEmptyDir(volume)) || folder.isEmpty()) {
       reading.omissions.add("the volume at " + folder, mount);
     } else if (sources.isEmpty()) {
       volumes.addEmptyDir(mount, folder, partOf(mount));
@@ -241,8 +239,30 @@ final class ContainerEnvironment {
         .filter(binary -> !binary.entries().isEmpty());
   }
 
-  private static String partOf(Node mount) {
-    return mount.text("subPath").replaceFirst("/$", "");
+  /** Returns the subPath of a mount. A run's folder shows it, so it takes no other variable. */
+  String partOf(Node mount) {
+    Node expression = mount.get("subPathExpr");
+    if (expression.text().isEmpty()) {
+      return mount.text("subPath").replaceFirst("/$", "");
+    } else if (REFERENCE
+            .matcher(expression.text())
+            .results()
+            .map(found -> found.group(1))
+            .allMatch(name -> name == null || isFieldOfPod(name))
+        && mount.text("subPath").isEmpty()) {
+      return expanded(expression).replaceFirst("/$", "");
+    }
+    reading.refuse(
+        expression,
+        "A subPathExpr can have only variables that a fieldRef fills, and no subPath beside it. Maybe write its value as a subPath?");
+    return "";
+  }
+
+  private boolean isFieldOfPod(String variable) {
+    DataSource.Entry entry = variables.get(variable);
+    return entry != null
+        && !entry.text().isEmpty()
+        && entry.place().get("valueFrom", "fieldRef").exists();
   }
 
   /** Returns the files of a mount by their paths, for a program that gets no volume. */

@@ -38,7 +38,7 @@ record PostgresContainer(Reading reading, Node container, ContainerEnvironment e
     return environment.variables().getOrDefault("PGDATA", PGDATA).replaceFirst("/+$", "");
   }
 
-  /** Only the emptyDir with the server's files, and the initial scripts, have an effect. */
+  /** Only the volumes of the server's files, its shared memory and its scripts have an effect. */
   private void mount(Node mount, boolean hasSchema, Map<String, DataSource.Entry> scripts) {
     String folder = VolumeMounts.folderOf(mount);
     if (VolumeMounts.isEmptyDir(environment.volumes.find(mount)) && holdsData(mount)) {
@@ -50,7 +50,9 @@ record PostgresContainer(Reading reading, Node container, ContainerEnvironment e
             mount.text("name"),
             folder);
       }
-      environment.volumes.addEmptyDir(mount, Command.HOME, mount.text("subPath"));
+      environment.volumes.addEmptyDir(mount, Command.HOME, environment.partOf(mount));
+    } else if (folder.equals("/dev/shm")) {
+      environment.mount(mount);
     } else if ((folder + "/").startsWith(SCRIPTS) && !hasSchema) {
       scripts.putAll(scriptsOf(mount));
     } else {
@@ -66,7 +68,6 @@ record PostgresContainer(Reading reading, Node container, ContainerEnvironment e
         .keySet()
         .removeIf(path -> !path.matches(SCRIPTS + "[^./][^/]*\\.(sh|sql(\\.(gz|xz|zst))?)"));
     if (sources.isEmpty()
-        || mount.get("subPathExpr").exists()
         || sources.stream().anyMatch(source -> environment.binaryDataOf(source).isPresent())
         || !files.keySet().stream().allMatch(path -> path.endsWith(".sql"))) {
       reading.refuse(

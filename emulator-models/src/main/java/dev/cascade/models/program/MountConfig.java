@@ -71,11 +71,12 @@ public record MountConfig(
     return path.matches("(.*/)?\\.\\.?(/.*)?");
   }
 
-  ContainerMounts.Mount forFiles() {
+  ContainerMounts.Mount forFiles(Placeholders ofPod) {
     Map<String, Integer> numbers = new TreeMap<>();
     modes.forEach((file, mode) -> numbers.put(file, Integer.parseInt(mode, 8)));
     Long bytes = sizeLimit == null ? null : sizeLimit.bytes();
+    String name = emptyDir == null ? null : ofPod.fill(emptyDir);
     return new ContainerMounts.Mount(
-        path, emptyDir, inMemory, bytes, fsGroup, readOnly, numbers, rights);
+        path, name, inMemory, bytes, fsGroup, readOnly, numbers, rights);
   }
 }

@@ -75,13 +75,13 @@ public final class ProgramPods {
    *
    * @throws IllegalArgumentException if a path does not fit those files
    */
-  static void mount(Env<?> env, ContainerStart start) {
+  static void mount(Env<?> env, ContainerStart start, Placeholders ofPod) {
     if (!start.mounts().isEmpty()) {
       new ContainerMounts(
               (EmptyDirs) PodControl.filesOf(env, EmptyDirs::new),
               start.program(),
               start.memoryBytes(),
-              start.mounts().stream().map(MountConfig::forFiles).toList())
+              start.mounts().stream().map(one -> one.forFiles(ofPod)).toList())
           .installOn(new HostDisk(env).volume);
     }
   }

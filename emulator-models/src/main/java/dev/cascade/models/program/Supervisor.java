@@ -366,7 +366,7 @@ public final class Supervisor {
   private void mountVolumes() {
     if (container != null) {
       try {
-        ProgramPods.mount(env, container);
+        ProgramPods.mount(env, container, new Placeholders(hostName(), podAddress(), null));
       } catch (IllegalArgumentException wrong) {
         throw refusal(String.valueOf(wrong.getMessage()));
       }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.cascade.engine.CannotEmulateException;
 import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.linux.MySql;
+import dev.cascade.models.manifest.Deployment;
 import dev.cascade.models.postgres.Clients;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
@@ -56,6 +57,43 @@ class MySqlIT {
         .filter(line -> line.contains(" app-1 > "))
         .map(line -> line.split(" > ", 2)[1])
         .toList();
+  }
+
+  private static RunResult podWith(Path folder, String script) throws Exception {
+    String manifest =
+        """
+        kind: ConfigMap
+        metadata: {name: init}
+        data:
+          %s: rename table note to memo;
+          1-tables.sql: create table note (n int);
+          notes.txt: no script
+        ---
+        kind: Deployment
+        metadata: {name: db}
+        spec:
+          template:
+            spec:
+              volumes: [{name: init, configMap: {name: init}}]
+              containers:
+                - name: db
+                  image: mysql
+                  volumeMounts: [{name: init, mountPath: /docker-entrypoint-initdb.d}]
+        """
+            .formatted(script);
+    Deployment db =
+        Deployment.fromManifest(Files.writeString(folder.resolve("db.yaml"), manifest).toString())
+            .image("mysql", MySql.named("db").program().script("ls /data/mysql/db; sleep 9"));
+    return Emulation.of(Scenario.named("pod").duration(Duration.ofSeconds(1)).entry(db.entry()))
+        .run();
+  }
+
+  @Test
+  void podRunsTheInitialScriptsOfItsManifest(@TempDir Path folder) throws Exception {
+    assertThat(podWith(folder, "2-rows.sql").recording().log())
+        .anyMatch(line -> line.endsWith("memo.ibd"));
+    assertThat(String.valueOf(podWith(folder, "2-rows.sh").end().failure()))
+        .contains("Only .sql files run here");
   }
 
   static FaultSearchAssert search(MySql db) throws Exception {

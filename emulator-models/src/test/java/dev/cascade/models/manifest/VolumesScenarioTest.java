@@ -3,6 +3,7 @@ package dev.cascade.models.manifest;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.linux.LinuxProgram;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
@@ -246,6 +248,103 @@ class VolumesScenarioTest {
 
     assertThat(run.recording().log()).anyMatch(line -> line.endsWith("fits"));
     assertThat(String.valueOf(run.end().failure())).contains("(disk) exceeds its sizeLimit");
+  }
+
+  @Test
+  void aNamelessFileCountsForTheSizeLimitOnceItHasAName(@TempDir Path folder) throws IOException {
+    String script =
+        """
+        perl -e 'sysopen F, "/disk", 020200001 or die $!; syswrite F, "x" x 2**21; sleep 1; $| = 1; print "fits\\n";
+          @paths = ("/proc/self/fd/" . fileno F, "/disk/a");
+          syscall 265, -100, $paths[0], -100, $paths[1], 0x400 and die $!; sleep 9'
+        """;
+    String manifest =
+        Files.readString(KEEPER).replace("emptyDir: {}", "emptyDir: {sizeLimit: 1Mi}");
+    Deployment keeper =
+        Deployment.fromManifest(Files.writeString(folder.resolve("a.yaml"), manifest).toString())
+            .image("keeper", LinuxProgram.of("keeper", 1).script(script));
+
+    RunResult run =
+        Emulation.of(
+                Scenario.named("volumes").duration(Duration.ofSeconds(3)).entry(keeper.entry()))
+            .run();
+
+    assertThat(run.recording().log()).anyMatch(line -> line.endsWith("fits"));
+    assertThat(String.valueOf(run.end().failure())).contains("(disk) exceeds its sizeLimit");
+  }
+
+  private static Deployment sharing(Path folder, String variable) throws IOException {
+    String manifest =
+        """
+        kind: Deployment
+        metadata: {name: pair}
+        spec:
+          template:
+            spec:
+              volumes:
+                - {name: shm, emptyDir: {medium: Memory, sizeLimit: 1Mi}}
+                - {name: logs, emptyDir: {}}
+              containers:
+                - name: writer
+                  image: writer
+                  env: [{name: POD, %s}]
+                  volumeMounts:
+                    - {name: shm, mountPath: /dev/shm}
+                    - {name: logs, mountPath: /logs, subPathExpr: of/$(POD)}
+                - name: reader
+                  image: reader
+                  volumeMounts: [{name: shm, mountPath: /dev/shm}, {name: logs, mountPath: /all}]
+        """
+            .formatted(variable);
+    return Deployment.fromManifest(
+        Files.writeString(folder.resolve("a.yaml"), manifest).toString());
+  }
+
+  private static final String POD_NAME = "valueFrom: {fieldRef: {fieldPath: metadata.name}}";
+
+  @Test
+  void anEmptyDirCanBeTheSharedMemoryAndHaveAFolderForEachPod(@TempDir Path folder)
+      throws IOException {
+    String writer =
+        """
+        [ -e /dev/shm/big ] && echo kept after a restart && sleep 99
+        echo own log > /logs/a; head -c 2M /dev/zero > /dev/shm/big; sleep 2
+        """;
+    String reader = "sleep 1; wc -c /dev/shm/big; cat /all/of/$HOSTNAME/a; sleep 99";
+    Deployment pair =
+        sharing(folder, POD_NAME)
+            .image("writer", LinuxProgram.of("writer", 1).script(writer))
+            .image("reader", LinuxProgram.of("reader", 1).script(reader));
+
+    assertThat(logOf(pair, 30))
+        .containsSubsequence(
+            "No space left on device", "1048576 /dev/shm/big", "own log", "kept after a restart");
+  }
+
+  @Test
+  @Tag("long")
+  @EnabledIf("dev.cascade.models.linux.PythonWorkersScenarioTest#isAvailable")
+  void pythonsWorkersUseSuchASharedMemory(@TempDir Path folder) throws IOException {
+    String writer =
+        "/usr/bin/python3 -c 'import multiprocessing as m; print(m.Pool(2).map(abs, [-1, -2]), m.Value(\"i\", 3).value)'; sleep 99";
+    Deployment pair =
+        sharing(folder, POD_NAME)
+            .image("writer", LinuxProgram.of("writer", 1).script(writer))
+            .image("reader", LinuxProgram.of("reader", 1).script("sleep 99"));
+
+    assertThat(logOf(pair, 5)).contains("[1, 2] 3");
+  }
+
+  @Test
+  void aSubPathThatWouldShowAVariableIsRefused(@TempDir Path folder) throws IOException {
+    Deployment pair =
+        sharing(folder, "value: sesame")
+            .image("writer", LinuxProgram.of("writer", 1).script("true"))
+            .image("reader", LinuxProgram.of("reader", 1).script("true"));
+
+    assertThatThrownBy(pair::entry)
+        .hasMessageContaining("only variables that a fieldRef fills")
+        .hasMessageNotContaining("sesame");
   }
 
   /** Reads its key, as the root of an emulated JVM. */

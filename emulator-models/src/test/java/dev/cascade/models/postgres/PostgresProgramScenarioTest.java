@@ -179,12 +179,14 @@ class PostgresProgramScenarioTest {
         spec:
           template:
             spec:
-              volumes: [{name: init, configMap: {name: init}}]
+              volumes: [{name: init, configMap: {name: init}}, {name: shm, emptyDir: {medium: Memory}}]
               containers:
                 - name: db
                   image: postgres:15
                   env: [{name: POSTGRES_USER, value: clerk}, {name: POSTGRES_DB, value: shop}]
-                  volumeMounts: [{name: init, mountPath: /docker-entrypoint-initdb.d}]
+                  volumeMounts:
+                    - {name: init, mountPath: /docker-entrypoint-initdb.d}
+                    - {name: shm, mountPath: /dev/shm}
         """);
     String db = "manifest: db.yaml, images: {postgres: {model: postgres}}";
 
