@@ -84,6 +84,13 @@ public final class Disks {
     podFiles.values().forEach(shared -> shared.slow(latencyNanos, nowNanos));
   }
 
+  /** See {@link HostFiles#hasMappedForStores}. */
+  public boolean hasMappedForStores() {
+    return (files != null && files.hasMappedForStores())
+        || containerFiles.values().stream().anyMatch(HostFiles::hasMappedForStores)
+        || podFiles.values().stream().anyMatch(HostFiles::hasMappedForStores);
+  }
+
   public void eraseFiles(@Nullable String container) {
     if (container == null) {
       files = null;

@@ -15,6 +15,11 @@ public interface HostFiles {
   /** Undoes some of the changes that are not safe at this time, and returns them. */
   List<FileTable.LostWrites> crash(RandomStream random, long nowNanos);
 
+  /** Whether a file with a name has had a mapping whose stores change it, which are no effects. */
+  default boolean hasMappedForStores() {
+    return false;
+  }
+
   /** The files of the program on a machine, or in one container. */
   interface Own extends HostFiles {
     /** Returns a source of copies, for any thread. Nobody may use these files afterwards. */

@@ -53,15 +53,23 @@ public final class Repeater {
     Repeats order = story.plan().repeats();
     if (tries.size() < order.faults()) {
       long endNanos = story.nowNanos();
+      long pauseNanos = pauseAfter(tries.size() - 1).toNanos();
       return Optional.of(
           new Wait(
               PAUSE,
-              () ->
-                  story.nowNanos() - PAUSE.toNanos() >= Math.max(endNanos, story.faultEndNanos())));
+              () -> story.nowNanos() - pauseNanos >= Math.max(endNanos, story.faultEndNanos())));
     }
     return order.probeFor().isZero()
         ? Optional.empty()
         : Optional.of(story.settle(RunningStory.REST, () -> {}));
+  }
+
+  /**
+   * The quiet time after a try, by its number from 0. The next try could cancel a timer that this
+   * one has set, so that gets the time which a settling would have given it.
+   */
+  public Duration pauseAfter(int number) {
+    return number < story.plan().repeats().settled() ? story.plan().restAfterFault() : PAUSE;
   }
 
   private Optional<Wait> afterProbe(Attempt failed) {

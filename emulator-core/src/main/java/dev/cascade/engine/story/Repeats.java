@@ -9,17 +9,18 @@ import java.util.List;
  *
  * @param attempt its number among the story's attempts, from 1; 0 for none
  * @param faults the last of these is followed by no repeat
+ * @param settled the first tries, each of which gets the time of a settling before the next
  * @param probeFor unless it is zero, the system then settles, and gets the attempt without a fault.
  *     The run fails if that is stuck for this long
  */
-public record Repeats(int attempt, int faults, Duration probeFor) {
-  public static final Repeats NONE = new Repeats(0, 0, Duration.ZERO);
+public record Repeats(int attempt, int faults, int settled, Duration probeFor) {
+  public static final Repeats NONE = new Repeats(0, 0, 0, Duration.ZERO);
 
   /** Begins with a space, unless it is empty. */
   String text() {
     return equals(NONE)
         ? ""
-        : " %d %d %s".formatted(attempt, faults, DurationText.format(probeFor));
+        : " %d %d %d %s".formatted(attempt, faults, settled, DurationText.format(probeFor));
   }
 
   static Repeats parse(List<String> words) {
@@ -28,6 +29,7 @@ public record Repeats(int attempt, int faults, Duration probeFor) {
         : new Repeats(
             Integer.parseInt(words.get(0)),
             Integer.parseInt(words.get(1)),
-            DurationText.parse(words.get(2)));
+            Integer.parseInt(words.get(2)),
+            DurationText.parse(words.get(3)));
   }
 }

@@ -27,6 +27,7 @@ final class Mirror {
     collect(from, to);
     mappings++;
     isWritable |= mayStore;
+    volume.hasMappedForStores |= mayStore && file.links > 0;
     loaded.set((int) (from / BLOCK_BYTES), (int) Blocks.covering(to));
     refresh(from, to);
   }

@@ -50,6 +50,7 @@ public final class Volume implements HostFiles.Own {
   long wallNanos;
   long unsyncedBytes;
   long truncations;
+  boolean hasMappedForStores;
 
   /** Stands for the seed of the hash by which ext4 orders a folder's names. */
   private final long hashSeed;
@@ -115,6 +116,11 @@ public final class Volume implements HostFiles.Own {
       freedBytes = 0;
     }
     advanceShared();
+  }
+
+  @Override
+  public boolean hasMappedForStores() {
+    return hasMappedForStores;
   }
 
   void advanceShared() {

@@ -26,8 +26,8 @@ record Chain(List<Point> links, int faults, boolean isInOneTry) {
   /** More are split, so that cores share them, and a break loses less; a guess. */
   private static final int LINKS_MAX = 60;
 
-  /** The delays of one try, which must fit into a run beside its settling. */
-  private static final Duration DELAYS_MAX = Duration.ofHours(1);
+  /** Its delays, and the pauses between its tries, must each fit into a run beside its settling. */
+  private static final Duration WAITS_MAX = Duration.ofHours(1);
 
   private record Sort(int attempt, Kind kind, String sender, String receiver) {
     static Sort of(Point point) {
@@ -56,13 +56,14 @@ record Chain(List<Point> links, int faults, boolean isInOneTry) {
   }
 
   /** Makes the chains for those points of one sort before which nothing lasts. */
-  static List<Chain> repeating(List<Point> links, StoryRun listing) {
+  static List<Chain> repeating(List<Point> links, StoryRun listing, Duration rest) {
     long firstHarm = firstHarm(links.getFirst(), listing);
     return links.stream()
-        .filter(one -> one.step().first().index <= firstHarm)
+        .filter(
+            one -> listing.watch.proofs().seesAllChanges() && one.step().first().index <= firstHarm)
         // A delayed request arrives in the end.
         .filter(one -> one.kind() != Kind.DELAY || listing.watch.proofs().leavesNothing(one.step()))
-        .gather(Gatherers.windowFixed(LINKS_MAX))
+        .gather(Gatherers.windowFixed(Math.clamp(WAITS_MAX.dividedBy(rest), 1, LINKS_MAX)))
         .map(Chain::of)
         .toList();
   }
@@ -72,7 +73,7 @@ record Chain(List<Point> links, int faults, boolean isInOneTry) {
   }
 
   /** Returns the first chains for some points of a run without a fault. */
-  static List<Chain> among(List<Point> points, StoryRun listing, Duration delay) {
+  static List<Chain> among(List<Point> points, StoryRun listing, Duration delay, Duration rest) {
     return points.stream()
         .filter(one -> canBeLink(one, listing))
         .sorted(Comparator.comparing(Point::write, SeenEffect.ORDER))
@@ -82,8 +83,8 @@ record Chain(List<Point> links, int faults, boolean isInOneTry) {
         .flatMap(
             links ->
                 (canShareOneTry(links, listing, delay)
-                        ? inOneTry(links, (int) DELAYS_MAX.dividedBy(delay))
-                        : repeating(links, listing))
+                        ? inOneTry(links, (int) WAITS_MAX.dividedBy(delay))
+                        : repeating(links, listing, rest))
                     .stream())
         .toList();
   }

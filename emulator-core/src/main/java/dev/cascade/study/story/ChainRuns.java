@@ -101,7 +101,7 @@ final class ChainRuns {
         followers.addAll(tries.subList(1, tries.size()));
         return;
       } else if (met == 1) {
-        followers.addAll(Chain.repeating(links, search.first()));
+        followers.addAll(Chain.repeating(links, search.first(), rest));
       }
       size = met < size ? met - 1 : few < size ? few : 0;
     }
@@ -153,7 +153,7 @@ final class ChainRuns {
     boolean counts = holds(run) && tries.size() > 1 && watch.isHarmlessToTheEnd(run);
     List<Point> again = new ArrayList<>();
     for (int i = harmless.nextSetBit(0); i >= 0 && i < tried; i = harmless.nextSetBit(i + 1)) {
-      boolean canCount = watch.leavesNoSession(i, tries);
+      boolean canCount = watch.leavesNoSession(i, run.story());
       if (canCount && counts && watch.traffic.endsAsTheLast(i, tries)) {
         passes.put(chain.linkOf(i), PointVerdict.ofChain(run));
       } else if (canCount) {

@@ -132,15 +132,18 @@ final class ChainWatch {
    * Whether a try's fault has ended the only connection that it has used. On any other, a later try
    * could release a lock or a transaction that it has left. The check sees what the last has left.
    */
-  boolean leavesNoSession(int number, List<Attempt> tries) {
+  boolean leavesNoSession(int number, RunningStory story) {
+    List<Attempt> tries = story.repeater().tries();
     if (number == tries.size() - 1) {
       return true;
     }
     Trigger fault = triggers.get(number);
     SeenEffect write = Objects.requireNonNull(fault.before());
+    long quietNanos =
+        tries.get(number + 1).begunNanos() - story.repeater().pauseAfter(number).toNanos();
     boolean isClosed = // a delay ends early once its client has closed the connection
         !(fault.action() instanceof ProgramFault.Hold delay)
-            || tries.get(number + 1).begunNanos() - fault.timeNanos() < delay.hold().toNanos();
+            || quietNanos - fault.timeNanos() < delay.hold().toNanos();
     return isClosed
         && traffic.hasUsedOnly(
             number, Objects.requireNonNull(write.effect().stream()).connection());
@@ -164,7 +167,9 @@ final class ChainWatch {
   }
 
   private boolean isHarmless(StoryRun run, Attempt from, long untilNanos) {
-    return run.watch.proofs().harmsIn(from.begunNanos(), untilNanos, this::isExcused).isEmpty();
+    Proofs proofs = run.watch.proofs();
+    return proofs.seesAllChanges()
+        && proofs.harmsIn(from.begunNanos(), untilNanos, this::isExcused).isEmpty();
   }
 
   private boolean isExcused(StoryRow row) {

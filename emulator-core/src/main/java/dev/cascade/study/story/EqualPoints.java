@@ -23,7 +23,9 @@ final class EqualPoints {
   static Map<Point, List<Point>> among(List<Point> points, Proofs proofs) {
     EqualPoints found = new EqualPoints(proofs);
     found.addLostReplies(wholeOf(points, Kind.LOST_REQUEST), wholeOf(points, Kind.LOST_REPLY));
-    found.addKills(wholeOf(points, Kind.KILL));
+    if (proofs.seesAllChanges()) {
+      found.addKills(wholeOf(points, Kind.KILL));
+    }
     return found.equals;
   }
 

@@ -1,5 +1,6 @@
 package dev.cascade.study.story;
 
+import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.StoryPlan.Mode;
 import dev.cascade.study.story.StoryRun.Outcome;
 import java.time.Duration;
@@ -261,7 +262,11 @@ final class PointQueue {
   }
 
   private List<Chain> chainsAmong(List<Point> points) {
-    return Chain.among(points, search.first(), search.terms().delay());
+    return Chain.among(
+        points,
+        search.first(),
+        search.terms().delay(),
+        Objects.requireNonNullElse(rest, RunningStory.REST));
   }
 
   private static boolean failsAndHolds(PointVerdict scout) {

@@ -40,6 +40,18 @@ final class Proofs {
   /** The messages, by the places of their writes among the effects. */
   private final Map<Integer, StoryRow> byPlace = new TreeMap<>();
 
+  private boolean hasUnseenStores;
+
+  /** Notes that a service has mapped a file, which it may have changed at any time. */
+  void addUnseenStores() {
+    hasUnseenStores = true;
+  }
+
+  /** Whether each change of a file has been an effect. */
+  boolean seesAllChanges() {
+    return !hasUnseenStores;
+  }
+
   /** Takes each effect of the run, of any host. */
   void add(long nowNanos, TurnEffect effect, long skewNanos) {
     ServerTraces server =

@@ -345,6 +345,6 @@ final class StorySearch {
     return first()
         .plan
         .withFault(Duration.ofNanos(chain.linkOf(0).trigger().timeNanos()), rest)
-        .repeating(new Repeats(chain.attempt(), faults, probeFor));
+        .repeating(new Repeats(chain.attempt(), faults, chain.links().size(), probeFor));
   }
 }

@@ -148,6 +148,11 @@ final class StoryWatch implements Run.Witness, Cues {
   void finish() {
     traffic.passOn(Long.MAX_VALUE);
     atEnd = ProgramsAtEnd.of(inspection(), terms);
+    if (inspection().hosts().stream()
+        .filter(host -> isWatched(host) || inspection().programOn(host).isEmpty()) // as for pods
+        .anyMatch(host -> inspection().disksOf(host.name()).hasMappedForStores())) {
+      proofs.addUnseenStores();
+    }
   }
 
   @Override

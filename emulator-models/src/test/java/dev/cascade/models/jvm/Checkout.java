@@ -1,10 +1,16 @@
 package dev.cascade.models.jvm;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +45,8 @@ final class Checkout {
   private Connection locker;
   private String key = UUID.randomUUID().toString();
   private Future<?> poller;
+  private Future<?> undoing;
+  private ByteBuffer mark;
   private boolean isJammed;
   private int failures;
   private long openUntilMillis;
@@ -76,6 +84,14 @@ final class Checkout {
     }
     if (has("locks")) {
       locker = DriverManager.getConnection(url);
+    }
+    if (has("maps")) {
+      try (FileChannel file = FileChannel.open(Path.of("mark"), CREATE, READ, WRITE)) {
+        mark = file.map(FileChannel.MapMode.READ_WRITE, 0, 1);
+      }
+      if (mark.get(0) != 0) {
+        query("insert into receipts values (1)");
+      }
     }
     if (has("sweeps")) {
       var unused =
@@ -139,6 +155,9 @@ final class Checkout {
   }
 
   private int order() throws SQLException, InterruptedException {
+    if (undoing != null) {
+      undoing.cancel(false);
+    }
     if (has("polls") && poller == null) {
       poller =
           Executors.newSingleThreadScheduledExecutor()
@@ -190,6 +209,9 @@ final class Checkout {
     try {
       long fromMillis = System.currentTimeMillis();
       isJammed |= item == 3 && has("jams");
+      if (has("maps")) {
+        mark.put(0, (byte) (item == 3 ? 1 : 0));
+      }
       int price = query("select price from prices where item = " + item);
       isJammed &= item != 3;
       if (item == 3 && has("sulks") && System.currentTimeMillis() - fromMillis > 60_000) {
@@ -206,6 +228,10 @@ final class Checkout {
         throw new IllegalStateException("The item is sold out.", failed);
       } else if (item == 3 && has("poisons")) {
         prices.put(item, 0);
+      } else if (item == 3 && has("undoes")) {
+        undoing =
+            Executors.newSingleThreadScheduledExecutor()
+                .schedule(() -> job("insert into receipts values (-1)"), 30, TimeUnit.SECONDS);
       }
       throw failed;
     }

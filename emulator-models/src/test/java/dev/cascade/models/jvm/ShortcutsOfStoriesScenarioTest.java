@@ -169,6 +169,8 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     "delays, expires, delay of SELECT prices #4",
     "delays, hides reaps, delay of SELECT prices #8",
     "order, swallows, loss of SELECT prices #3",
+    "order, undoes, loss of SELECT prices #3",
+    "order, maps, kill before SELECT prices #3",
     "order, hides, kill before SELECT prices #8",
     "order, hides async, kill before SELECT prices #8",
     "order, hides unlogged, kill before SELECT prices #8",
