@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The server can do what other Linux programs can, and its log fits into a host. */
 @EnabledIf("dev.cascade.models.postgres.Postgres#isAvailable")
@@ -234,21 +236,24 @@ class PostgresProgramScenarioTest {
         .hasMessageContaining("sets itself");
   }
 
-  /** The tables take half of a host's 256 MiB, and their log would take more than the rest. */
-  @Test
+  /**
+   * A million rows take half of a host's 256 MiB, and their log would take more than the rest. The
+   * log that a standby lacks takes a further 40 MB, which are 300,000 of these rows.
+   */
+  @ParameterizedTest
   @Tag("long")
-  void largeWritesFitIntoThePrimaryAndItsStandby() {
+  @CsvSource({"0, 1000000", "1, 700000"})
+  void largeWritesFitIntoThePrimaryAndItsStandby(int standbys, int rows) {
     String script =
         """
-        sql 'create table item as select n, md5(n::text) tag from generate_series(1, 1000000) n'
+        sql 'create table item as select n, md5(n::text) tag from generate_series(1, %d) n'
         sql 'create unique index on item (n)'
-        sql 'update item set tag = reverse(tag) where n <= 500000'
-        """;
+        sql 'update item set tag = reverse(tag) where n <= %d'
+        """
+            .formatted(rows, rows / 2);
 
-    for (Postgres db : List.of(DB, DB.standbys(1))) {
-      assertThat(answersOf(asking(db.entry(), script)))
-          .containsExactly("SELECT 1000000", "CREATE INDEX", "UPDATE 500000");
-    }
+    assertThat(answersOf(asking(DB.standbys(standbys).entry(), script)))
+        .containsExactly("SELECT " + rows, "CREATE INDEX", "UPDATE " + rows / 2);
   }
 
   /** The checkpoints would remove all but the last segments of the log. */
