@@ -22,6 +22,7 @@ import dev.cascade.cli.command.SchemaCommand;
 import dev.cascade.cli.command.SensitivityCommand;
 import dev.cascade.cli.command.ServeCommand;
 import dev.cascade.cli.command.ShrinkCommand;
+import dev.cascade.cli.command.StoryCommand;
 import dev.cascade.cli.command.SweepCommand;
 import dev.cascade.cli.command.ValidateCommand;
 import dev.cascade.cli.command.VersionCommand;
@@ -92,6 +93,7 @@ public final class CascadeMain implements Callable<Integer> {
           SensitivityCommand.class,
           RescueCommand.class,
           ExploreCommand.class,
+          StoryCommand.class,
           ShrinkCommand.class,
           ReplayCommand.class,
           ReplayWorker.class,

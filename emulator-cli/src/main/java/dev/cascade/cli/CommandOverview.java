@@ -16,6 +16,7 @@ final class CommandOverview {
                      gossip-poisoning.
         init         Start a JUnit test of your real program, with --program.
                      Without that option, write a small scenario to edit.
+        story        Give one request of your service a fault at each step.
         explore      Search for faults, seeds or message orders that break a scenario.
 
       Use several JVMs (run or explore with --jvms 2), or several machines:

@@ -868,7 +868,7 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
 
   @Override
   public HttpCalls httpCalls() {
-    return host.info().entry().equals(RunsStories.ENTRY) ? story().httpCalls() : HttpCalls.IGNORED;
+    return RunsStories.isOwn(host.info().entry()) ? story().httpCalls() : HttpCalls.IGNORED;
   }
 
   @Override

@@ -6,10 +6,12 @@ import dev.cascade.run.WriteException;
 import dev.cascade.run.remote.Workers;
 import dev.cascade.study.story.Leak;
 import dev.cascade.study.story.Point;
+import dev.cascade.study.story.Proposal;
 import dev.cascade.study.story.StoryLoop;
 import dev.cascade.study.story.StoryRun;
 import dev.cascade.study.story.StoryRun.Outcome;
 import dev.cascade.study.story.StorySystem;
+import dev.cascade.study.story.StoryTerms;
 import dev.cascade.study.story.StoryVerdict;
 import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
@@ -37,6 +39,7 @@ final class AssertedStory implements AutoCloseable {
   private final @Nullable Duration timeLimit;
   private final Warnings warnings;
   private final StorySystem system;
+  private final StoryTerms terms;
   private final StoryLoop loop;
   private String scenario = "";
   private boolean hasKeptLog;
@@ -75,7 +78,8 @@ final class AssertedStory implements AutoCloseable {
     this.timeLimit = method.timeLimit();
     this.warnings = new Warnings(test);
     this.system = method.system();
-    this.loop = new StoryLoop(shortName, system, method.terms(), this::warn, AssertedStory::print);
+    this.terms = method.terms();
+    this.loop = new StoryLoop(shortName, system, terms, this::warn, AssertedStory::print);
   }
 
   private static void print(String line) {
@@ -88,7 +92,7 @@ final class AssertedStory implements AutoCloseable {
 
   /** Lists the steps, and returns the tests. Takes null if no other JVM is asked for. */
   List<Test> tests(@Nullable Supplier<Workers> workers) {
-    if (workers != null && method.terms().only().isEmpty()) {
+    if (workers != null && terms.only().isEmpty()) {
       AssertedSearch.sharedStateOf(system.plain())
           .ifPresentOrElse(
               shared -> warn("All points run in this JVM, as they share %s.".formatted(shared)),
@@ -169,6 +173,11 @@ final class AssertedStory implements AutoCloseable {
           "  only = \"%s\""
               .formatted(
                   Masking.shown(point.lastingName()).replace("\\", "\\\\").replace("\"", "\\\"")));
+      if (!loop.acceptanceOf(run).isEmpty()) {
+        lines.add("To accept it as a known bug, add this with a reason to");
+        lines.add("  " + method.approvalsFile() + ":");
+        loop.acceptanceOf(run).forEach(line -> lines.add("    " + line));
+      }
       lines.add("To run it alone:");
       lines.add(
           "  mvn test -Dtest='%s' -D%s=%d"
@@ -240,6 +249,12 @@ final class AssertedStory implements AutoCloseable {
     verdict.text().forEach(AssertedStory::print);
     System.out.println("  page         " + page().toUri());
     verdict.causeLines().forEach(AssertedStory::print);
+    try {
+      Proposal.save(verdict, terms.approvals(), page(), method.approvalsFile())
+          .forEach(AssertedStory::print);
+    } catch (WriteException unsaved) {
+      warn("The proposed approvals are not saved: " + unsaved.getMessage());
+    }
     Leak leak = verdict.leak().orElse(null);
     if (leak != null) {
       List<String> lines = new ArrayList<>(leak.lines());

@@ -1,5 +1,6 @@
 package dev.cascade.testkit;
 
+import dev.cascade.study.story.StoryTerms;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
@@ -47,6 +48,18 @@ public @interface AtEachStep {
     Fault.SIGTERM
   };
 
+  /**
+   * Whether Cascade compares what each point leaves in the stores and at the peers with what the
+   * run without a fault does. Any other end state fails, until it is approved.
+   */
+  boolean endStates() default false;
+
+  /**
+   * Whether a failed attempt is made again, as by a client that retries. With {@link #endStates},
+   * only the state without a fault is then expected.
+   */
+  boolean repeatable() default false;
+
   /** Whether the first start of those programs is an attempt, which settles before the method. */
   boolean firstStart() default false;
 
@@ -57,16 +70,16 @@ public @interface AtEachStep {
   String only() default "";
 
   /** The longest delay of a message, in emulated time; most timeouts are shorter. */
-  String delayUpTo() default "65s";
+  String delayUpTo() default StoryTerms.DELAY;
 
   /** The longest time for which one of two attempts is held while the other runs. */
-  String holdUpTo() default "2s";
+  String holdUpTo() default StoryTerms.HOLD;
 
   /** The time for which a peer is away in an outage. */
-  String outageFor() default "45s";
+  String outageFor() default StoryTerms.OUTAGE;
 
   /** The time after a settling in which late work is looked for, such as the end of a lease. */
-  String lookAhead() default "5m";
+  String lookAhead() default StoryTerms.LOOK_AHEAD;
 
   /**
    * The time on the wall clock after which no further point begins, and the story fails as

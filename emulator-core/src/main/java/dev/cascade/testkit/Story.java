@@ -88,7 +88,20 @@ public final class Story {
    * next.
    */
   public void attemptIdleRound() {
-    StoryCalls.attemptIdleRound();
+    attempts.attemptIdleRound();
+  }
+
+  /**
+   * Names the request that follows the check, and must still have its effect. By default that is
+   * the last attempt. Without {@link AtEachStep#endStates}, none is sent.
+   */
+  public void later(Callable<?> request) {
+    attempts.later(request);
+  }
+
+  /** The same for work without a result. */
+  public void later(Work request) {
+    later(callable(request));
   }
 
   /** Kills the program of an entry or a host now. It starts again after a second. */
@@ -116,7 +129,7 @@ public final class Story {
    * or for longer if the system has work after that.
    */
   public void settle() {
-    StoryCalls.settle(null);
+    attempts.settle(null);
   }
 
   /**
@@ -124,7 +137,7 @@ public final class Story {
    * it, the point is inconclusive.
    */
   public void settle(Duration rest) {
-    StoryCalls.settle(rest);
+    attempts.settle(rest);
   }
 
   private static Callable<?> callable(Work work) {

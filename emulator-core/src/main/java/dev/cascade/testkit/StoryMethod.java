@@ -1,32 +1,30 @@
 package dev.cascade.testkit;
 
-import dev.cascade.engine.check.RunsStories;
-import dev.cascade.engine.story.RunningStory;
 import dev.cascade.jvm.classes.TestClassPath;
 import dev.cascade.jvm.story.StoryProgram;
 import dev.cascade.jvm.story.StoryProgram.Call;
-import dev.cascade.node.Suggestion;
-import dev.cascade.random.DurationText;
-import dev.cascade.run.Design;
 import dev.cascade.scenario.ScenarioBuilder;
-import dev.cascade.scenario.TopologyEntry;
-import dev.cascade.study.story.Point.Kind;
+import dev.cascade.scenario.ScenarioException;
 import dev.cascade.study.story.StoryRecipe;
 import dev.cascade.study.story.StorySystem;
 import dev.cascade.study.story.StoryTerms;
+import dev.cascade.study.story.state.Approvals;
 import dev.cascade.text.Wrapping;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -52,9 +50,6 @@ import org.junit.platform.commons.support.ReflectionSupport;
 
 /** A method with {@link AtEachStep}, and the system that runs it as a program. */
 final class StoryMethod {
-  /** An attempt that waits for the end of its fault must still end in time. */
-  private static final Duration FAULT_MAX = RunningStory.PATIENCE.minusMinutes(1);
-
   private final Method method;
   private final AtEachStep choices;
 
@@ -180,52 +175,53 @@ final class StoryMethod {
   }
 
   StoryTerms terms() {
-    List<Kind> kinds = new ArrayList<>();
-    for (AtEachStep.Fault fault : choices.faults()) {
-      kinds.addAll(
-          switch (fault) {
-            case KILL -> List.of(Kind.KILL, Kind.KILL_AFTER);
-            case POWER_CUT -> List.of(Kind.POWER_CUT, Kind.POWER_CUT_AFTER);
-            case LOST_REQUEST -> List.of(Kind.LOST_REQUEST);
-            case LOST_REPLY -> List.of(Kind.LOST_REPLY);
-            case DELAY -> List.of(Kind.DELAY, Kind.DELAYED_REPLY);
-            case OUTAGE -> List.of(Kind.OUTAGE);
-            case HTTP_503 -> List.of(Kind.HTTP_503);
-            case SIGTERM -> List.of(Kind.SIGTERM, Kind.SIGTERM_AFTER);
-          });
+    return checked(
+        () ->
+            new StoryTerms(
+                List.of(choices.of()),
+                Stream.of(choices.faults())
+                    .map(fault -> fault.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                    .flatMap(name -> StoryTerms.kindsOf(name).stream())
+                    .toList(),
+                choices.only(),
+                choices.firstStart(),
+                StoryTerms.faultTime("Its delayUpTo", choices.delayUpTo()),
+                StoryTerms.faultTime("Its holdUpTo", choices.holdUpTo()),
+                StoryTerms.faultTime("Its outageFor", choices.outageFor()),
+                StoryTerms.lookAhead("Its lookAhead", choices.lookAhead()),
+                choices.endStates(),
+                choices.repeatable(),
+                approvalsIn(approvalsFile())));
+  }
+
+  /** It lies in the folder in which the build runs its tests, which is that of the project. */
+  Path approvalsFile() {
+    String name = classes.stream().map(Class::getSimpleName).collect(Collectors.joining("."));
+    return Path.of(System.getProperty("cascade.approvals", "src/test/cascade"))
+        .resolve(name + "." + method.getName() + ".yaml");
+  }
+
+  private Approvals approvalsIn(Path file) {
+    try {
+      return Approvals.read(file);
+    } catch (ScenarioException wrong) {
+      throw new ExtensionConfigurationException(String.valueOf(wrong.getMessage()), wrong);
     }
-    return new StoryTerms(
-        List.of(choices.of()),
-        kinds,
-        choices.only(),
-        choices.firstStart(),
-        timeOf("delayUpTo", choices.delayUpTo(), FAULT_MAX),
-        timeOf("holdUpTo", choices.holdUpTo(), FAULT_MAX),
-        timeOf("outageFor", choices.outageFor(), FAULT_MAX),
-        choices.lookAhead().matches("0s?")
-            ? Duration.ZERO
-            : timeOf("lookAhead", choices.lookAhead(), Duration.ofHours(1)));
   }
 
   /** Returns null if there is none. */
   @Nullable Duration timeLimit() {
     return choices.timeLimit().isEmpty()
         ? null
-        : timeOf("timeLimit", choices.timeLimit(), Duration.ofDays(1));
+        : checked(() -> StoryTerms.time("Its timeLimit", choices.timeLimit(), Duration.ofDays(1)));
   }
 
-  private Duration timeOf(String key, String text, Duration longest) {
-    Duration time;
+  private <T> T checked(Supplier<T> reading) {
     try {
-      time = DurationText.parse(text);
-    } catch (IllegalArgumentException malformed) {
-      time = Duration.ZERO;
+      return reading.get();
+    } catch (IllegalArgumentException wrong) {
+      throw refusal(String.valueOf(wrong.getMessage()));
     }
-    refuseIf(
-        time.isZero() || time.isNegative() || time.compareTo(longest) > 0,
-        "Its %s (%s) must be a time such as 30s, up to %s."
-            .formatted(key, text, DurationText.format(longest)));
-    return time;
   }
 
   /** Returns the user's system, with the program that runs the method. */
@@ -235,23 +231,11 @@ final class StoryMethod {
             (ScenarioBuilder)
                 Objects.requireNonNull(ReflectionSupport.invokeMethod(factory(), null)),
             arguments());
-    List<TopologyEntry<?>> entries = system.entries();
-    refuseIf(
-        entries.stream().anyMatch(entry -> entry.name().equals(RunsStories.ENTRY)),
-        "The name of an entry (%s) belongs to the test's own host. Maybe choose another?"
-            .formatted(RunsStories.ENTRY));
-    List<String> names = new ArrayList<>();
-    for (TopologyEntry<?> entry : entries.stream().filter(Design::runsProgram).toList()) {
-      names.add(entry.name());
-      IntStream.rangeClosed(1, entry.replicas()).forEach(i -> names.add(entry.name() + "-" + i));
-    }
-    refuseIf(choices.of().length == 0, "It names no program whose steps get faults.");
-    for (String name : choices.of()) {
-      refuseIf(
-          !names.contains(name),
-          "Its system has no program (%s).%s".formatted(name, Suggestion.maybe(name, names)));
-    }
-    return system;
+    return checked(
+        () -> {
+          StorySystem.check(system.entries(), List.of(choices.of()));
+          return system;
+        });
   }
 
   private Method factory() {
@@ -275,12 +259,14 @@ final class StoryMethod {
         .stringPropertyNames()
         .forEach(key -> properties.put(key, System.getProperty(key, "")));
     return new StoryRecipe(
-        TestClassPath.of(Thread.currentThread().getContextClassLoader()).stream()
-            .map(path -> path.toAbsolutePath().toString())
-            .toList(),
-        properties,
-        factory().getDeclaringClass().getName(),
-        choices.system(),
+        new StoryRecipe.Test(
+            TestClassPath.of(Thread.currentThread().getContextClassLoader()).stream()
+                .map(path -> path.toAbsolutePath().toString())
+                .toList(),
+            properties,
+            factory().getDeclaringClass().getName(),
+            choices.system()),
+        null,
         arguments(),
         terms());
   }

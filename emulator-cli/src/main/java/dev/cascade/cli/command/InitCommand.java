@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
     name = "init",
     description = {
       "Writes a starter scenario: three services, a fault, properties.",
-      "With --program, writes a JUnit test of a real JVM program instead."
+      "With --program, writes a JUnit test of a real JVM program instead.",
+      "With --story, writes a small service in Python, for the command story."
     },
     mixinStandardHelpOptions = true,
     sortOptions = false,
@@ -45,7 +46,8 @@ import picocli.CommandLine.Parameters;
       "",
       "  ./cascade init shop            writes shop.yaml",
       "  ./cascade init shop --junit    writes shop/: the scenario, a pom.xml, a test",
-      "  ./cascade init shop --program  writes shop/: a server, a pom.xml, a test"
+      "  ./cascade init shop --program  writes shop/: a server, a pom.xml, a test",
+      "  ./cascade init shop --story    writes shop/: a service and its scenario"
     })
 public final class InitCommand implements Callable<Integer> {
   private static final String NAME = "[a-z][a-z0-9]*(-[a-z0-9]+)*";
@@ -65,6 +67,12 @@ public final class InitCommand implements Callable<Integer> {
       description =
           "Writes that project with a small Java server in place of the scenario. Its test tries a fault at each step of a request. Implies --junit.")
   boolean program;
+
+  @Option(
+      names = "--story",
+      description =
+          "Writes a folder NAME with a service in Python and its scenario, without Maven.")
+  boolean story;
 
   @Option(names = "--force", description = "Overwrites existing files.")
   boolean force;
@@ -89,7 +97,11 @@ public final class InitCommand implements Callable<Integer> {
           "The name (%s) must be lower-case letters and digits, with single hyphens between words. Maybe %s%s?"
               .formatted(name, last.matches(NAME) ? last : "shop", option));
     }
-    Map<Path, String> files = isProject() ? project() : scenario(folder);
+    if (story && isProject()) {
+      throw new UsageException(
+          "--story writes no Maven project. Maybe leave out --junit and --program?");
+    }
+    Map<Path, String> files = story ? service() : isProject() ? project() : scenario(folder);
     List<Path> taken = files.keySet().stream().filter(Files::exists).toList();
     if (!taken.isEmpty() && !force) {
       throw new UsageException(
@@ -106,6 +118,16 @@ public final class InitCommand implements Callable<Integer> {
   private Map<Path, String> scenario(Path where) {
     Map<Path, String> files = new LinkedHashMap<>();
     files.put(where.resolve(name + ".yaml").normalize(), template("scenario.yaml"));
+    return files;
+  }
+
+  private Map<Path, String> service() {
+    Path root = folder.resolve(name).normalize();
+    Map<Path, String> files = new LinkedHashMap<>();
+    files.put(root.resolve(name + ".yaml"), template("story.yaml"));
+    for (String file : List.of("shop.py", "bank.py")) {
+      files.put(root.resolve("service").resolve(file), template(file));
+    }
     return files;
   }
 
@@ -211,7 +233,11 @@ public final class InitCommand implements Callable<Integer> {
     PrintWriter out = output.screen().out();
     files.forEach(file -> out.println("  wrote    " + file));
     List<String> next = new ArrayList<>();
-    if (!program) {
+    if (story) {
+      next.add(
+          "./cascade story %s --of shop -- curl -X POST http://shop:8080/orders"
+              .formatted(Shell.quoted(files.get(0).toString())));
+    } else if (!program) {
       next.add("./cascade run " + Shell.quoted(files.get(0).toString()));
     }
     if (isProject()) {

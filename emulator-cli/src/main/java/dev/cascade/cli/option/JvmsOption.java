@@ -66,7 +66,7 @@ public final class JvmsOption {
   /**
    * Starts or joins the requested JVMs; null if none were requested. The caller must close them.
    */
-  @Nullable Jvms open(OutputOptions output) {
+  public @Nullable Jvms open(OutputOptions output) {
     if (jvms != null && cluster != null) {
       throw new UsageException("Either --jvms or --cluster, not both.");
     }

@@ -24,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Options that select a scenario and override its values. */
 public final class ScenarioOptions {
   @Parameters(
+      index = "0",
       paramLabel = "SCENARIO",
       completionCandidates = ScenarioNames.class,
       description = "A file, or the name of a scenario in config/scenarios.")

@@ -72,7 +72,7 @@ public final class FailingStarts {
     long hitNanos = faults.lastEndNanos();
     return programs.stream()
         .filter(one -> !one.streak().isComplete(nowNanos))
-        .filter(one -> !one.shown().process().equals(RunsStories.ENTRY))
+        .filter(one -> !RunsStories.isOwn(one.shown().process()))
         .mapToLong(one -> one.streak().steadyNanos())
         .reduce(Math.max(recoveredNanos, hitNanos == 0 ? 0 : hitNanos + RECOVERY_NANOS), Math::max);
   }

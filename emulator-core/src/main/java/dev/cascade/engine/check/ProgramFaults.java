@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * met. A run with such faults has one shard. Its lists hold each run of a step at most once.
  */
 public final class ProgramFaults {
-  private static final String STORY_HOST = RunsStories.ENTRY + "-1";
-
   private final LongSupplier clock;
   private final Activity activity;
   private final Holdups holdups;
@@ -299,7 +297,7 @@ public final class ProgramFaults {
 
   /** Whether an outage of a server would cut a client off. A story's checks meet no fault. */
   static boolean feelsOutage(String client, String server) {
-    return !client.equals(server) && !client.equals(STORY_HOST);
+    return !client.equals(server) && !RunsStories.isOwnHost(client);
   }
 
   /** Whether the caller must reset or refuse a connection, which then counts as met. */

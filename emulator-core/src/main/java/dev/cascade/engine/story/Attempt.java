@@ -95,6 +95,10 @@ public final class Attempt {
     return Optional.ofNullable(failure);
   }
 
+  public boolean isConfirmed() {
+    return hasEnded() && failure == null;
+  }
+
   /** Notes that an assertion in it fails the story. */
   public void failsAssertion() {
     hasFailedAssertion = true;

@@ -38,6 +38,12 @@ final class Attempts implements HttpCalls {
     return attempt;
   }
 
+  /** Begins a request that gets the status of its response, but is no attempt of the story. */
+  Attempt beginAside(long nowNanos) {
+    open.add(new Attempt(Attempt.Kind.PLAIN, false, nowNanos));
+    return open.getLast();
+  }
+
   void end(Attempt attempt, @Nullable String failure, long nowNanos) {
     attempt.end(failure, nowNanos);
     open.remove(attempt);

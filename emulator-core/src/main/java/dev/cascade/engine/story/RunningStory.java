@@ -3,6 +3,7 @@ package dev.cascade.engine.story;
 import dev.cascade.engine.check.HttpCalls;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.check.RunsStories;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Direction;
 import dev.cascade.fault.Fault;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -53,6 +55,7 @@ public final class RunningStory {
   private final SortedMap<Address, ProgramLife> programs;
   private final ProgramFaults faults;
   private final Attempts attempts = new Attempts();
+  private final Readings readings = new Readings();
   private final List<Rest> rests = new ArrayList<>();
   private StoryPlan plan = StoryPlan.of(StoryPlan.Mode.AS_WRITTEN, false);
   private final Repeater repeater;
@@ -62,6 +65,7 @@ public final class RunningStory {
   private long begunNanos;
   private long deadlineNanos = Long.MAX_VALUE;
   private long ownFaultsEndNanos;
+  private long laterFromNanos = Long.MAX_VALUE;
   private boolean isSettled = true;
   private boolean hasPair;
   private boolean hasIdleAttempt;
@@ -85,6 +89,8 @@ public final class RunningStory {
     FOLLOWING,
     /** The method has ended, and the system is watched for late work. */
     AFTER,
+    /** It sends a further request, which no fault meets and nobody watches. */
+    LATER,
     OVER;
 
     /** Whether faults can fall in it. */
@@ -153,7 +159,11 @@ public final class RunningStory {
     phase = Phase.PLAIN;
     begunNanos = nowNanos();
     deadlineNanos = begunNanos + PATIENCE.toNanos();
+    if (plan.has(StoryPlan.Extra.READS_STATES)) {
+      readings.calls.switchOn();
+    }
     if (plan.isOfFirstStart()) {
+      readings.beginFromNothing();
       endAttempt(beginAttempt(Attempt.Kind.PLAIN, Phase.ACTING), null);
     }
   }
@@ -172,13 +182,7 @@ public final class RunningStory {
   /** See {@link Repeater#after}. Each repeat has the time that the first try had. */
   public Optional<Wait> repeat(Attempt failed) {
     long leftNanos = deadlineNanos - failed.begunNanos();
-    return repeater
-        .after(failed)
-        .map(
-            wait -> {
-              deadlineNanos = Long.MAX_VALUE;
-              return wait.then(() -> deadlineNanos = nowNanos() + leftNanos);
-            });
+    return repeater.after(failed).map(wait -> offTheClock(wait, leftNanos));
   }
 
   /**
@@ -381,6 +385,35 @@ public final class RunningStory {
             : Duration.ZERO);
   }
 
+  /** Waits until a client that has failed can expect an answer again. */
+  public Wait untilBack() {
+    long untilNanos = nowNanos() + PATIENCE.toNanos();
+    return offTheClock(
+        new Wait(
+            DOWNTIME,
+            () ->
+                nowNanos() >= untilNanos
+                    || (absence().isEmpty()
+                        && nowNanos() - DOWNTIME.toNanos()
+                            >= Math.max(ownFaultsEndNanos, faultEndNanos()))),
+        PATIENCE.toNanos());
+  }
+
+  /** The method has some time left after a wait, however long that takes. */
+  private Wait offTheClock(Wait wait, long leftNanos) {
+    deadlineNanos = Long.MAX_VALUE;
+    return wait.then(() -> deadlineNanos = nowNanos() + leftNanos);
+  }
+
+  /** Begins the request that follows the check. */
+  public Attempt beginLater() {
+    phase = Phase.LATER;
+    laterFromNanos = nowNanos();
+    Attempt request = attempts.beginAside(nowNanos());
+    readings.requestedLater(request);
+    return request;
+  }
+
   /** Notes an assumption that does not hold. */
   public void skip(String reason) {
     skipped = reason;
@@ -394,6 +427,27 @@ public final class RunningStory {
 
   public long nowNanos() {
     return clock.getAsLong();
+  }
+
+  /** The end of the time in which its system's work is watched. */
+  public long watchedUntilNanos() {
+    return Math.min(laterFromNanos, nowNanos());
+  }
+
+  public Readings readings() {
+    return readings;
+  }
+
+  /** The hosts that run a program of the system by themselves, unlike pods, by their entries. */
+  public SortedMap<String, List<String>> hostsByEntry() {
+    SortedMap<String, List<String>> all = new TreeMap<>();
+    programs.forEach(
+        (address, program) -> {
+          if (address.equals(program.shown()) && !RunsStories.isOwn(address.process())) {
+            all.computeIfAbsent(address.process(), _ -> new ArrayList<>()).add(address.host());
+          }
+        });
+    return all;
   }
 
   public StoryPlan plan() {

@@ -3,6 +3,8 @@ package dev.cascade.engine.story;
 import dev.cascade.random.DurationText;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The way in which one run tells a story. It is an argument of the story's program, so that a saved
@@ -16,6 +18,7 @@ import java.util.List;
  */
 public record StoryPlan(
     Mode mode,
+    List<Extra> extras,
     boolean isOfFirstStart,
     Duration rest,
     Duration faultTime,
@@ -28,13 +31,26 @@ public record StoryPlan(
     IDLE,
     AS_WRITTEN,
     /** Of two attempts at once, the second leads. */
-    SWAPPED
+    SWAPPED,
+    /** It begins later, and its ids skip some values. That shows which values of a state vary. */
+    VARIED
+  }
+
+  /** What a run does beside the story's own code. */
+  public enum Extra {
+    /** It reads the stores before the first attempt, and after each settling. */
+    READS_STATES,
+    /** It makes a failed attempt again. */
+    RESENDS,
+    /** It sends a request after the check, and reads the stores once more. */
+    SENDS_LATER
   }
 
   /** A run without a fault, which settles as the story asks. */
   public static StoryPlan of(Mode mode, boolean isOfFirstStart) {
     return new StoryPlan(
         mode,
+        List.of(),
         isOfFirstStart,
         RunningStory.REST,
         Duration.ZERO,
@@ -43,27 +59,41 @@ public record StoryPlan(
         Repeats.NONE);
   }
 
+  public boolean has(Extra extra) {
+    return extras.contains(extra);
+  }
+
+  public StoryPlan with(Extra extra, boolean isOn) {
+    List<Extra> all =
+        Stream.of(Extra.values()).filter(one -> one == extra ? isOn : has(one)).toList();
+    return new StoryPlan(
+        mode, all, isOfFirstStart, rest, faultTime, restAfterFault, ahead, repeats);
+  }
+
   public StoryPlan resting(Duration time) {
-    return new StoryPlan(mode, isOfFirstStart, time, faultTime, restAfterFault, ahead, repeats);
+    return new StoryPlan(
+        mode, extras, isOfFirstStart, time, faultTime, restAfterFault, ahead, repeats);
   }
 
   public StoryPlan withFault(Duration time, Duration restAfter) {
-    return new StoryPlan(mode, isOfFirstStart, rest, time, restAfter, ahead, repeats);
+    return new StoryPlan(mode, extras, isOfFirstStart, rest, time, restAfter, ahead, repeats);
   }
 
   public StoryPlan lookingAhead(Duration time) {
-    return new StoryPlan(mode, isOfFirstStart, rest, faultTime, restAfterFault, time, repeats);
+    return new StoryPlan(
+        mode, extras, isOfFirstStart, rest, faultTime, restAfterFault, time, repeats);
   }
 
   public StoryPlan repeating(Repeats order) {
-    return new StoryPlan(mode, isOfFirstStart, rest, faultTime, restAfterFault, ahead, order);
+    return new StoryPlan(
+        mode, extras, isOfFirstStart, rest, faultTime, restAfterFault, ahead, order);
   }
 
   /** Returns the text that {@link #parse} reads. */
   public String text() {
     return "%s %s %s%s"
         .formatted(
-            mode,
+            mode + extras.stream().map(one -> "+" + one).collect(Collectors.joining()),
             isOfFirstStart,
             String.join(
                 " ",
@@ -76,11 +106,13 @@ public record StoryPlan(
   /** Takes a whole text, or a mode alone. */
   public static StoryPlan parse(String text) {
     String[] words = text.split(" ", -1);
-    Mode mode = Mode.valueOf(words[0]);
+    String[] names = words[0].split("\\+", -1);
+    Mode mode = Mode.valueOf(names[0]);
     return words.length == 1
         ? of(mode, false)
         : new StoryPlan(
             mode,
+            Stream.of(names).skip(1).map(Extra::valueOf).toList(),
             Boolean.parseBoolean(words[1]),
             DurationText.parse(words[2]),
             DurationText.parse(words[3]),

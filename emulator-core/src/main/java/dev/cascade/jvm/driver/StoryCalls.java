@@ -2,16 +2,22 @@ package dev.cascade.jvm.driver;
 
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.story.Attempt;
+import dev.cascade.engine.story.Readings;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.RunningStory.Phase;
 import dev.cascade.engine.story.StoryPlan;
+import dev.cascade.engine.story.Table;
 import dev.cascade.engine.story.Wait;
 import dev.cascade.jvm.net.ProcessSockets;
 import dev.cascade.jvm.process.GuestJvm;
 import dev.cascade.jvm.process.GuestThread;
 import dev.cascade.jvm.process.Outside;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -23,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * sees this very class, so it takes only types of the JDK, and an attempt as an object. No API.
  */
 public final class StoryCalls {
+  /** It changes the minutes and seconds of each time, and the rounds of periodic jobs. */
+  private static final Duration SHIFT = Duration.ofMillis(67_321);
+
   private StoryCalls() {}
 
   /**
@@ -39,8 +48,91 @@ public final class StoryCalls {
       return false;
     } else if (plan.isOfFirstStart()) {
       settle(null);
+    } else if (plan.mode() == StoryPlan.Mode.VARIED) {
+      tell(story -> story.allow(SHIFT));
+      sleep(SHIFT);
     }
     return true;
+  }
+
+  /** Whether the story compares its end states. */
+  public static boolean readsStates() {
+    return ask(story -> story.plan().has(StoryPlan.Extra.READS_STATES));
+  }
+
+  /** Whether it has read the stores from before its first attempt. */
+  public static boolean hasReadStart() {
+    return ask(story -> story.readings().before().isPresent());
+  }
+
+  public static boolean skipsIds() {
+    return ask(story -> story.plan().mode() == StoryPlan.Mode.VARIED);
+  }
+
+  public static boolean sendsLater() {
+    return ask(story -> story.plan().has(StoryPlan.Extra.SENDS_LATER));
+  }
+
+  /** Returns whether a failed attempt must be sent again, once its system is back. */
+  public static boolean awaitResend() {
+    boolean resends = ask(story -> story.plan().has(StoryPlan.Extra.RESENDS));
+    if (resends) {
+      await(RunningStory::untilBack);
+    }
+    return resends;
+  }
+
+  public static Object beginLater() {
+    return ask(RunningStory::beginLater);
+  }
+
+  /** Gives the later request and its work the time of a settling. */
+  public static void awaitLater() {
+    sleep(ask(story -> story.plan().rest()));
+  }
+
+  public static Map<String, List<String>> hostsByEntry() {
+    return ask(RunningStory::hostsByEntry);
+  }
+
+  public static void beginReading() {
+    tell(story -> story.readings().begin());
+  }
+
+  /** Takes the parts of a {@link Table}; an owner is a table and a column. */
+  public static void found(
+      String store,
+      String unit,
+      String name,
+      List<String> columns,
+      List<String> times,
+      Map<String, List<String>> owners,
+      List<List<@Nullable String>> rows) {
+    note(
+        reading -> {
+          Map<String, Table.Owner> typed = new TreeMap<>();
+          owners.forEach((key, of) -> typed.put(key, new Table.Owner(of.get(0), of.get(1))));
+          Table.Unit kind = Table.Unit.valueOf(unit.toUpperCase(Locale.ROOT));
+          reading
+              .tables()
+              .add(new Table(new Table.Head(store, kind, name, columns, times, typed), rows));
+        });
+  }
+
+  public static void hasRead(String store) {
+    note(reading -> reading.stores().add(store));
+  }
+
+  public static void cannotRead(String store, String reason) {
+    note(reading -> reading.problems().putIfAbsent(store, reason));
+  }
+
+  private static void note(Consumer<Readings.Reading> change) {
+    tell(story -> story.readings().open().ifPresent(change));
+  }
+
+  public static void endReading() {
+    tell(story -> story.readings().end());
   }
 
   public static Object beginAttempt(boolean expectsRefusal) {

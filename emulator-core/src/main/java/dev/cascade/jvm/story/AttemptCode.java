@@ -1,6 +1,7 @@
 package dev.cascade.jvm.story;
 
 import dev.cascade.jvm.driver.StoryCalls;
+import dev.cascade.jvm.story.store.Stores;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
@@ -17,7 +18,13 @@ public final class AttemptCode {
   /** Causes may form a circle. */
   private static final int CAUSES_MAX = 20;
 
+  /** A pool may hand out a broken connection once more after its server is back; a guess. */
+  private static final int RESENDS_MAX = 3;
+
   private final Duration lead;
+  private boolean hasUnreadAttempt;
+  private @Nullable Callable<?> lastWork;
+  private @Nullable Callable<?> laterWork;
 
   /** Takes the time after the leading one of two attempts in which its work may still be held. */
   AttemptCode(Duration lead) {
@@ -26,17 +33,83 @@ public final class AttemptCode {
 
   /** Returns whether it is confirmed. */
   public boolean attempt(Callable<?> work, boolean expectsRefusal) {
-    while (true) {
+    beforeAttempt(work);
+    for (int resends = expectsRefusal ? 0 : RESENDS_MAX; ; resends--) {
       Object attempt = StoryCalls.beginAttempt(expectsRefusal);
       boolean isConfirmed = run(attempt, work);
-      if (isConfirmed || !StoryCalls.awaitRepeat(attempt)) {
+      if (isConfirmed
+          || !(StoryCalls.awaitRepeat(attempt) || (resends > 0 && StoryCalls.awaitResend()))) {
         return isConfirmed;
       }
     }
   }
 
+  public void attemptIdleRound() {
+    beforeAttempt(null);
+    StoryCalls.attemptIdleRound();
+  }
+
+  private void beforeAttempt(@Nullable Callable<?> work) {
+    lastWork = work;
+    hasUnreadAttempt = StoryCalls.readsStates();
+    if (hasUnreadAttempt && !StoryCalls.hasReadStart()) {
+      if (StoryCalls.skipsIds()) {
+        Stores.skipIds();
+      }
+      Stores.read();
+    }
+  }
+
+  /** Takes null for the default time. */
+  public void settle(@Nullable Duration rest) {
+    StoryCalls.settle(rest);
+    if (hasUnreadAttempt) {
+      hasUnreadAttempt = false;
+      Stores.read();
+    }
+  }
+
+  /** Follows the settling of a first start, if the story has one. */
+  void afterFirstStart() {
+    if (StoryCalls.readsStates() && StoryCalls.hasReadStart()) {
+      Stores.read();
+    }
+  }
+
+  public void later(Callable<?> request) {
+    laterWork = request;
+  }
+
+  /** Returns whether it has sent one. Its thread may never end. */
+  boolean sendLater() {
+    Callable<?> work = laterWork == null ? lastWork : laterWork;
+    if (work == null || hasUnreadAttempt || !StoryCalls.sendsLater()) {
+      return false;
+    }
+    StoryCalls.endMethod();
+    Object request = StoryCalls.beginLater();
+    Thread sender = new Thread(() -> send(request, work), "later request");
+    sender.setDaemon(true);
+    sender.start();
+    StoryCalls.awaitLater();
+    Stores.read();
+    return true;
+  }
+
+  private static void send(Object request, Callable<?> work) {
+    String failure;
+    try {
+      failure = failureIn(work.call(), request);
+    } catch (Exception | AssertionError failed) {
+      System.out.println("The later request failed: " + failed);
+      failure = "It threw " + failed;
+    }
+    var _ = StoryCalls.endAttempt(request, failure);
+  }
+
   /** Begins the one that follows when a fault holds the other, or else after that has ended. */
   public List<Boolean> atOnce(Callable<?> first, Callable<?> second) {
+    beforeAttempt(first);
     boolean isSwapped = StoryCalls.isSwapped();
     Object leading = StoryCalls.beginOneOfTwo(true);
     FutureTask<Boolean> leader = new FutureTask<>(() -> run(leading, isSwapped ? second : first));

@@ -82,6 +82,7 @@ public final class StoryProgram {
   private void run(List<String> classes, List<String> methods, List<String> after)
       throws Throwable {
     startWatchdog();
+    attempts.afterFirstStart();
     List<Throwable> failures = new ArrayList<>();
     for (String name : classes) {
       create(initialized(name));
@@ -91,10 +92,13 @@ public final class StoryProgram {
         call(Call.of(method)).ifPresent(failures::add);
       }
     }
+    boolean hasSentLater = attempts.sendLater();
     for (String method : after) {
       call(Call.of(method)).ifPresent(failures::add);
     }
-    StoryCalls.endMethod();
+    if (!hasSentLater) {
+      StoryCalls.endMethod();
+    }
     for (Throwable failure : failures) {
       if (!isAssumption(failure)) {
         throw failure;

@@ -4,6 +4,7 @@ import dev.cascade.engine.HostKernel;
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.dump.ConnectionState;
 import dev.cascade.engine.dump.ConnectionState.Phase;
+import dev.cascade.engine.story.ReceivedCalls;
 import dev.cascade.node.Caption;
 import dev.cascade.os.Errno;
 import dev.cascade.os.decode.Conversation;
@@ -467,7 +468,22 @@ public final class TcpSocket extends IpSocket {
       httpDebts--;
       ((LowLevel) process.env).httpCalls().answered(this, status);
     }
+    if (servesProgram(passage)) {
+      String entry = process.env.host().entry();
+      calls().read(this, entry, bytes, passage.httpRequestsBegun(), passage.httpRequestsEnded());
+    }
     return bytes;
+  }
+
+  /** Whether a story compares the calls of this connection, which another host has opened. */
+  private boolean servesProgram(Passage passage) {
+    return isServer
+        && passage.meaning().isHttp()
+        && calls().counts(connection().peer().host(), process.env.host().name());
+  }
+
+  private ReceivedCalls calls() {
+    return ((LowLevel) process.env).story().readings().calls;
   }
 
   /** Does the same as {@link #read}, but leaves the bytes unread. */
@@ -522,6 +538,9 @@ public final class TcpSocket extends IpSocket {
     Passage passage = conversation.next(bytes, !isServer);
     for (int i = 0; i < passage.httpRequestsBegun(); i++) {
       ((LowLevel) process.env).httpCalls().requested(this);
+    }
+    if (servesProgram(passage)) {
+      passage.httpStatuses().forEach(status -> calls().answered(this, status));
     }
     httpDebts += 2 * passage.httpRequestsBegun() - passage.httpRequestsEnded();
     Label name = passage.name();

@@ -2,12 +2,14 @@ package dev.cascade.study.story;
 
 import dev.cascade.engine.check.RunsStories;
 import dev.cascade.study.story.StoryRun.Outcome;
+import dev.cascade.study.story.state.Difference;
 import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -33,28 +35,33 @@ final class Causes {
    * One way to fail.
    *
    * @param words its message in a line or two
+   * @param differences the end states that it is; none for any other failure
    * @param points the first has the whole report
    */
-  record Cause(String words, List<Point> points) {
+  record Cause(String words, List<Difference> differences, List<Point> points) {
     /** The message of one of its points, for a build's list of failed tests. */
     List<String> linesFor(Point point, Outcome outcome) {
       String start = "Point %d, \"%s\", ".formatted(point.number(), point.lastingName());
       if (!point.equals(points.getFirst())) {
         return List.of(start + "fails as point %d does.".formatted(points.getFirst().number()));
       }
-      return Wrapping.ofLines(start + StoryFailure.verbOf(outcome) + ":\n  " + words);
+      return Wrapping.ofLines(
+          start + StoryFailure.verbOf(outcome) + ":\n" + words.indent(2).stripTrailing());
     }
   }
 
   /** Equal for runs that fail alike. */
   static String keyOf(StoryRun run) {
-    return run.outcome() + VARYING.matcher(StoryFailure.causeOf(run)).replaceAll("#");
+    return !run.review().differences().isEmpty()
+        ? run.outcome() + run.reason()
+        : run.outcome() + VARYING.matcher(StoryFailure.causeOf(run)).replaceAll("#");
   }
 
   /** Adds a point that has a run of its own, and returns its cause. */
   Cause add(Point point, StoryRun run) {
     Cause cause =
-        all.computeIfAbsent(keyOf(run), any -> new Cause(wordsOf(run), new ArrayList<>()));
+        all.computeIfAbsent(
+            keyOf(run), any -> new Cause(wordsOf(run), differencesOf(run), new ArrayList<>()));
     cause.points.add(point);
     return cause;
   }
@@ -67,17 +74,36 @@ final class Causes {
     return cause;
   }
 
+  private static List<Difference> differencesOf(StoryRun run) {
+    return run.outcome() == Outcome.VIOLATED ? run.review().differences() : List.of();
+  }
+
+  /** The message of the story's own assertion that a run violates, without ids and times. */
+  static Optional<String> assertionOf(StoryRun run) {
+    return Optional.of(run)
+        .filter(_ -> run.outcome() == Outcome.VIOLATED && run.reason().isEmpty())
+        .map(_ -> Masking.masked(StoryFailure.causeOf(run)))
+        .filter(cause -> Pattern.compile(OWN_ASSERTION).matcher(cause).lookingAt())
+        .map(cause -> VARYING.matcher(messageIn(cause.lines().toList())).replaceAll("#"));
+  }
+
+  private static String messageIn(List<String> lines) {
+    return lines.stream()
+        .takeWhile(FRAME.asMatchPredicate().negate())
+        .collect(Collectors.joining(" "))
+        .replaceFirst(OWN_ASSERTION, "")
+        .replaceAll("\\s+", " ")
+        .strip();
+  }
+
   /** Its message without its stack, and the line that has thrown. */
   static String wordsOf(StoryRun run) {
+    if (!differencesOf(run).isEmpty()) {
+      return run.reason();
+    }
     List<String> lines =
         Masking.masked(StoryFailure.causeOf(run)).lines().toList(); // before the cut
-    String words =
-        lines.stream()
-            .takeWhile(FRAME.asMatchPredicate().negate())
-            .collect(Collectors.joining(" "))
-            .replaceFirst(OWN_ASSERTION, "")
-            .replaceAll("\\s+", " ")
-            .strip();
+    String words = messageIn(lines);
     return (words.length() > WORDS_MAX ? words.substring(0, WORDS_MAX) + "..." : words)
         + lines.stream()
             .filter(FRAME.asMatchPredicate())
@@ -104,7 +130,9 @@ final class Causes {
     for (Cause cause : all().subList(0, Math.min(all.size(), SHOWN_MAX))) {
       Point first = cause.points.getFirst();
       List<Point> others = cause.points.subList(1, cause.points.size());
-      lines.addAll(Wrapping.of("  - " + cause.words, 4));
+      List<String> words = cause.words.lines().toList();
+      lines.addAll(Wrapping.of("  - " + words.getFirst(), 4));
+      words.stream().skip(1).forEach(line -> lines.addAll(Wrapping.of("    " + line, 10)));
       lines.addAll(
           Wrapping.of(
               "    at point %d, \"%s\"%s"

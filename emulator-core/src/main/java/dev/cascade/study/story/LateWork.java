@@ -94,7 +94,8 @@ final class LateWork {
     Rounds lasting = Rounds.NONE;
     long fromNanos = 0;
     for (Rest rest : story.rests()) {
-      long endNanos = rest.isShort() && isLast(rest, story) ? story.nowNanos() : rest.endNanos();
+      long endNanos =
+          rest.isShort() && isLast(rest, story) ? story.watchedUntilNanos() : rest.endNanos();
       lasting = lasting.plus(roundsOf(between(fromNanos, endNanos)).goingOnAt(endNanos));
       fromNanos = endNanos;
     }

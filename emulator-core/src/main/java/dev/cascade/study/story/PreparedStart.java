@@ -67,7 +67,7 @@ final class PreparedStart implements Run.Witness {
     }
     List<ProgramLife> programs =
         inspection.allPrograms().stream()
-            .filter(one -> !one.shown().process().equals(RunsStories.ENTRY))
+            .filter(one -> !RunsStories.isOwn(one.shown().process()))
             .toList();
     for (ProgramLife one : programs) {
       if (inspection.programAt(one.shown()).isEmpty()) {

@@ -42,7 +42,7 @@ record ProgramsAtEnd(String absence, List<String> waits, List<String> errors) {
   private static boolean isService(String host, Inspection inspection, StoryTerms terms) {
     return inspection.allPrograms().stream()
         .filter(one -> one.shown().host().equals(host))
-        .filter(one -> !one.shown().process().equals(RunsStories.ENTRY))
+        .filter(one -> !RunsStories.isOwn(one.shown().process()))
         .anyMatch(one -> !one.isInfrastructure() || terms.names(one.shown().process(), host));
   }
 }

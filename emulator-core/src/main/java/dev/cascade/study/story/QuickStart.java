@@ -2,6 +2,7 @@ package dev.cascade.study.story;
 
 import dev.cascade.study.story.Point.Kind;
 import dev.cascade.study.story.StoryRun.Outcome;
+import dev.cascade.study.story.state.EndStates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,6 +113,11 @@ final class QuickStart {
     } else if (other.farRun().outcome() != fromZero.farRun().outcome()
         || !other.first().plan.equals(fromZero.first().plan)) {
       return Optional.of("the story's work ends at another time.");
+    } else if (!other
+        .states()
+        .map(EndStates::changed)
+        .equals(fromZero.states().map(EndStates::changed))) {
+      return Optional.of("the request changes other tables or keys.");
     } else if (twins.size() < other.points().size()) {
       return Optional.of("two points cannot be told apart.");
     }

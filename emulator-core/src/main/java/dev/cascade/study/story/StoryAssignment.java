@@ -2,6 +2,7 @@ package dev.cascade.study.story;
 
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.jvm.classes.TestClassPath;
+import dev.cascade.run.EmulationFactory;
 import dev.cascade.run.remote.Assignment;
 import dev.cascade.scenario.ScenarioBuilder;
 import java.io.IOException;
@@ -24,20 +25,15 @@ public final class StoryAssignment implements Assignment {
   @Override
   public byte[] prepare(byte[] terms) {
     StoryRecipe recipe = StoryMessages.read(terms, StoryRecipe.class);
-    List<Path> paths = recipe.classPath().stream().map(Path::of).toList();
-    paths.forEach(StoryAssignment::requireAllowed);
-    TestClassPath test = new TestClassPath(paths, Thread.currentThread().getContextClassLoader());
-    loader = test;
-    Thread.currentThread().setContextClassLoader(test);
-    Method factory = factoryOf(recipe, test);
-    recipe.properties().forEach(this::addProperty);
-
+    StoryRecipe.Test test = recipe.test();
+    StorySystem system =
+        test == null
+            ? StorySystem.of(
+                EmulationFactory.load().emulation(Objects.requireNonNull(recipe.scenario())),
+                recipe.arguments())
+            : StorySystem.ofMethod(build(test), recipe.arguments());
     StorySearch made =
-        new StorySearch(
-            StorySystem.ofMethod(call(factory), recipe.arguments()),
-            recipe.terms(),
-            StorySearch.Listener.NONE,
-            () -> isStopped);
+        new StorySearch(system, recipe.terms(), StorySearch.Listener.NONE, () -> isStopped);
     StoryRun first = made.list(false);
     if (first.result().end().failure() != null) {
       throw new IllegalStateException(
@@ -45,6 +41,17 @@ public final class StoryAssignment implements Assignment {
     }
     search = made;
     return StoryMessages.write(FirstRuns.of(made, first));
+  }
+
+  private ScenarioBuilder build(StoryRecipe.Test code) {
+    List<Path> paths = code.classPath().stream().map(Path::of).toList();
+    paths.forEach(StoryAssignment::requireAllowed);
+    TestClassPath test = new TestClassPath(paths, Thread.currentThread().getContextClassLoader());
+    loader = test;
+    Thread.currentThread().setContextClassLoader(test);
+    Method factory = factoryOf(code, test);
+    code.properties().forEach(this::addProperty);
+    return call(factory);
   }
 
   /** A node runs only the code that its user has named. A JVM that a test has started runs any. */
@@ -65,7 +72,7 @@ public final class StoryAssignment implements Assignment {
     }
   }
 
-  private static Method factoryOf(StoryRecipe recipe, TestClassPath test) {
+  private static Method factoryOf(StoryRecipe.Test recipe, TestClassPath test) {
     if (test.findResource(recipe.owner().replace('.', '/') + ".class") == null) {
       throw new IllegalStateException(
           "It lacks the test's class (%s). Maybe copy this build there?".formatted(recipe.owner()));
@@ -102,7 +109,9 @@ public final class StoryAssignment implements Assignment {
 
   @Override
   public byte[] run(byte[] request) {
-    Thread.currentThread().setContextClassLoader(loader);
+    if (loader != null) {
+      Thread.currentThread().setContextClassLoader(loader);
+    }
     StorySearch prepared = Objects.requireNonNull(search);
     PointRuns.Request wanted = StoryMessages.read(request, PointRuns.Request.class);
     StoryRun run = wanted.runIn(prepared);

@@ -12,6 +12,7 @@ import java.util.TreeMap;
  *
  * @param unused the warnings of settings that applied to nothing
  * @param mishaps those of threads that have died and programs that have exited, by their kinds
+ * @param usedLines those of the story's approvals that it has needed
  * @param isConfirmed whether all its attempts are
  * @param isPrepared whether it has begun from a prepared start
  */
@@ -22,6 +23,7 @@ record StoryDigest(
     List<String> unused,
     SortedMap<String, String> mishaps,
     LateWork.Need need,
+    List<Integer> usedLines,
     boolean isConfirmed,
     boolean isPrepared) {
   static StoryDigest of(StoryRun run) {
@@ -37,6 +39,7 @@ record StoryDigest(
         checks.unused().stream().filter(one -> !mishaps.containsValue(one)).toList(),
         mishaps,
         run.need,
+        run.review().usedLines(),
         run.story().attempts().stream().allMatch(one -> one.failure().isEmpty()),
         run.watch.isPrepared());
   }

@@ -4,6 +4,7 @@ import dev.cascade.engine.RunFailure;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.RunningStory;
+import dev.cascade.engine.story.StoryPlan;
 import dev.cascade.os.decode.Decoders;
 import dev.cascade.random.DurationText;
 import dev.cascade.study.explore.SearchRun;
@@ -57,6 +58,7 @@ record StoryFailure(StoryRun run, StoryRun listing) {
         lines.addAll(run.watch.atEnd().waits());
       }
       if (isTimeout
+          || run.plan.has(StoryPlan.Extra.READS_STATES)
           || (point == null && (run.outcome() == Outcome.VIOLATED || failed().isPresent()))) {
         run.watch.atEnd().errors().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
       }
@@ -77,6 +79,7 @@ record StoryFailure(StoryRun run, StoryRun listing) {
     return switch (run.plan.mode()) {
       case IDLE -> "Even before its method runs, the story";
       case AS_WRITTEN -> "Without a fault, the story";
+      case VARIED -> "With another seed, and no fault, the story";
       case SWAPPED -> "With its second attempt before the first, and no fault, the story";
     };
   }

@@ -4,6 +4,7 @@ import dev.cascade.run.WallClock;
 import dev.cascade.run.remote.RunPool;
 import dev.cascade.run.remote.Workers;
 import dev.cascade.study.story.StoryRun.Outcome;
+import dev.cascade.study.story.state.Approvals;
 import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.time.Duration;
@@ -61,7 +62,7 @@ public final class StoryLoop implements AutoCloseable {
    * @param run its own, if a user may want to read that
    * @param brief its failure in a line or two; empty if it holds, or was chosen
    */
-  public record Tried(@Nullable StoryRun run, List<String> brief) {}
+  public record Tried(Outcome outcome, @Nullable StoryRun run, List<String> brief) {}
 
   /** Both consumers must take their lines from any thread. */
   public StoryLoop(
@@ -260,10 +261,12 @@ public final class StoryLoop implements AutoCloseable {
     verdict.add(point, outcome, judgement, points.hasLookedAhead(point));
     verdict.noteWorkers(Objects.requireNonNull(runs).passesElsewhere());
     if (cause == null || !takesAll) {
-      return new Tried(run, List.of());
+      return new Tried(outcome, run, List.of());
     }
     return new Tried(
-        point.equals(cause.points().getFirst()) ? run : null, cause.linesFor(point, outcome));
+        outcome,
+        point.equals(cause.points().getFirst()) ? run : null,
+        cause.linesFor(point, outcome));
   }
 
   private StoryRun checked(StoryRun run, PointQueue points) {
@@ -283,6 +286,11 @@ public final class StoryLoop implements AutoCloseable {
   public List<String> failureOf(StoryRun run) {
     Point point = run.point;
     return new StoryFailure(run, point == null ? run : search.listingOf(point.mode())).lines();
+  }
+
+  /** Returns the entry of the approvals that would accept a run's violation, if one can. */
+  public List<String> acceptanceOf(StoryRun run) {
+    return Causes.assertionOf(run).map(Approvals::entryFor).orElse(List.of());
   }
 
   /** Gives a point the text that the page shows for it. */

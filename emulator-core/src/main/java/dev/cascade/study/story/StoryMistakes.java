@@ -2,7 +2,9 @@ package dev.cascade.study.story;
 
 import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.RunningStory;
+import dev.cascade.study.story.state.EndStates;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Finds the reasons for which the faults of a story would test nothing, in runs without one. */
 final class StoryMistakes {
@@ -52,6 +54,25 @@ final class StoryMistakes {
       }
     }
     return Optional.empty();
+  }
+
+  /** A refusal and an idle round should change nothing. */
+  static Optional<String> inStates(EndStates states, RunningStory story) {
+    return states
+        .problemOf(story)
+        .or(
+            () ->
+                mistakeIf(
+                    !states.seesChange()
+                        && !story.hasIdleAttempt()
+                        && story.attempts().stream().anyMatch(Attempt::isConfirmed),
+                    "The request changes nothing that Cascade can read, so all end states would be equal. It reads PostgreSQL, MySQL, Redis and Kafka at their usual ports, and calls in plain HTTP/1.1. Maybe check by an assertion instead?"
+                        + states.problems().entrySet().stream()
+                            .map(
+                                one ->
+                                    "\n%s cannot be read: %s."
+                                        .formatted(one.getKey(), one.getValue()))
+                            .collect(Collectors.joining())));
   }
 
   /** Looks at the run in which the second of two attempts leads. */

@@ -103,7 +103,11 @@ final class StoryPage {
   }
 
   private static void describe(Causes.Cause cause, StoryVerdict verdict, Markup page) {
-    page.element("h2", cause.words()).open("ul");
+    page.element("h2", cause.words().lines().findFirst().orElse(""));
+    if (!cause.differences().isEmpty()) {
+      page.element("pre", cause.words().substring(cause.words().indexOf('\n') + 1).stripIndent());
+    }
+    page.open("ul");
     for (Point point : cause.points()) {
       page.element(
           "li",

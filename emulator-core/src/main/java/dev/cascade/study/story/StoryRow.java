@@ -204,7 +204,7 @@ final class StoryRow {
 
   /** Whether the story itself has sent it. */
   boolean isOwn() {
-    return last.sender().entry().equals(RunsStories.ENTRY);
+    return RunsStories.isOwn(last.sender().entry());
   }
 
   /** Whether it lies between an attempt and the end of the next settling. */

@@ -12,10 +12,12 @@ import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.explore.SearchRun;
+import dev.cascade.study.story.state.Difference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,17 @@ public final class StoryRun {
   private final RunResult result;
   private final Outcome outcome;
   private final String reason;
+  private final Review review;
+
+  /**
+   * What the story's approvals leave of its failures.
+   *
+   * @param differences its end states that are neither expected nor approved
+   * @param usedLines those of the approvals that it has needed
+   */
+  record Review(List<Difference> differences, List<Integer> usedLines) {
+    static final Review NONE = new Review(List.of(), List.of());
+  }
 
   /** The verdicts. */
   public enum Outcome {
@@ -50,7 +63,9 @@ public final class StoryRun {
     }
   }
 
-  private StoryRun(StoryRun run, Outcome outcome, String reason, LateWork.Need need) {
+  private StoryRun(
+      StoryRun run, Outcome outcome, String reason, LateWork.Need need, Review review) {
+    this.review = review;
     this.plan = run.plan;
     this.point = run.point;
     this.watch = run.watch;
@@ -67,6 +82,7 @@ public final class StoryRun {
     this.result = result;
     this.outcome = Outcome.HOLDS;
     this.reason = "";
+    this.review = Review.NONE;
     this.need = watch.need();
   }
 
@@ -145,7 +161,7 @@ public final class StoryRun {
             rest ->
                 watch
                     .late()
-                    .afterShortRest(story().nowNanos())
+                    .afterShortRest(story().watchedUntilNanos())
                     .map(
                         work ->
                             "The story settles for %s, but at %s comes work that an idle system does not have:\n  %s\nMaybe settle() without a time, which waits for such work?"
@@ -201,18 +217,31 @@ public final class StoryRun {
 
   /** The name of the check or property that it violates. */
   public Optional<String> violated() {
-    return SearchRun.hits(result, List.of()).stream().findFirst();
+    return SearchRun.hits(result, List.of()).stream()
+        .findFirst()
+        .filter(_ -> review.equals(Review.NONE));
   }
 
   StoryRun inconclusive(String why) {
     return as(Outcome.INCONCLUSIVE, why);
   }
 
+  Review review() {
+    return review;
+  }
+
+  /** Returns it with the verdict that follows from a review. */
+  StoryRun after(Review given) {
+    String text =
+        given.differences.stream().map(Difference::text).collect(Collectors.joining("\n"));
+    return new StoryRun(this, text.isEmpty() ? Outcome.HOLDS : Outcome.VIOLATED, text, need, given);
+  }
+
   StoryRun needing(LateWork.Need other) {
-    return new StoryRun(this, outcome, reason, other);
+    return new StoryRun(this, outcome, reason, other, review);
   }
 
   private StoryRun as(Outcome other, String why) {
-    return new StoryRun(this, other, why, need);
+    return new StoryRun(this, other, why, need, review);
   }
 }

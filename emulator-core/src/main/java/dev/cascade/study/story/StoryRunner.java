@@ -32,6 +32,7 @@ final class StoryRunner {
   private final @Nullable PreparedStart start;
 
   private volatile Supplier<Background> background = () -> Background.UNKNOWN;
+  private volatile @Nullable Reviewer reviewer;
   private volatile boolean sharesClasses = true;
   private volatile boolean isConfirmed;
   private volatile boolean hasRepeatedViolation;
@@ -65,6 +66,11 @@ final class StoryRunner {
     background = idleWork;
   }
 
+  /** Sets who judges the runs with faults. */
+  void reviewWith(Reviewer next) {
+    reviewer = next;
+  }
+
   void takeFreshClasses() {
     sharesClasses = false;
   }
@@ -90,12 +96,8 @@ final class StoryRunner {
 
   /** Starts and stops the system. */
   PreparedStart prepare(StoryPlan plan) {
-    Scenario idle = system.scenarioOf(plan, List.of());
-    Timing timing = idle.timing();
     return PreparedStart.of(
-        withClasses(
-            DrawnSteps.seeded(idle, timing.seed() ^ 1, Objects.requireNonNull(timing.schedule())),
-            sharesClasses),
+        withClasses(reseeded(system.scenarioOf(plan, List.of()), 1), sharesClasses),
         terms,
         isStopped);
   }
@@ -140,15 +142,25 @@ final class StoryRunner {
       BooleanSupplier stop) {
     boolean isIdle = plan.mode() == Mode.IDLE;
     String name = isIdle ? "the idle system" : "the story without a fault";
-    return StoryRun.of(
-        withClasses(system.scenarioOf(plan, faults), shares),
-        plan,
-        point,
-        new StoryWatch(
-            new StoryWatch.Setting(terms, isIdle ? null : background, start),
-            chain,
-            time -> listener.onTick(name, time)),
-        stop);
+    Scenario scenario = system.scenarioOf(plan, faults);
+    StoryRun run =
+        StoryRun.of(
+            withClasses(plan.mode() == Mode.VARIED ? reseeded(scenario, 2) : scenario, shares),
+            plan,
+            point,
+            new StoryWatch(
+                new StoryWatch.Setting(terms, isIdle ? null : background, start),
+                chain,
+                time -> listener.onTick(name, time)),
+            stop);
+    Reviewer judge = reviewer;
+    return judge == null || (point == null && chain == null) ? run : judge.review(run);
+  }
+
+  private static Scenario reseeded(Scenario scenario, long bits) {
+    Timing timing = scenario.timing();
+    return DrawnSteps.seeded(
+        scenario, timing.seed() ^ bits, Objects.requireNonNull(timing.schedule()));
   }
 
   private static Scenario withClasses(Scenario scenario, boolean shares) {

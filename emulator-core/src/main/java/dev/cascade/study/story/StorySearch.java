@@ -8,8 +8,8 @@ import dev.cascade.engine.story.StoryPlan.Mode;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.RollingRestart;
 import dev.cascade.random.DurationText;
-import dev.cascade.study.explore.SearchRun;
 import dev.cascade.study.story.StoryRun.Outcome;
+import dev.cascade.study.story.state.EndStates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which runs a story needs: those without a fault, and those of a point or a chain. */
@@ -38,6 +39,7 @@ final class StorySearch {
   /** The run without a fault that has looked ahead. */
   private @Nullable StoryRun farRun;
 
+  private @Nullable EndStates states;
   private int changesOfStart;
 
   /** Hears of a search, from any of its threads. */
@@ -88,7 +90,9 @@ final class StorySearch {
     listings.clear();
     points.clear();
     StoryPlan idlePlan =
-        planOf(Mode.IDLE).resting(RunningStory.REST.plus(terms.lookAhead()).plus(IDLE_MARGIN));
+        terms
+            .planOf(Mode.IDLE)
+            .resting(RunningStory.REST.plus(terms.lookAhead()).plus(IDLE_MARGIN));
     CompletableFuture<StoryRun> idleRun = StoryRunner.begin(() -> runner.run(idlePlan), isParallel);
     CompletableFuture<Background> ofIdle =
         idleRun.handle(
@@ -102,7 +106,7 @@ final class StorySearch {
     StoryRun far =
         isInVain.getAsBoolean()
             ? null
-            : runner.run(planOf(Mode.AS_WRITTEN).lookingAhead(terms.lookAhead()), isInVain);
+            : runner.run(terms.planOf(Mode.AS_WRITTEN).lookingAhead(terms.lookAhead()), isInVain);
     Background idleOnly = ofIdle.join();
     StoryRun idle = PointQueue.valueOf(idleRun).orElseThrow();
     if (far == null || idle.outcome() != Outcome.HOLDS) {
@@ -124,21 +128,65 @@ final class StorySearch {
       quickStart.prepareBeside(StoryPoints.stepsOf(far.watch, terms).size());
     }
     Duration rest = restFor(far.need);
-    StoryRun first = runner.run(planOf(Mode.AS_WRITTEN).resting(rest));
+    StoryPlan variedPlan =
+        terms.planOf(Mode.VARIED).resting(rest).with(StoryPlan.Extra.SENDS_LATER, false);
+    CompletableFuture<Optional<StoryRun>> variedRun =
+        StoryRunner.begin(
+            () -> Optional.of(variedPlan).filter(_ -> terms.endStates()).map(runner::run),
+            isParallel && terms.endStates());
+    StoryRun first = runner.run(terms.planOf(Mode.AS_WRITTEN).resting(rest));
+    var _ = variedRun.handle((_, _) -> true).join();
+    StoryRun varied = PointQueue.valueOf(variedRun).orElseThrow().orElse(null);
     StoryRun last = listed(first, () -> StoryMistakes.in(first, terms));
     if (last.outcome() == Outcome.HOLDS && first.story().hasPair()) {
-      StoryRun swapped = runner.run(planOf(Mode.SWAPPED).resting(rest));
+      StoryRun swapped = runner.run(terms.planOf(Mode.SWAPPED).resting(rest));
       last = listed(swapped, () -> StoryMistakes.inSwapped(swapped, first));
+    }
+    if (last.outcome() == Outcome.HOLDS && varied != null) {
+      last = withStates(idle, varied);
     }
     if (last.outcome() != Outcome.HOLDS) {
       points.clear();
       return last;
     }
+    runner.reviewWith(new Reviewer(terms.approvals(), states));
     return selectOnly().map(first::inconclusive).orElse(first);
   }
 
-  private StoryPlan planOf(Mode mode) {
-    return StoryPlan.of(mode, terms.firstStart() && mode != Mode.IDLE);
+  /** Learns the expected end states. Returns the first run, unless the story cannot have any. */
+  private StoryRun withStates(StoryRun idle, StoryRun varied) {
+    if (!EndStates.isRead(varied.story())
+        || (varied.outcome() == Outcome.REFUSED)
+        || StoryMistakes.inAttempts(varied.story()).isPresent()) {
+      return varied.outcome() != Outcome.HOLDS
+          ? varied
+          : varied.inconclusive(StoryMistakes.inAttempts(varied.story()).orElseThrow());
+    }
+    EndStates found =
+        new EndStates(
+            new EndStates.Plain(
+                idle.story(),
+                first().story(),
+                varied.story(),
+                Stream.ofNullable(listings.get(Mode.SWAPPED)).map(StoryRun::story).toList(),
+                Optional.of(farRun().story()).filter(EndStates::isRead)),
+            terms.approvals());
+    states = found;
+    return StoryMistakes.inStates(found, first().story())
+        .map(first()::inconclusive)
+        .orElse(first());
+  }
+
+  /** Empty unless the story compares them. */
+  Optional<EndStates> states() {
+    return Optional.ofNullable(states);
+  }
+
+  /** The plan from which those of faults are made. A request without an effect is left out. */
+  private StoryPlan plainPlanOf(Mode mode) {
+    return listingOf(mode)
+        .plan
+        .with(StoryPlan.Extra.SENDS_LATER, states != null && states.laterRequestHasEffect());
   }
 
   /** Whether its check has come later than in a run that does not look ahead. */
@@ -231,7 +279,7 @@ final class StorySearch {
    */
   StoryRun run(Point point, @Nullable Duration rest) {
     Duration time = Duration.ofNanos(point.trigger().timeNanos());
-    StoryPlan plain = listingOf(point.mode()).plan;
+    StoryPlan plain = plainPlanOf(point.mode());
     StoryRun near = rest == null ? null : runner.run(plain.withFault(time, rest), point);
     if (near != null
         && (terms.lookAhead().isZero()
@@ -279,9 +327,7 @@ final class StorySearch {
             .formatted(
                 DurationText.format(restFor(far.need)),
                 DurationText.format(Duration.ofSeconds(far.need.had().toSeconds())),
-                SearchRun.evidence(far.result(), far.violated().orElseThrow())
-                    .indent(2)
-                    .stripTrailing()));
+                StoryFailure.causeOf(far).indent(2).stripTrailing()));
   }
 
   /** See {@link StoryRunner#checked}. */
@@ -300,7 +346,7 @@ final class StorySearch {
 
   /** Starts and stops the system. */
   PreparedStart prepare() {
-    return runner.prepare(planOf(Mode.IDLE).resting(RunningStory.PATIENCE));
+    return runner.prepare(terms.planOf(Mode.IDLE).resting(RunningStory.PATIENCE));
   }
 
   /** The way to begin runs from the disks of a first start. */
@@ -342,8 +388,7 @@ final class StorySearch {
   }
 
   private StoryPlan planOf(Chain chain, Duration rest, int faults, Duration probeFor) {
-    return first()
-        .plan
+    return plainPlanOf(Mode.AS_WRITTEN)
         .withFault(Duration.ofNanos(chain.linkOf(0).trigger().timeNanos()), rest)
         .repeating(new Repeats(chain.attempt(), faults, chain.links().size(), probeFor));
   }

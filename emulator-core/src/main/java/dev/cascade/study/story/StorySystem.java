@@ -4,17 +4,22 @@ import dev.cascade.engine.check.RunsStories;
 import dev.cascade.engine.story.StoryPlan;
 import dev.cascade.jvm.story.StoryProgram;
 import dev.cascade.node.Model;
+import dev.cascade.node.Suggestion;
+import dev.cascade.run.Design;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.TopologyEntry;
+import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A user's system, with the program that tells its story. */
@@ -26,14 +31,51 @@ public final class StorySystem {
   private final Function<StoryPlan, TopologyEntry<?>> teller;
 
   /** Takes a function that returns the story's entry for each run. */
-  private StorySystem(ScenarioBuilder built, Function<StoryPlan, TopologyEntry<?>> teller) {
-    this.system = Emulation.of(built.duration(RUN_MAX));
+  private StorySystem(Emulation system, Function<StoryPlan, TopologyEntry<?>> teller) {
+    this.system = system;
     this.teller = teller;
   }
 
   /** A Java method tells it. Takes those arguments of {@link StoryProgram} that follow the plan. */
-  @SuppressWarnings("rawtypes") // of the class literal
   public static StorySystem ofMethod(ScenarioBuilder built, List<String> arguments) {
+    return told(Emulation.of(built.duration(RUN_MAX)), arguments);
+  }
+
+  /** The same for the system of a scenario file. */
+  public static StorySystem of(Emulation system, List<String> arguments) {
+    return told(system.with(ScenarioPatch.EMPTY.set("duration", RUN_MAX)), arguments);
+  }
+
+  /**
+   * Checks the entries of a user's system, and the names of the programs that get faults.
+   *
+   * @throws IllegalArgumentException if they do not fit
+   */
+  public static void check(List<TopologyEntry<?>> entries, List<String> programs) {
+    List<String> names = new ArrayList<>();
+    for (TopologyEntry<?> entry : entries) {
+      if (RunsStories.isOwn(entry.name())) {
+        throw new IllegalArgumentException(
+            "The name of an entry (%s) belongs to the test's own host. Maybe choose another?"
+                .formatted(entry.name()));
+      } else if (Design.runsProgram(entry)) {
+        names.add(entry.name());
+        IntStream.rangeClosed(1, entry.replicas()).forEach(i -> names.add(entry.name() + "-" + i));
+      }
+    }
+    if (programs.isEmpty()) {
+      throw new IllegalArgumentException("It names no program whose steps get faults.");
+    }
+    for (String name : programs) {
+      if (!names.contains(name)) {
+        throw new IllegalArgumentException(
+            "Its system has no program (%s).%s".formatted(name, Suggestion.maybe(name, names)));
+      }
+    }
+  }
+
+  @SuppressWarnings("rawtypes") // of the class literal
+  private static StorySystem told(Emulation system, List<String> arguments) {
     RunsStories<?> model =
         ServiceLoader.load(Model.class).stream()
             .filter(one -> RunsStories.class.isAssignableFrom(one.type()))
@@ -43,7 +85,7 @@ public final class StorySystem {
                 () ->
                     new IllegalStateException(
                         "A story needs the dependency dev.cascade:emulator-models."));
-    return new StorySystem(built, tellerOf(model, arguments));
+    return new StorySystem(system, tellerOf(model, arguments));
   }
 
   /** The model is made at once, as it takes the class path of the calling thread. */

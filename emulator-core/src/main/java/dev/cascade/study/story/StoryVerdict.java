@@ -7,6 +7,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.random.DurationText;
 import dev.cascade.study.story.StoryRun.Outcome;
+import dev.cascade.study.story.state.Difference;
 import dev.cascade.text.Wrapping;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -182,6 +183,8 @@ public final class StoryVerdict {
     }
     addOtherPrograms(lines, watches);
     addSettling(lines);
+    search.states().ifPresent(states -> lines.addAll(StateLines.of(states, search.first(), terms)));
+    addApprovals(lines);
     addShortcuts(lines);
     elsewhere.ifPresent(
         count -> lines.add(new Line("other JVMs", "%d of the points that hold".formatted(count))));
@@ -191,6 +194,36 @@ public final class StoryVerdict {
   /** At most a screen of the ways in which its points fail; nothing if none does. */
   public List<String> causeLines() {
     return causes.lines();
+  }
+
+  /** The end states that have failed a point, in the order of their first ones. */
+  public List<Difference> differences() {
+    return causes.all().stream().flatMap(one -> one.differences().stream()).distinct().toList();
+  }
+
+  /** Only a story that has judged all its points knows what no longer occurs. */
+  private void addApprovals(List<Line> lines) {
+    List<List<Integer>> uses =
+        results.values().stream()
+            .map(one -> one.judgement.digest().usedLines())
+            .filter(one -> !one.isEmpty())
+            .toList();
+    if (!uses.isEmpty()) {
+      lines.add(
+          new Line("approved", "what %d of the points leave, or violate".formatted(uses.size())));
+    }
+    List<String> unused =
+        terms.approvals().lines().stream()
+            .filter(line -> uses.stream().noneMatch(one -> one.contains(line)))
+            .map(String::valueOf)
+            .toList();
+    if (!unused.isEmpty() && terms.only().isEmpty() && results.size() == search.points().size()) {
+      lines.add(
+          new Line(
+              "obsolete",
+              "the approval%s in line %s, which no point needs. Maybe delete that?"
+                  .formatted(unused.size() == 1 ? "" : "s", String.join(", ", unused))));
+    }
   }
 
   private void addShortcuts(List<Line> lines) {
@@ -284,7 +317,7 @@ public final class StoryVerdict {
         spared.add(host);
       }
     }
-    List.of(spared, uncalled).forEach(hosts -> hosts.remove(RunsStories.ENTRY + "-1"));
+    List.of(spared, uncalled).forEach(hosts -> hosts.removeIf(RunsStories::isOwnHost));
     if (!spared.isEmpty() && !search.points().isEmpty()) {
       lines.add(
           new Line(

@@ -167,6 +167,8 @@ final class StoryWatch implements Run.Witness, Cues {
     }
     if (phase != Phase.OVER) {
       proofs.add(nowNanos, effect, inspection().skewNanos(effect.host()));
+    }
+    if (phase != Phase.OVER && phase != Phase.LATER && !isAside(effect)) {
       note(
           nowNanos,
           effect,
@@ -178,6 +180,18 @@ final class StoryWatch implements Run.Witness, Cues {
     if (faults != null) {
       faults.before(nowNanos, effect);
     }
+  }
+
+  /** Whether the story only reads the stores, or its script talks to it or writes its own files. */
+  private boolean isAside(TurnEffect effect) {
+    HostInfo receiver = Objects.requireNonNullElse(effect.receiver(), effect.host());
+    boolean isFromStory = RunsStories.isOwn(effect.host().entry());
+    boolean isToStory = RunsStories.isOwn(receiver.entry());
+    return story().readings().open().isPresent()
+        ? isFromStory || isToStory
+        : isFromStory
+            && isToStory
+            && (effect.crossesLink() || receiver.entry().equals(RunsStories.CLIENT));
   }
 
   /** A request from the time of the start may still wait for its reply, so it is followed too. */
@@ -200,7 +214,7 @@ final class StoryWatch implements Run.Witness, Cues {
     }
     boolean hasPlace =
         isWatched
-            && !effect.host().entry().equals(RunsStories.ENTRY)
+            && !RunsStories.isOwn(effect.host().entry())
             && !(phase == Phase.STARTING && program.isUnready() && isSql(effect));
     CallSite site =
         hasPlace
@@ -335,7 +349,7 @@ final class StoryWatch implements Run.Witness, Cues {
     return !row.isActing()
         && story().shortRest().filter(rest -> rest.endNanos() < nowNanos).isPresent()
         && !row.seen().isReply()
-        && !row.seen().receiver().entry().equals(RunsStories.ENTRY)
+        && !RunsStories.isOwn(row.seen().receiver().entry())
         && (lastOwn == null
             || nowNanos - lastOwn.seen().timeNanos() >= CHECK_NANOS
             || isAnsweredBefore(lastOwn, row));

@@ -19,6 +19,7 @@ class FirstRunsTest {
             List.of(),
             new TreeMap<>(Map.of("Exits", "Exits: 1.")),
             LateWork.Need.NONE,
+            List.of(),
             true,
             false);
     FirstRuns runs = new FirstRuns(system, Map.of("shop", code), List.of(run), List.of("kill"));

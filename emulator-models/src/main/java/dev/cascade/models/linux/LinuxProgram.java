@@ -87,6 +87,17 @@ public final class LinuxProgram extends ProgramBuilder<LinuxProgram> {
     return file(path, Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
   }
 
+  /**
+   * Checks that a host with some software could start a program. No API.
+   *
+   * @throws IllegalArgumentException if it could not
+   */
+  public static void requireInstalled(String program, List<String> software) {
+    LinuxConfig config =
+        of("any", 1).software(software.toArray(String[]::new)).script("true").entry().config();
+    var _ = Installed.of(config).locate(program);
+  }
+
   /** Sets the signal that asks it to end, such as {@code SIGQUIT}; SIGTERM by default. */
   public LinuxProgram stopSignal(String name) {
     return with(

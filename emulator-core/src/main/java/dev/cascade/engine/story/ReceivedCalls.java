@@ -1,0 +1,82 @@
+package dev.cascade.engine.story;
+
+import dev.cascade.engine.check.RunsStories;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The HTTP/1.x requests that programs have read from other programs. */
+public final class ReceivedCalls {
+  /** With more, it is incomplete; a guess that leaves most of a run's heap. */
+  private static final long BYTES_MAX = 32 << 20;
+
+  private final List<Call> all = new ArrayList<>();
+  private final Map<Object, Call> lastOfConnection = new LinkedHashMap<>();
+  private boolean isOn;
+  private long bytes;
+
+  /** One request, or several that came at once. */
+  public static final class Call {
+    public final String server;
+    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    private int unfinished;
+    private boolean isAccepted;
+
+    private Call(String server) {
+      this.server = server;
+    }
+
+    public byte[] bytes() {
+      return bytes.toByteArray();
+    }
+  }
+
+  void switchOn() {
+    isOn = true;
+  }
+
+  /** Whether it wants the calls between two hosts. Those of the story itself are no effects. */
+  public boolean counts(String client, String server) {
+    return isOn && !client.equals(server) && !RunsStories.isOwnHost(client);
+  }
+
+  /** Takes bytes that a server has read, with the requests that begin and end in them. */
+  public void read(Object connection, String server, byte[] part, int begun, int ended) {
+    bytes += part.length;
+    Call call = lastOfConnection.get(connection);
+    if (isComplete() && begun > 0 && (call == null || call.unfinished <= 0)) {
+      call = new Call(server);
+      all.add(call);
+      lastOfConnection.put(connection, call);
+    }
+    if (isComplete() && call != null) {
+      call.bytes.writeBytes(part);
+      call.unfinished += begun - ended;
+    }
+  }
+
+  /** A server may accept a request without reading its body. */
+  public void answered(Object connection, int status) {
+    Call call = lastOfConnection.get(connection);
+    if (call != null && status < 400) {
+      call.isAccepted = true;
+    }
+  }
+
+  public boolean isComplete() {
+    return bytes <= BYTES_MAX;
+  }
+
+  public int count() {
+    return all.size();
+  }
+
+  /** Returns those between two counts, without any that broke off. */
+  public List<Call> between(int from, int until) {
+    return all.subList(from, until).stream()
+        .filter(call -> call.unfinished <= 0 || call.isAccepted)
+        .toList();
+  }
+}

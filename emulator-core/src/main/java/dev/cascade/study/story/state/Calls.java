@@ -1,0 +1,118 @@
+package dev.cascade.study.story.state;
+
+import dev.cascade.engine.story.ReceivedCalls;
+import dev.cascade.engine.story.Table;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpContentDecompressor;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpRequestDecoder;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.util.ReferenceCountUtil;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the changing HTTP calls that programs have received into rows. */
+final class Calls {
+  /** The methods that change nothing (RFC 9110, 9.2.1). */
+  private static final List<String> SAFE = List.of("GET", "HEAD", "OPTIONS", "TRACE");
+
+  /** The fields of HTTP itself, and of tracing. No server knows a repeated call by those. */
+  private static final Pattern GENERAL =
+      Pattern.compile(
+          "(accept|content|proxy|sec|trace|x-forwarded).*|authorization|cache-control|connection"
+              + "|cookie|date|expect|host|http2-settings|keep-alive|pragma|te|transfer-encoding"
+              + "|upgrade|user-agent");
+
+  private static final int UNPACKED_BYTES_MAX = 32 << 20;
+
+  private record Request(HttpRequest head, ByteArrayOutputStream body) {}
+
+  private Calls() {}
+
+  static List<Row> rowsOf(List<ReceivedCalls.Call> calls) {
+    return calls.stream().flatMap(call -> rowsOf(call.server, call.bytes()).stream()).toList();
+  }
+
+  static List<Row> rowsOf(String server, byte[] bytes) {
+    return requestsIn(bytes).stream()
+        .filter(one -> !SAFE.contains(one.head.method().name()))
+        .map(one -> rowOf(server, one))
+        .toList();
+  }
+
+  private static List<Request> requestsIn(byte[] bytes) {
+    EmbeddedChannel channel =
+        new EmbeddedChannel(
+            new HttpRequestDecoder(bytes.length, bytes.length, bytes.length),
+            new HttpContentDecompressor(UNPACKED_BYTES_MAX));
+    List<Request> requests = new ArrayList<>();
+    try {
+      channel.writeInbound(Unpooled.wrappedBuffer(bytes));
+    } catch (DecoderException brokenBody) {
+      // the call still counts, with as much of its body as could be unpacked
+    }
+    for (Object part = channel.readInbound(); part != null; part = channel.readInbound()) {
+      if (part instanceof HttpRequest head && head.decoderResult().isSuccess()) {
+        requests.add(new Request(head, new ByteArrayOutputStream()));
+      } else if (part instanceof HttpContent content && !requests.isEmpty()) {
+        requests.getLast().body.writeBytes(ByteBufUtil.getBytes(content.content()));
+      }
+      ReferenceCountUtil.release(part);
+    }
+    channel.finishAndReleaseAll();
+    return requests;
+  }
+
+  private static Row rowOf(String server, Request request) {
+    QueryStringDecoder target = new QueryStringDecoder(request.head.uri());
+    Map<String, @Nullable String> fields = new LinkedHashMap<>();
+    addForm("query", target.rawQuery(), fields);
+    String body = request.body.toString(StandardCharsets.UTF_8);
+    String type = request.head.headers().get(HttpHeaderNames.CONTENT_TYPE, "");
+    if (type.startsWith("application/x-www-form-urlencoded") && body.matches("[^{\\[][^=]*=.*")) {
+      addForm("body", body, fields);
+    } else if (!body.isEmpty()) {
+      fields.put("body", body);
+    }
+    for (Map.Entry<String, String> header : request.head.headers()) {
+      String name = header.getKey().toLowerCase(Locale.ROOT);
+      if (!GENERAL.matcher(name).matches()) {
+        fields.put(Row.HEADER + name, header.getValue());
+      }
+    }
+    String name = request.head.method().name() + " " + target.rawPath();
+    return Row.of(
+        new Table.Head(
+            server,
+            Table.Unit.CALL,
+            name,
+            List.copyOf(fields.keySet()),
+            List.of(),
+            new TreeMap<>()),
+        new ArrayList<>(fields.values()),
+        1);
+  }
+
+  private static void addForm(String name, String form, Map<String, @Nullable String> fields) {
+    try {
+      new QueryStringDecoder(form, StandardCharsets.UTF_8, false, Integer.MAX_VALUE)
+          .parameters()
+          .forEach((key, values) -> fields.put(name + "." + key, String.join(",", values)));
+    } catch (IllegalArgumentException wrongEscape) {
+      fields.put(name, form);
+    }
+  }
+}

@@ -1,0 +1,223 @@
+package dev.cascade.study.story.state;
+
+import dev.cascade.engine.story.Attempt;
+import dev.cascade.engine.story.Readings;
+import dev.cascade.engine.story.Readings.Reading;
+import dev.cascade.engine.story.RunningStory;
+import dev.cascade.engine.story.StoryPlan;
+import dev.cascade.study.story.state.Difference.Kind;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The end states that a story's runs without a fault have, by which it judges the others. */
+public final class EndStates {
+  private final SortedSet<String> stores = new TreeSet<>();
+  private final SortedMap<String, String> problems = new TreeMap<>();
+  private final Noise noise;
+  private final Predicate<String> isIgnored;
+
+  /** The fields in which all calls of an idle system to one place agree. */
+  private final Map<Place, Map<String, @Nullable String>> idleCalls = new LinkedHashMap<>();
+
+  private final End first;
+  private final List<End> expected = new ArrayList<>();
+
+  /** They settle for longer, so that more may have expired. */
+  private final List<End> expectedLate = new ArrayList<>();
+
+  /**
+   * The end of one run.
+   *
+   * @param confirmed the number of its attempts that are
+   * @param later the places that its later request has changed; none unless that is confirmed
+   */
+  private record End(Change change, long confirmed, SortedSet<Place> later) {}
+
+  /**
+   * The runs without a fault, which must all have {@link #isRead read} their end.
+   *
+   * @param varied has another seed, another clock and other sequences
+   * @param others the other order of two attempts at once, if the story has those
+   * @param far has looked ahead
+   */
+  public record Plain(
+      RunningStory idle,
+      RunningStory first,
+      RunningStory varied,
+      List<RunningStory> others,
+      Optional<RunningStory> far) {}
+
+  public EndStates(Plain runs, Approvals approvals) {
+    Readings readings = runs.first.readings();
+    Reading before = readings.before().orElseThrow();
+    Reading after = readings.after().orElseThrow();
+    problems.putAll(before.problems());
+    problems.putAll(after.problems());
+    stores.addAll(after.stores());
+    stores.removeAll(problems.keySet());
+    isIgnored = approvals.isIgnored();
+    noise = new Noise(rowsOf(runs.first), rowsOf(runs.varied));
+    Lens lens = new Lens(noise, isIgnored, before);
+    Readings idle = runs.idle.readings();
+    for (Row call : Calls.rowsOf(idle.calls.between(0, idle.calls.count()))) {
+      Item item = lens.look(call).item();
+      idleCalls
+          .computeIfAbsent(item.place(), _ -> new LinkedHashMap<>(item.fields()))
+          .entrySet()
+          .retainAll(item.fields().entrySet());
+    }
+    first = endOf(runs.first);
+    expected.add(first);
+    runs.others.forEach(other -> expected.add(endOf(other)));
+    expected.add(endOf(runs.varied));
+    expectedLate.addAll(expected);
+    runs.far.ifPresent(far -> expectedLate.addFirst(endOf(far)));
+  }
+
+  /** Whether a run has come as far as the reading after its attempt. */
+  public static boolean isRead(RunningStory run) {
+    return run.readings().after().isPresent();
+  }
+
+  private List<Row> rowsOf(RunningStory run) {
+    Readings readings = run.readings();
+    return rowsOf(readings, readings.before().orElseThrow(), readings.after().orElseThrow());
+  }
+
+  private List<Row> rowsOf(Readings readings, Reading from, Reading to) {
+    return Stream.concat(
+            Row.between(from, to, stores).stream(),
+            Calls.rowsOf(readings.calls.between(from.calls(), to.calls())).stream())
+        .toList();
+  }
+
+  private End endOf(RunningStory run) {
+    Readings readings = run.readings();
+    Lens lens = new Lens(noise, isIgnored, readings.before().orElseThrow());
+    Predicate<Item> counts = Predicate.not(this::isIdleCall);
+    return new End(
+        lens.changeOf(rowsOf(run), counts),
+        run.attempts().stream().filter(Attempt::isConfirmed).count(),
+        readings
+            .later()
+            .filter(_ -> readings.laterRequest().orElseThrow().isConfirmed())
+            .map(later -> rowsOf(readings, readings.after().orElseThrow(), later))
+            .map(rows -> lens.changeOf(rows, counts).places())
+            .orElseGet(TreeSet::new));
+  }
+
+  private boolean isIdleCall(Item item) {
+    Map<String, @Nullable String> agreed = idleCalls.get(item.place());
+    return agreed != null && item.fields().entrySet().containsAll(agreed.entrySet());
+  }
+
+  /** Says why the end of a run cannot be judged. */
+  public Optional<String> problemOf(RunningStory run) {
+    Readings readings = run.readings();
+    if (!isRead(run)) {
+      return Optional.of(
+          "The story has not settled after its attempt, so its end state is unknown. Maybe it ends early if that fails?");
+    } else if (!readings.calls.isComplete()) {
+      return Optional.of("The HTTP calls between its programs are too large to be compared.");
+    }
+    for (Reading reading :
+        Stream.concat(readings.after().stream(), readings.later().stream()).toList()) {
+      for (String store : stores) {
+        if (reading.problems().containsKey(store) || !reading.stores().contains(store)) {
+          return Optional.of(
+              "The end state of %s cannot be read: %s."
+                  .formatted(store, reading.problems().getOrDefault(store, "it does not listen")));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns how a run's end differs from all that are expected. It must have no problem. */
+  public List<Difference> differencesOf(RunningStory run) {
+    End end = endOf(run);
+    List<End> plain = run.plan().ahead().isZero() ? expected : expectedLate;
+    List<Difference> nearest = new ArrayList<>();
+    for (End other : plain) {
+      List<String> lines = new ArrayList<>(Comparison.of(end.change, other.change));
+      if (end.confirmed > other.confirmed) {
+        lines.addFirst(
+            "story  attempts  %d confirmed, not %d".formatted(end.confirmed, other.confirmed));
+      }
+      nearest.add(
+          new Difference(
+              end.confirmed < other.confirmed ? Kind.UNCONFIRMED : Kind.CONFIRMED, lines));
+    }
+    if (end.confirmed < first.confirmed && !run.plan().has(StoryPlan.Extra.RESENDS)) {
+      nearest.add(
+          new Difference(Kind.UNCONFIRMED_WITH_TRACES, Comparison.of(end.change, Change.NONE)));
+    }
+    return Stream.of(
+            Collections.min(nearest, Comparator.comparingInt(one -> one.lines().size())),
+            new Difference(Kind.STOPPED, laterLines(run, end, plain.getFirst())))
+        .filter(one -> !one.lines().isEmpty())
+        .toList();
+  }
+
+  /** After a request that has failed, the same one may have the effect of a first. */
+  private List<String> laterLines(RunningStory run, End end, End plain) {
+    Attempt request = run.readings().laterRequest().orElse(null);
+    if (request == null || plain.later.isEmpty()) {
+      return List.of();
+    } else if (!request.isConfirmed()) {
+      return List.of("story  request  " + (request.hasEnded() ? "fails" : "never ends"));
+    } else if (end.confirmed < plain.confirmed && end.later.containsAll(plain.change.places())) {
+      return List.of();
+    }
+    return plain.later.stream()
+        .filter(place -> !end.later.contains(place))
+        .map(place -> Comparison.line(place, "stays as it was"))
+        .toList();
+  }
+
+  /** Whether the attempts change anything that can be read. */
+  public boolean seesChange() {
+    return !first.change.counts.isEmpty();
+  }
+
+  public boolean laterRequestHasEffect() {
+    return !first.later.isEmpty();
+  }
+
+  /** The places that the attempts change. */
+  public List<String> changed() {
+    return first.change.places().stream().map(Place::text).toList();
+  }
+
+  /** Those of their fields whose values do not count, as they differ between two seeds. */
+  public List<String> varying() {
+    Set<Place> places = first.change.places();
+    return noise.varying().stream()
+        .filter(field -> places.contains(field.place()) && !field.name().matches("(\\*|header ).*"))
+        .map(Place.Field::text)
+        .toList();
+  }
+
+  /** The entries whose data it reads. */
+  public SortedSet<String> stores() {
+    return Collections.unmodifiableSortedSet(stores);
+  }
+
+  /** The reasons for which it cannot read others. */
+  public SortedMap<String, String> problems() {
+    return Collections.unmodifiableSortedMap(problems);
+  }
+}

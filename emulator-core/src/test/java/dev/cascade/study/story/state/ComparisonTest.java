@@ -1,0 +1,206 @@
+package dev.cascade.study.story.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.cascade.engine.story.Readings.Reading;
+import dev.cascade.engine.story.Table;
+import dev.cascade.scenario.ScenarioSource;
+import dev.cascade.text.Masking;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Each case has a run without a fault, one with another seed, and one with a fault. */
+class ComparisonTest {
+  private static final Table.Owner ORDER = new Table.Owner("orders", "id");
+  private static final Table.Head ORDERS =
+      head("orders", Map.of("id", ORDER), "id", "item", "paid_at");
+  private static final Table.Head LINES =
+      head("lines", Map.of("order_id", ORDER), "order_id", "text");
+  private static final Table.Head NOTES = head("notes", Map.of(), "text", "more");
+
+  private Reading before = reading();
+  private String ignored = "";
+
+  private static Table.Head head(String name, Map<String, Table.Owner> owners, String... columns) {
+    return new Table.Head("db", Table.Unit.ROW, name, List.of(columns), List.of("paid_at"), owners);
+  }
+
+  private static Table row(Table.Head head, String... values) {
+    return new Table(head, List.of(Arrays.asList(values)));
+  }
+
+  private static Table key(String name, String value) {
+    return row(
+        new Table.Head("cache", Table.Unit.VALUE, name, List.of("value"), List.of(), Map.of()),
+        value);
+  }
+
+  private static Reading reading(Table... tables) {
+    return new Reading(List.of(tables), new TreeSet<>(), new TreeMap<>(), 0);
+  }
+
+  private List<Row> end(Table... tables) {
+    return Row.between(before, reading(tables), Set.of("db", "cache"));
+  }
+
+  private static List<Row> calls(String path, String body, String... headers) {
+    List<Row> all = new ArrayList<>();
+    for (String header : headers) {
+      String request =
+          "POST %s HTTP/1.1\r\nHost: bank\r\n%s\r\nContent-Length: %d\r\n\r\n%s"
+              .formatted(path, header, body.length(), body);
+      all.addAll(Calls.rowsOf("bank", request.getBytes(StandardCharsets.UTF_8)));
+    }
+    return all;
+  }
+
+  private static String uuid(int number) {
+    return new UUID(number, number).toString();
+  }
+
+  private List<String> difference(List<Row> plain, List<Row> varied, List<Row> faulty) {
+    Approvals approvals = Approvals.parse(new ScenarioSource("a.yaml", ignored));
+    Lens lens = new Lens(new Noise(plain, varied), approvals.isIgnored(), before);
+    assertThat(Comparison.of(lens.changeOf(varied, _ -> true), lens.changeOf(plain, _ -> true)))
+        .isEmpty();
+    return Comparison.of(lens.changeOf(faulty, _ -> true), lens.changeOf(plain, _ -> true));
+  }
+
+  @Test
+  void theValuesOfIdsAndTimesDoNotCountButANullDoes() {
+    List<Row> plain = end(row(ORDERS, "1", "lamp", "10:00"));
+    List<Row> varied = end(row(ORDERS, "1", "lamp", "11:00"));
+
+    assertThat(difference(plain, varied, end(row(ORDERS, "51", "lamp", "12:00")))).isEmpty();
+    assertThat(difference(plain, varied, end(row(ORDERS, "1", "lamp", null))))
+        .containsExactly("db  orders  item=lamp: paid_at is null, not <time>");
+  }
+
+  @Test
+  void aRowThatJoinsAnotherPartnerCounts() {
+    Table lamp = row(ORDERS, "1", "lamp", null);
+    Table desk = row(ORDERS, "2", "desk", null);
+    List<Row> plain = end(lamp, desk, row(LINES, "1", "bulb"));
+
+    assertThat(difference(plain, plain, end(lamp, desk, row(LINES, "2", "bulb"))))
+        .contains("db  lines  order_id joins other rows");
+    assertThat(
+            difference(
+                plain, plain, end(row(ORDERS, "8", "lamp", null), desk, row(LINES, "8", "bulb"))))
+        .isEmpty();
+  }
+
+  @Test
+  void theIdOfARowFromBeforeTheAttemptTellsWhichItIs() {
+    Table lamp = row(ORDERS, "1", "lamp", null);
+    Table twin = row(ORDERS, "2", "lamp", null);
+    before = reading(lamp, twin);
+    List<Row> plain = end(lamp, twin, row(LINES, "1", "bulb"));
+
+    assertThat(difference(plain, plain, end(lamp, twin, row(LINES, "2", "bulb"))))
+        .containsExactly("db  lines  text=bulb: order_id is 2, not 1");
+  }
+
+  @Test
+  void aCopyOfAnIdOutsideTheCatalogIsKnownByTheOtherSeed() {
+    List<Row> plain = end(row(ORDERS, "1", "lamp", null), key("mail", "{\"order\":1,\"n\":1}"));
+    List<Row> varied =
+        end(row(ORDERS, "101", "lamp", null), key("mail", "{\"order\":101,\"n\":1}"));
+    Table order = row(ORDERS, "34", "lamp", null);
+
+    assertThat(difference(plain, varied, end(order, key("mail", "{\"n\":1,\"order\":34}"))))
+        .isEmpty();
+    assertThat(difference(plain, varied, end(order, key("mail", "{\"order\":34,\"n\":2}"))))
+        .containsExactly("cache  mail  value.n is 2, not 1");
+    assertThat(difference(plain, varied, end(order, key("mail", "{\"order\":33,\"n\":1}"))))
+        .contains("cache  mail  value.order joins other rows");
+  }
+
+  @Test
+  void anIdInAKeyDoesNotHideItsNeighbours() {
+    List<Row> plain = end(key("job:a81f3c", "done"), key("job:count", "1"));
+    List<Row> varied = end(key("job:77e0b2", "done"), key("job:count", "1"));
+
+    assertThat(difference(plain, varied, end(key("job:0c4d11", "done"), key("job:count", "2"))))
+        .containsExactly("cache  job:count  value is 2, not 1");
+  }
+
+  @Test
+  void aRepeatedCallTellsWhetherItsKeyIsTheSame() {
+    String first = "Idempotency-Key: " + uuid(1);
+    String second = "Idempotency-Key: " + uuid(2);
+    List<Row> plain = calls("/v1/charges", "{\"cents\":5}", first);
+    List<Row> varied = calls("/v1/charges", "{\"cents\":5}", second);
+
+    assertThat(difference(plain, varied, calls("/v1/charges", "{\"cents\":5}", first, first)))
+        .containsExactly(
+            "bank  POST /v1/charges  2 calls, not 1, with the same header idempotency-key");
+    assertThat(difference(plain, varied, calls("/v1/charges", "{\"cents\":5}", first, second)))
+        .containsExactly("bank  POST /v1/charges  2 calls, not 1");
+  }
+
+  @Test
+  void aRowThatOnlyAFaultLeavesIsShownWithoutItsIdsAndTimes() {
+    Table order = row(ORDERS, "1", "lamp", null);
+    Table note = row(NOTES, "at 2026-01-01T00:00:12Z " + uuid(3), "1767225612345");
+
+    assertThat(difference(end(order), end(order), end(order, note)))
+        .containsExactly("db  notes  1 row, not 0: text=\"at <time> <id>\", more=<time>");
+  }
+
+  @Test
+  void ignoredTablesColumnsAndKeysDoNotCount() {
+    ignored = "- ignore: db notes\n- ignore: db orders.item\n- ignore: cache bull:*";
+    List<Row> plain = end(row(ORDERS, "1", "lamp", null));
+
+    assertThat(
+            difference(
+                plain,
+                plain,
+                end(
+                    row(ORDERS, "1", "desk", null),
+                    row(NOTES, "a", "b"),
+                    key("bull:id", "2"),
+                    key("bulk", "2"))))
+        .containsExactly("cache  bulk  1 value, not 0: value=2");
+  }
+
+  @Test
+  void whatIsCutStillTellsTwoStatesApart() {
+    List<List<String>> all =
+        Stream.of("a", "b")
+            .flatMap(
+                last ->
+                    Stream.of(
+                        end(row(NOTES, "x".repeat(99) + last, null)),
+                        end(
+                            IntStream.range(0, 500)
+                                .mapToObj(i -> row(NOTES, "n" + i, i == 499 ? last : null))
+                                .toArray(Table[]::new))))
+            .map(faulty -> difference(end(), end(), faulty))
+            .toList();
+
+    assertThat(all)
+        .doesNotHaveDuplicates()
+        .allSatisfy(lines -> assertThat(lines).hasSizeLessThan(13));
+  }
+
+  @Test
+  void aSecretIsMaskedBeforeItsValueIsCut() {
+    String secret = "marked-secret-of-an-end-state-0123456789";
+    Masking.hide(secret);
+
+    assertThat(difference(end(), end(), end(row(NOTES, "the key is " + secret, null))))
+        .containsExactly("db  notes  1 row, not 0: text=\"the key is ***\", more=null");
+  }
+}
