@@ -48,7 +48,8 @@ public final class MySql {
   /**
    * Only the set-up can reach its server. MariaDB prints a page of advice after an error. The time
    * zones are those that the official images load. The initialization takes them, so that the next
-   * server can have one as its default. Their entry points also run the scripts of that folder.
+   * server can have one as its default. Their entry points also run the scripts of that folder,
+   * whose errors could quote a Secret.
    */
   private static final String SET_UP =
       """
@@ -62,7 +63,7 @@ public final class MySql {
       script() { base64 -d /tmp/set-up/$1 | sql %s 2>/tmp/set-up/error || { cat /tmp/set-up/$1.name /tmp/set-up/error; exit 1; }; }
       for number in $(seq %d); do script $number; done
       [ -e /tmp/set-up/1 ] || for file in /docker-entrypoint-initdb.d/*; do case $file in
-        *.sql) base64 "$file" >/tmp/set-up/0; echo "In $file:" >/tmp/set-up/0.name; script 0;;
+        *.sql) sql %6$s <"$file" 2>/tmp/set-up/error || { echo "In $file:"; grep -o '^ERROR[^:]*' /tmp/set-up/error; exit 1; };;
         *.sh|*.sql.bz2|*.sql.gz|*.sql.xz|*.sql.zst) echo "Only .sql files run here, not $file. Maybe give MySql a schema, which replaces them?"; exit 1;;
       esac; done
       kill $!; wait $!; rm -r /tmp/set-up

@@ -219,6 +219,11 @@ final class ContainerEnvironment {
       reading.omissions.add("the volume at " + folder, mount);
     } else if (sources.isEmpty()) {
       volumes.addEmptyDir(mount, folder, partOf(mount));
+    } else if ((folder + "/").startsWith(PostgresContainer.SCRIPTS)
+        && sources.stream().anyMatch(source -> binaryDataOf(source).isPresent())) {
+      reading.refuse(
+          mount,
+          "A database's initial scripts cannot be binaryData here. Maybe unpack them into data?");
     } else {
       volumes.addFiles(mount, folder, addFiles(mount));
     }
@@ -254,7 +259,7 @@ final class ContainerEnvironment {
     }
     reading.refuse(
         expression,
-        "A subPathExpr can have only variables that a fieldRef fills, and no subPath beside it. Maybe write its value as a subPath?");
+        "A subPathExpr can have only variables with the pod's name, namespace, labels or address here, and no subPath beside it. Maybe write its value as a subPath?");
     return "";
   }
 

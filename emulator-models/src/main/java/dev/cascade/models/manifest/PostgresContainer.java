@@ -20,7 +20,7 @@ record PostgresContainer(Reading reading, Node container, ContainerEnvironment e
   /** The image's default, up to PostgreSQL 17; later ones lie beside it. */
   private static final String PGDATA = "/var/lib/postgresql/data";
 
-  private static final String SCRIPTS = "/docker-entrypoint-initdb.d/";
+  static final String SCRIPTS = "/docker-entrypoint-initdb.d/";
 
   private static final Pattern SETTING =
       Pattern.compile("(?:-c|--)([\\w.-]+)=(.*)", Pattern.DOTALL);

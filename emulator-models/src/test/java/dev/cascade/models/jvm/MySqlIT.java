@@ -92,6 +92,9 @@ class MySqlIT {
   void podRunsTheInitialScriptsOfItsManifest(@TempDir Path folder) throws Exception {
     assertThat(podWith(folder, "2-rows.sql").recording().log())
         .anyMatch(line -> line.endsWith("memo.ibd"));
+    assertThat(String.valueOf(podWith(folder, "0-early.sql").end().failure()))
+        .contains("0-early.sql", "at line 1")
+        .doesNotContain("memo");
     assertThat(String.valueOf(podWith(folder, "2-rows.sh").end().failure()))
         .contains("Only .sql files run here");
   }

@@ -343,7 +343,7 @@ class VolumesScenarioTest {
             .image("reader", LinuxProgram.of("reader", 1).script("true"));
 
     assertThatThrownBy(pair::entry)
-        .hasMessageContaining("only variables that a fieldRef fills")
+        .hasMessageContaining("only variables with the pod's name")
         .hasMessageNotContaining("sesame");
   }
 
