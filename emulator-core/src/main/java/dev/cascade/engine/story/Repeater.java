@@ -66,10 +66,11 @@ public final class Repeater {
 
   /**
    * The quiet time after a try, by its number from 0. The next try could cancel a timer that this
-   * one has set, so that gets the time which a settling would have given it.
+   * one has set, so that gets the time which it would have had alone.
    */
   public Duration pauseAfter(int number) {
-    return number < story.plan().repeats().settled() ? story.plan().restAfterFault() : PAUSE;
+    Repeats order = story.plan().repeats();
+    return number < order.settled() ? order.pause() : PAUSE;
   }
 
   private Optional<Wait> afterProbe(Attempt failed) {

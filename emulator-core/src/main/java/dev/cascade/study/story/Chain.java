@@ -6,6 +6,7 @@ import dev.cascade.engine.story.RunningStory.Phase;
 import dev.cascade.engine.story.StoryPlan;
 import dev.cascade.study.story.Point.Kind;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,9 +66,33 @@ record Chain(List<Point> links, int faults, boolean isInOneTry) {
         .filter(one -> canRepeat && one.step().first().index <= firstHarm)
         // A delayed request arrives in the end.
         .filter(one -> one.kind() != Kind.DELAY || listing.watch.proofs().leavesNothing(one.step()))
-        .gather(Gatherers.windowFixed(Math.clamp(WAITS_MAX.dividedBy(rest), 1, LINKS_MAX)))
+        .gather(
+            Gatherers.windowFixed(
+                Math.clamp(
+                    WAITS_MAX.dividedBy(pauseAfter(links.getFirst(), listing, rest)),
+                    1,
+                    LINKS_MAX)))
         .map(Chain::of)
         .toList();
+  }
+
+  /**
+   * The time from the end of a link's attempt until that of the story, if it settles for a time.
+   */
+  static Duration pauseAfter(Point link, StoryRun listing, Duration rest) {
+    RunningStory story = listing.story();
+    long endNanos = story.attempts().get(link.step().setting.attempts() - 1).endNanos();
+    Duration own =
+        Duration.ofNanos(story.watchedUntilNanos() - endNanos)
+            .truncatedTo(ChronoUnit.SECONDS)
+            .plusSeconds(1);
+    return own.plus(
+        rest.compareTo(listing.plan.rest()) > 0 ? rest.minus(listing.plan.rest()) : Duration.ZERO);
+  }
+
+  /** Whether so many faults in a row would have shown a leak. */
+  static boolean showsLeaks(int faults) {
+    return faults >= FAULTS_FOR_LEAKS - 1;
   }
 
   Chain withLinks(List<Point> others) {

@@ -32,6 +32,10 @@ final class ChainRuns {
   private final Map<Point, PointVerdict> passes = new LinkedHashMap<>();
   private final List<Chain> followers = new ArrayList<>();
   private int fruitless;
+
+  /** Whether a try has been refused before its fault, as when a token has expired in the pauses. */
+  private boolean hasRunOut;
+
   private int faultsSurvived;
   private @Nullable Leak leak;
 
@@ -53,6 +57,12 @@ final class ChainRuns {
         left > 0 && runs.fruitless < FRUITLESS_MAX && runs.leak == null && !runs.waiting.isEmpty();
         left--) {
       runs.run(runs.waiting.remove());
+    }
+    if (runs.hasRunOut
+        && runs.leak == null
+        && !Chain.showsLeaks(runs.faultsSurvived)
+        && chain.links().size() > 1) {
+      runs.run(Chain.of(List.of(chain.links().getLast()))); // its faults take a second each
     }
     return runs;
   }
@@ -125,6 +135,8 @@ final class ChainRuns {
       lookForLeak(chain, run);
     }
     faultsSurvived = Math.max(faultsSurvived, met - 1);
+    hasRunOut |=
+        met < run.story().repeater().tries().size() && chain.linkOf(0).kind() != Point.Kind.DELAY;
     if (holds(run) && run.story().repeater().tries().size() == 1) { // as it would have had alone
       passes.put(chain.linkOf(0), PointVerdict.of(StoryDigest.of(run)));
     }

@@ -390,6 +390,12 @@ final class StorySearch {
   private StoryPlan planOf(Chain chain, Duration rest, int faults, Duration probeFor) {
     return plainPlanOf(Mode.AS_WRITTEN)
         .withFault(Duration.ofNanos(chain.linkOf(0).trigger().timeNanos()), rest)
-        .repeating(new Repeats(chain.attempt(), faults, chain.links().size(), probeFor));
+        .repeating(
+            new Repeats(
+                chain.attempt(),
+                faults,
+                chain.links().size(),
+                Chain.pauseAfter(chain.linkOf(0), first(), rest),
+                probeFor));
   }
 }

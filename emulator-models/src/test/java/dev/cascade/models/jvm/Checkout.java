@@ -48,6 +48,7 @@ final class Checkout {
   private Future<?> undoing;
   private ByteBuffer mark;
   private boolean isJammed;
+  private final long startMillis = System.currentTimeMillis();
   private int failures;
   private long openUntilMillis;
   private long sulksUntilMillis;
@@ -144,7 +145,7 @@ final class Checkout {
             default -> order();
           };
     } catch (SQLException | InterruptedException | RuntimeException failed) {
-      status = 500;
+      status = failed instanceof SecurityException ? 401 : 500;
       body = failed;
       disconnect();
     }
@@ -155,7 +156,9 @@ final class Checkout {
   }
 
   private int order() throws SQLException, InterruptedException {
-    if (undoing != null) {
+    if (has("tokens") && System.currentTimeMillis() - startMillis > 520_000) {
+      throw new SecurityException("The token has expired.");
+    } else if (undoing != null) {
       undoing.cancel(false);
     }
     if (has("polls") && poller == null) {
@@ -231,7 +234,10 @@ final class Checkout {
       } else if (item == 3 && has("undoes")) {
         undoing =
             Executors.newSingleThreadScheduledExecutor()
-                .schedule(() -> job("insert into receipts values (-1)"), 30, TimeUnit.SECONDS);
+                .schedule(
+                    () -> job("insert into receipts values (-1)"),
+                    has("slowly") ? 90 : 30,
+                    TimeUnit.SECONDS);
       }
       throw failed;
     }

@@ -21,6 +21,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -81,6 +82,13 @@ final class CheckoutStories {
   @AtEachStep(of = "shop", faults = LOST_REQUEST)
   void losses(Story story) throws Exception {
     order(story);
+  }
+
+  @AtEachStep(of = "shop", faults = LOST_REQUEST, lookAhead = "0s")
+  void patient(Story story) throws Exception {
+    boolean isConfirmed = story.attempt(() -> call("shop/orders"));
+    story.settle(Duration.ofMinutes(3));
+    check(isConfirmed);
   }
 
   @AtEachStep(of = "shop", faults = KILL)

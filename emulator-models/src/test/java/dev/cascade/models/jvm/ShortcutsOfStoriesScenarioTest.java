@@ -80,6 +80,14 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
 
   @Test
   @Tag("long")
+  void leakIsFoundAlsoIfATokenExpiresDuringTheChain() {
+    launch("losses", "leaks tokens");
+
+    assertThat(messageOf(namesWith(Status.FAILED).getLast())).contains("does not recover");
+  }
+
+  @Test
+  @Tag("long")
   void breakerThatLetsGoAgainIsNoLeak() {
     launch("losses", "breaker");
 
@@ -170,6 +178,7 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     "delays, hides reaps, delay of SELECT prices #8",
     "order, swallows, loss of SELECT prices #3",
     "order, undoes, loss of SELECT prices #3",
+    "patient, undoes slowly, loss of SELECT prices #3",
     "order, maps, kill before SELECT prices #3",
     "order, hides, kill before SELECT prices #8",
     "order, hides async, kill before SELECT prices #8",
