@@ -166,6 +166,8 @@ public final class CascadeMain implements Callable<Integer> {
         .setOut(out)
         .setErr(new PrintableWriter(CommandName.ofProcess().in(err)))
         .setCaseInsensitiveEnumValuesAllowed(true)
+        .setExpandAtFiles(
+            args.length == 0 || !args[0].equals("story")) // as for curl -d @order.json
         .setParameterExceptionHandler(CascadeMain::correct)
         .setExecutionExceptionHandler(CascadeMain::explain)
         .setExecutionStrategy(CascadeMain::withModels);

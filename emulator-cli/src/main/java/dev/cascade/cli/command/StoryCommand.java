@@ -27,6 +27,7 @@ import dev.cascade.study.story.state.Approvals;
 import dev.cascade.text.Masking;
 import dev.cascade.text.Wrapping;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** Gives a request a fault at each step, and compares the end states. */
 @Command(
@@ -51,6 +53,14 @@ import picocli.CommandLine.Option;
     sortOptions = false)
 public final class StoryCommand implements Callable<Integer> {
   @Mixin ScenarioOptions which = new ScenarioOptions();
+
+  @Parameters(
+      index = "1..*",
+      paramLabel = "COMMAND",
+      description =
+          "The request, after --. It runs inside the emulation, and fails by its status or by an HTTP error.")
+  List<String> request = new ArrayList<>();
+
   @Mixin ScriptOptions script = new ScriptOptions();
   @Mixin StoryOptions options = new StoryOptions();
 
@@ -68,6 +78,7 @@ public final class StoryCommand implements Callable<Integer> {
       throw new UsageException(
           "A story lasts as long as its system works. Maybe leave out --duration?");
     }
+    script.command.addAll(request);
     String text = script.text();
     Path approvals = script.approvalsBeside(which.file());
     StoryTerms terms = options.terms(Approvals.read(approvals));

@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Tells a script's story, as a test's method does. It runs inside the emulation, and takes its
@@ -86,6 +87,7 @@ final class Director {
   }
 
   void tell(Story story) throws IOException {
+    new Thread(Director::stay, "keeper").start();
     try (ServerSocket server = new ServerSocket(PORT)) {
       Caller caller = new Caller(server);
       for (; !caller.word(0).matches("end|mistake"); caller = new Caller(server)) {
@@ -97,6 +99,13 @@ final class Director {
         caller.close();
       }
       end(caller, story);
+    }
+  }
+
+  /** A program that has had a port is a server, whose exit would get a warning. */
+  private static void stay() {
+    while (!Thread.interrupted()) {
+      LockSupport.park();
     }
   }
 

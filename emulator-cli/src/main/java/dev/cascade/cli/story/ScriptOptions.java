@@ -13,16 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** What a story does, and where its approvals are. */
 public final class ScriptOptions {
-  @Parameters(
-      index = "1..*",
-      paramLabel = "COMMAND",
-      description =
-          "The request, after --. It runs inside the emulation, and fails by its status or by an HTTP error.")
-  List<String> command = new ArrayList<>();
+  /** The request. Only the command can declare it, as it follows the scenario. */
+  public final List<String> command = new ArrayList<>();
 
   @Option(
       names = "--script",

@@ -9,7 +9,7 @@ refuse() {
 }
 
 call() { # opens descriptor 9, and sends a verb with its words
-  exec 9<>/dev/tcp/story-1/7 && printf '%s\n' "${*//$'\n'/ }" >&9
+  exec 9<>/dev/tcp/story-1/7 && printf '%s\n' "${*//[$'\r\n']/ }" >&9
 }
 
 save() { # keeps a command in a file, with the variables and the folder of this call
@@ -28,7 +28,8 @@ serve() { # runs that file whenever the Director asks, and returns its verdict
     status=$?
     mapfile -t errors <"$output.errors"
     ((${#errors[@]} == 0)) || printf '%s\n' "${errors[@]}" >&2
-    printf '%s %s\n' "$status" "${errors[*]: -1}" >&9
+    rest=${errors[*]: -1}
+    printf '%s %s\n' "$status" "${rest##*$'\r'}" >&9
   done
   [[ ! -s $output ]] || cat "$output"
   [[ $verb != mistake ]] || refuse "$rest"

@@ -539,7 +539,7 @@ public final class TcpSocket extends IpSocket {
     for (int i = 0; i < passage.httpRequestsBegun(); i++) {
       ((LowLevel) process.env).httpCalls().requested(this);
     }
-    if (servesProgram(passage)) {
+    if (servesProgram(passage) && !socket.hasGotFin()) { // else its body may have broken off
       passage.httpStatuses().forEach(status -> calls().answered(this, status));
     }
     httpDebts += 2 * passage.httpRequestsBegun() - passage.httpRequestsEnded();

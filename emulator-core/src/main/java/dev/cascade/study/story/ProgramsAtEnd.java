@@ -16,26 +16,33 @@ import java.util.function.Predicate;
  * @param absence says which program did not serve, and why
  * @param waits the lines that show who waited, unless the story was over
  * @param errors a text for each service that has had errors during the story
+ * @param errorsOfNamed those of the programs that get the faults
  */
-record ProgramsAtEnd(String absence, List<String> waits, List<String> errors) {
-  static final ProgramsAtEnd UNKNOWN = new ProgramsAtEnd("", List.of(), List.of());
+record ProgramsAtEnd(
+    String absence, List<String> waits, List<String> errors, List<String> errorsOfNamed) {
+  static final ProgramsAtEnd UNKNOWN = new ProgramsAtEnd("", List.of(), List.of(), List.of());
 
   static ProgramsAtEnd of(Inspection inspection, StoryTerms terms) {
     RunningStory story = inspection.story();
     Predicate<String> isService = host -> isService(host, inspection, terms);
     List<String> errors = new ArrayList<>();
+    List<String> ofNamed = new ArrayList<>();
     for (ProgramLife one : inspection.allPrograms()) {
       List<String> last = one.errorsSince(story.begunNanos());
       if (!last.isEmpty() && isService.test(one.shown().host())) {
         errors.add(
             "The last errors of %s:\n%s"
                 .formatted(one.shown().host(), String.join("\n", last).indent(2).stripTrailing()));
+        if (terms.names(one.shown().process(), one.shown().host())) {
+          ofNamed.add(errors.getLast());
+        }
       }
     }
     return new ProgramsAtEnd(
         story.absence().orElse(""),
         story.phase() == Phase.OVER ? List.of() : WaitLines.of(inspection, isService),
-        errors);
+        errors,
+        ofNamed);
   }
 
   /** Whether a host runs a program of the user's, other than the story. */

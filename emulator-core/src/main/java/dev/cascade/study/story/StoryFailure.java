@@ -58,9 +58,10 @@ record StoryFailure(StoryRun run, StoryRun listing) {
         lines.addAll(run.watch.atEnd().waits());
       }
       if (isTimeout
-          || run.plan.has(StoryPlan.Extra.READS_STATES)
           || (point == null && (run.outcome() == Outcome.VIOLATED || failed().isPresent()))) {
         run.watch.atEnd().errors().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
+      } else if (run.plan.has(StoryPlan.Extra.READS_STATES)) { // no assertion says what is wrong
+        run.watch.atEnd().errorsOfNamed().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
       }
     }
     lines.addAll(steps());
