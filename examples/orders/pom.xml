@@ -80,6 +80,7 @@
           <!-- These fail on purpose, so they run only if -Dtest names them. -->
           <excludes>
             <exclude>**/OrderStoriesTest.java</exclude>
+            <exclude>**/OrderEndStatesTest.java</exclude>
           </excludes>
         </configuration>
       </plugin>

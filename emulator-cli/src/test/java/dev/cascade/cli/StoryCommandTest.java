@@ -141,6 +141,14 @@ class StoryCommandTest {
 
   @Test
   @Tag("long")
+  void anotherJvmGivesTheSameVerdict() {
+    Cli.Said said = story("--of shop --look-ahead 0s --jvms 2 " + ORDER);
+
+    assertThat(said.out()).contains(TWICE, "1 point fails").containsPattern("other JVMs +[1-9]");
+  }
+
+  @Test
+  @Tag("long")
   void aMistakeInAScriptIsNamed() {
     assertThat(script("#!/bin/sh\nstory atempt true\n", "-q").out()).contains("no verb (atempt)");
   }

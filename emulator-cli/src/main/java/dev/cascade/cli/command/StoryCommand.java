@@ -80,6 +80,7 @@ public final class StoryCommand implements Callable<Integer> {
     }
     script.command.addAll(request);
     String text = script.text();
+    Masking.hideVariables(text::contains); // the user's shell has put them in
     Path approvals = script.approvalsBeside(which.file());
     StoryTerms terms = options.terms(Approvals.read(approvals));
     Emulation scripted = scripted(text, terms);
@@ -98,7 +99,7 @@ public final class StoryCommand implements Callable<Integer> {
           new StoryReport(
               loop,
               new StoryReport.Places(title, runs.folder(), page, approvals),
-              this::command,
+              new Repeats(),
               output);
       int cores = Runtime.getRuntime().availableProcessors();
       StoryRun first = loop.list(selection, Math.min(cores, RunPool.costlyRunsInHeap()));
@@ -141,17 +142,28 @@ public final class StoryCommand implements Callable<Integer> {
     }
   }
 
-  private String command(@Nullable Point point) {
-    return Masking.shown(
-        which.printed("./cascade story " + which.typed())
-            + options.typed()
-            + (seed == null ? "" : " --seed " + seed)
-            + mitigations.typed()
-            + Models.arguments().stream()
-                .map(word -> " " + Shell.quoted(word))
-                .collect(Collectors.joining())
-            + (point == null ? "" : " --point " + point.number())
-            + script.typed());
+  private final class Repeats implements StoryReport.Commands {
+    @Override
+    public String printed(@Nullable Point point) {
+      return Masking.shown(which.printed(start(point)) + script.typed(true));
+    }
+
+    @Override
+    public String saved(@Nullable Point point) {
+      return Masking.shown(start(point) + script.typed(false));
+    }
+
+    private String start(@Nullable Point point) {
+      return "./cascade story "
+          + which.typed()
+          + options.typed()
+          + (seed == null ? "" : " --seed " + seed)
+          + mitigations.typed()
+          + Models.arguments().stream()
+              .map(word -> " " + Shell.quoted(word))
+              .collect(Collectors.joining())
+          + (point == null ? "" : " --point " + point.number());
+    }
   }
 
   private void tell(String line) {

@@ -110,8 +110,8 @@ public final class ScriptOptions {
         : scenario.resolveSibling("%s.%s.approved.yaml".formatted(stemOf(scenario), name()));
   }
 
-  /** With a space before each word. The command comes last. */
-  public String typed() {
+  /** With a space before each word. The command comes last, or a mask in its place. */
+  public String typed(boolean showsCommand) {
     return Stream.of(
             Stream.ofNullable(script).flatMap(one -> Stream.of("--script", one.toString())),
             files.stream().flatMap(one -> Stream.of("--file", one.toString())),
@@ -119,7 +119,8 @@ public final class ScriptOptions {
             Stream.ofNullable(approvals).flatMap(one -> Stream.of("--approvals", one.toString())),
             command.isEmpty()
                 ? Stream.<String>empty()
-                : Stream.concat(Stream.of("--"), command.stream()))
+                : Stream.concat(
+                    Stream.of("--"), showsCommand ? command.stream() : Stream.of(Masking.MASK)))
         .flatMap(words -> words)
         .map(word -> " " + Shell.quoted(word))
         .collect(Collectors.joining());

@@ -7,7 +7,6 @@ import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.PageKind;
-import dev.cascade.cli.option.Repeat;
 import dev.cascade.cli.process.ExitCode;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.folder.JunitXml;
@@ -29,14 +28,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Gathers the verdicts of a story's points, for the terminal, JSON, JUnit XML and the page. */
 public final class StoryReport {
   private final StoryLoop loop;
   private final Places places;
-  private final Function<@Nullable Point, String> commands;
+  private final Commands commands;
   private final OutputOptions output;
   private final ObjectNode json = JsonNodeFactory.instance.objectNode();
   private final ArrayNode points = json.arrayNode();
@@ -56,12 +54,15 @@ public final class StoryReport {
     }
   }
 
-  /** Takes the command that repeats a point, or for null the story. */
-  public StoryReport(
-      StoryLoop loop,
-      Places places,
-      Function<@Nullable Point, String> commands,
-      OutputOptions output) {
+  /** The commands that repeat a point, or for null the story. */
+  public interface Commands {
+    String printed(@Nullable Point point);
+
+    /** A run's folder has no value that a program gets. */
+    String saved(@Nullable Point point);
+  }
+
+  public StoryReport(StoryLoop loop, Places places, Commands commands, OutputOptions output) {
     this.loop = loop;
     this.places = places;
     this.commands = commands;
@@ -97,7 +98,7 @@ public final class StoryReport {
       firstFailure = firstFailure == null ? point : firstFailure;
     }
     if (message != null) {
-      own.put("message", message).put("command", commands.apply(point));
+      own.put("message", message).put("command", commands.printed(point));
     }
     note(point.number() + ": " + point.name(), tried.outcome(), run, message);
   }
@@ -119,7 +120,7 @@ public final class StoryReport {
             begun,
             run.result(),
             AnswerSearch.of(run.result()),
-            Repeat.of(begun.path(), run.result()),
+            commands.saved(point),
             PageKind.NONE);
     saved.requireSaved();
     to.put("runFolder", saved.folder());
@@ -176,7 +177,7 @@ public final class StoryReport {
     }
     if (firstFailure != null) {
       lines.addAll(
-          List.of("To repeat one point, with its steps:", "  " + commands.apply(firstFailure)));
+          List.of("To repeat one point, with its steps:", "  " + commands.printed(firstFailure)));
     }
     lines.addAll(Proposal.save(verdict, approvals, places.page, places.approvals));
     print(lines);

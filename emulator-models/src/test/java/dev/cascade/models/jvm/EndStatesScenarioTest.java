@@ -80,7 +80,7 @@ class EndStatesScenarioTest extends StoryLaunches {
   void aKnownViolationCanBeAcceptedAndNoOther() throws IOException {
     approve("asserted", "- {accept: 'charges: 3', reason: issue 12}");
     tell("asserted");
-    assertThat(messageOf("loss of the reply to POST /add")).contains("- accept: 'charges: 2'");
+    assertThat(messageOf("loss of the reply to POST /add")).contains("- accept: \"charges: 2\"");
 
     approve("asserted", "- {accept: 'charges: 2', reason: issue 12}");
     tell("asserted");
@@ -131,10 +131,11 @@ class EndStatesScenarioTest extends StoryLaunches {
   @Test
   @Tag("long")
   @EnabledIf("dev.cascade.models.linux.MySql#isAvailable")
-  void rowsOfMySqlAreRead() {
+  void rowsOfMySqlAreRead() { // no rollback undoes its orders, which are a table in memory
     System.setProperty(CheckoutStories.QUIRKS, "swallows");
 
-    assertThat(tell("onMySql")).contains("db orders total is 50, not 60", "2 points fail in 1 way");
+    assertThat(tell("onMySql"))
+        .contains("db orders total is 50, not 60", "db receipts 0 rows, not 1");
   }
 
   @Test

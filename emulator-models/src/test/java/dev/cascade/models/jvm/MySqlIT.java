@@ -94,7 +94,7 @@ class MySqlIT {
         .anyMatch(line -> line.endsWith("memo.ibd"));
     assertThat(String.valueOf(podWith(folder, "0-early.sql").end().failure()))
         .contains("0-early.sql", "at line 1")
-        .doesNotContain("memo");
+        .doesNotContain("rename table");
     assertThat(String.valueOf(podWith(folder, "2-rows.sh").end().failure()))
         .contains("Only .sql files run here");
   }

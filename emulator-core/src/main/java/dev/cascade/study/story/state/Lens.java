@@ -83,7 +83,7 @@ final class Lens {
               } else if (value == null || row.head().times().contains(name)) {
                 seen.item.fields().put(name, value == null ? null : Shapes.TIME);
               } else if (located.idsOfName().contains(name) || isId(row.head(), field, value)) {
-                seen.item.fields().put(name, Shapes.ID);
+                seen.item.fields().put(name, noise.withoutId(field, value));
                 seen.ids.put(name, value);
               } else {
                 seen.item.fields().put(name, Shapes.without(value));

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Noise {
   private static final Pattern SEGMENT = Pattern.compile("[^:/{} ]+");
 
+  private static final Pattern WORD = Pattern.compile("\\S+");
+  private static final Pattern IDS = Pattern.compile("<id>(?:\\s+<id>)++");
+
   /** Two ids of this length are never equal by chance. */
   private static final int DISTINCT_LENGTH = 16;
 
@@ -32,6 +36,9 @@ final class Noise {
 
   /** The fields whose values differ between the runs, each with those that do not. */
   private final Map<Field, Set<String>> varying = new LinkedHashMap<>();
+
+  /** The words that both runs have in those. */
+  private final Map<Field, Set<String>> stableWords = new LinkedHashMap<>();
 
   /** Equal for the fields that hold copies of one id. */
   private final Map<Field, String> families = new LinkedHashMap<>();
@@ -49,6 +56,8 @@ final class Noise {
         (field, values) -> {
           Set<String> others = second.getOrDefault(field, values);
           if (!others.equals(values)) {
+            stableWords.put(field, wordsOf(values));
+            Objects.requireNonNull(stableWords.get(field)).retainAll(wordsOf(others));
             values.retainAll(others);
             varying.put(field, values);
           }
@@ -61,6 +70,13 @@ final class Noise {
         holders.keySet().forEach(field -> families.putIfAbsent(field, family));
       }
     }
+  }
+
+  private static Set<String> wordsOf(Set<String> values) {
+    return values.stream()
+        .flatMap(value -> WORD.matcher(value).results())
+        .map(word -> word.group())
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
   private static Set<String> segmentsOf(List<Row> rows) {
@@ -135,6 +151,19 @@ final class Noise {
     return plain.equals(Shapes.ID)
         || (!plain.equals(Shapes.TIME) && stable != null && !stable.contains(plain))
         || (!known.contains(field) && Shapes.isHash(value));
+  }
+
+  /** Returns what counts of an id. In a sentence with one, that is the other words. */
+  String withoutId(Field field, String value) {
+    Set<String> stable = stableWords.getOrDefault(field, Collections.emptySet());
+    String words =
+        WORD.matcher(Shapes.without(value))
+            .replaceAll(
+                one ->
+                    stable.contains(one.group())
+                        ? Matcher.quoteReplacement(one.group())
+                        : Shapes.ID);
+    return value.contains(" ") ? IDS.matcher(words).replaceAll(Shapes.ID) : Shapes.ID;
   }
 
   /** Returns what is equal for two ids if they join their rows; empty if this one joins none. */

@@ -58,7 +58,7 @@ class ApprovalsTest {
           - ignore: audit                        | needs a store
           - ignor: db audit                      | no known key
           - accept: two charges                  | a text as its reason
-          - {accept: a, reason: b, resaon: c}    | Maybe reason
+          - {accept: a, reason: b, resaon: c}    | Maybe "reason"
           - approve: confirmed                   | the heading and the difference
           """)
   void aMistakeIsNamedWithItsLine(String text, String words) {

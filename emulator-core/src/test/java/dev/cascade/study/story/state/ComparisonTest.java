@@ -127,6 +127,15 @@ class ComparisonTest {
   }
 
   @Test
+  void anIdInASentenceDoesNotHideItsOtherWords() {
+    List<Row> plain = end(key("mail", "Order 1 costs 60"));
+    List<Row> varied = end(key("mail", "Order 101 costs 60"));
+
+    assertThat(difference(plain, varied, end(key("mail", "Order 34 costs 60")))).isEmpty();
+    assertThat(difference(plain, varied, end(key("mail", "Order 1 costs 50")))).hasSize(1);
+  }
+
+  @Test
   void anIdInAKeyDoesNotHideItsNeighbours() {
     List<Row> plain = end(key("job:a81f3c", "done"), key("job:count", "1"));
     List<Row> varied = end(key("job:77e0b2", "done"), key("job:count", "1"));
