@@ -60,7 +60,7 @@ class StoryCommandTest {
       delimiter = '|',
       textBlock =
           """
-          --of shpo -- true                 | no program (shpo). Maybe shop?
+          --of shpo -- true                 | no program (shpo). Maybe "shop"?
           --of shop -- no-such-program      | (no-such-program) is not installed
           --of shop                         | either a command or --script
           --of shop --faults kil -- true    | no fault (kil)

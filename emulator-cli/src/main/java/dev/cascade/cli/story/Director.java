@@ -66,7 +66,7 @@ final class Director {
     }
   }
 
-  /** Its class would tell a user nothing. */
+  @SuppressWarnings("OverrideThrowableToString") // its class would tell a script's author nothing
   private static final class CommandFailure extends IOException {
     private static final long serialVersionUID = 1;
 

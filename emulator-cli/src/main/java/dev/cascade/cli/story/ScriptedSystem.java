@@ -4,6 +4,7 @@ import dev.cascade.engine.check.RunsStories;
 import dev.cascade.jvm.story.StoryProgram;
 import dev.cascade.models.linux.LinuxConfig;
 import dev.cascade.models.linux.LinuxProgram;
+import dev.cascade.models.program.Lifecycle;
 import dev.cascade.models.program.ProgramConfig;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Shell;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The programs of a scenario, with a host for a story's script. */
 public final class ScriptedSystem {
@@ -67,7 +69,8 @@ public final class ScriptedSystem {
 
   private static boolean isClient(TopologyEntry<?> entry) {
     return (entry.config() instanceof LinuxConfig linux && linux.client() != null)
-        || (entry.config() instanceof ProgramConfig program && program.lifecycle().lastCheck());
+        || (entry.config() instanceof ProgramConfig program
+            && Stream.ofNullable(program.lifecycle()).anyMatch(Lifecycle::lastCheck));
   }
 
   /** Returns the scenario without those, and without its loads, steps and properties. */

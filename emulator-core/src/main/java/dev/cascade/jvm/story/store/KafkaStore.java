@@ -140,7 +140,7 @@ final class KafkaStore implements Store {
     wire.out.writeShort(version);
     wire.out.writeInt(0);
     wire.out.writeShort(0); // no client id
-    wire.out.write(request.array(), 0, request.position());
+    wire.out.write(request.array(), request.arrayOffset(), request.position());
     wire.out.flush();
     return wire.next(wire.in.readInt()).position(8);
   }
