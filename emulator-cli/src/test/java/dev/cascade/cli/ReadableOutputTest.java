@@ -26,6 +26,7 @@ class ReadableOutputTest {
       strings = {
         "--help",
         "init --help",
+        "story --help",
         "explain",
         "explain faults",
         "explain actions",
@@ -50,7 +51,7 @@ class ReadableOutputTest {
 
     assertThat(listed)
         .as("the commands in CommandOverview")
-        .startsWith("run", "init", "explore")
+        .startsWith("run", "init", "story", "explore")
         .endsWith("import", "audit")
         .containsExactlyInAnyOrderElementsOf(
             CascadeMain.COMMANDS.stream()
