@@ -12,6 +12,7 @@ import dev.cascade.linux.ptrace.Call;
 import dev.cascade.linux.ptrace.Struct;
 import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Inode;
+import dev.cascade.os.fs.Tmpfs;
 import dev.cascade.os.fs.Volume;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -130,9 +131,14 @@ final class FileCalls {
     DiskFile file = seekable(task);
     EINVAL.failIf(task.argument(2) < 0 || task.argument(3) <= 0);
     EBADF.failIf(!file.mayWrite());
-    EOPNOTSUPP.failIf(!(file.node() instanceof SharedFiles.Content) || task.intArgument(1) != 0);
+    Tmpfs memory = file.node().tmpfs();
+    if (memory == null || task.intArgument(1) != 0) {
+      throw EOPNOTSUPP.failure();
+    }
     EFBIG.failIf(task.argument(2) > Long.MAX_VALUE - task.argument(3));
-    return resize(task, file, Math.max(file.node().size(), task.argument(2) + task.argument(3)));
+    long size = Math.max(file.node().size(), task.argument(2) + task.argument(3));
+    Errno.ENOSPC.failIf(size - file.node().size() > memory.freeBytes(0));
+    return resize(task, file, size);
   }
 
   private static long hint(Task task) {

@@ -48,8 +48,8 @@ public final class MySql {
   /**
    * Only the set-up can reach its server. MariaDB prints a page of advice after an error. The time
    * zones are those that the official images load. The initialization takes them, so that the next
-   * server can have one as its default. Their entry points also run the scripts of that folder,
-   * whose errors could quote a Secret.
+   * server can have one as its default. Their entry points also make a database and a user from
+   * variables, and run the scripts of that folder. Errors of those could quote a Secret.
    */
   private static final String SET_UP =
       """
@@ -60,10 +60,19 @@ public final class MySql {
       until [ -S /tmp/set-up/socket ]; do kill -0 $!; sleep 1; done
       sql() { %s --no-defaults -uroot -S /tmp/set-up/socket --default-character-set=utf8mb4 "$@"; }
       sql </tmp/set-up/database
+      named=${MARIADB_DATABASE:-${MYSQL_DATABASE-}} user=${MARIADB_USER:-${MYSQL_USER-}} password=${MARIADB_PASSWORD:-${MYSQL_PASSWORD-}}
+      quoted() { printf %%s "$2" | sed "s/$1/&&/g"; }
+      { echo "set sql_mode=NO_BACKSLASH_ESCAPES;"
+        database=\\`$(quoted \\` "$named")\\` account="'$(quoted "'" "$user")'@'%%'"
+        [ -z "$named" ] || printf 'create database if not exists %%s;\\n' "$database"
+        [ -z "$user" ] || [ -z "$password" ] || {
+          printf "create user %%s identified by '%%s';\\n" "$account" "$(quoted "'" "$password")"
+          [ -z "$named" ] || printf 'grant all on %%s.* to %%s;\\n' "$database" "$account"; }
+      } | sql 2>/dev/null || { echo 'The database or the user that its variables name cannot be made. Maybe MYSQL_USER is root?'; exit 1; }
       script() { base64 -d /tmp/set-up/$1 | sql %s 2>/tmp/set-up/error || { cat /tmp/set-up/$1.name /tmp/set-up/error; exit 1; }; }
       for number in $(seq %d); do script $number; done
       [ -e /tmp/set-up/1 ] || for file in /docker-entrypoint-initdb.d/*; do case $file in
-        *.sql) sql %6$s <"$file" 2>/tmp/set-up/error || { echo "In $file:"; grep -o '^ERROR[^:]*' /tmp/set-up/error; exit 1; };;
+        *.sql) sql "${named:-%8$s}" <"$file" 2>/tmp/set-up/error || { echo "In $file:"; grep -o '^ERROR[^:]*' /tmp/set-up/error; exit 1; };;
         *.sh|*.sql.bz2|*.sql.gz|*.sql.xz|*.sql.zst) echo "Only .sql files run here, not $file. Maybe give MySql a schema, which replaces them?"; exit 1;;
       esac; done
       kill $!; wait $!; rm -r /tmp/set-up
@@ -200,7 +209,8 @@ public final class MySql {
                     OPTIONS,
                     product.client,
                     "'" + name + "'",
-                    schema.size()))
+                    schema.size(),
+                    name))
             .command(product.server, OPTIONS)
             .waitingFor(new ReadyWhen(PORT, null, true));
     for (int i = 0; i < schema.size(); i++) {

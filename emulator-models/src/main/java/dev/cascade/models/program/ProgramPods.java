@@ -8,6 +8,7 @@ import dev.cascade.node.Address;
 import dev.cascade.node.Env;
 import dev.cascade.node.Placement;
 import dev.cascade.node.Reference;
+import dev.cascade.node.Size;
 import dev.cascade.node.Surroundings;
 import dev.cascade.node.internal.PodRoute;
 import dev.cascade.os.fs.ContainerMounts;
@@ -15,6 +16,7 @@ import dev.cascade.os.fs.EmptyDirs;
 import dev.cascade.os.fs.HostDisk;
 import dev.cascade.os.net.HostNetwork;
 import dev.cascade.os.net.Ipv4;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +24,21 @@ import java.util.function.Predicate;
 
 /** Lets the pods of a cluster run real programs. No API. */
 public final class ProgramPods {
+  /**
+   * The tmpfs of a pod's sandbox; its size is containerd's defaultShmSize. No volume of a manifest
+   * can have its name.
+   */
+  private static final MountConfig SHARED_MEMORY =
+      new MountConfig(
+          "/dev/shm",
+          "_shm",
+          true,
+          new Size(64 << 20),
+          null,
+          false,
+          new TreeMap<>(),
+          ContainerMounts.Rights.OWNER);
+
   /**
    * What the nodes of a cluster need.
    *
@@ -76,14 +93,16 @@ public final class ProgramPods {
    * @throws IllegalArgumentException if a path does not fit those files
    */
   static void mount(Env<?> env, ContainerStart start, Placeholders ofPod) {
-    if (!start.mounts().isEmpty()) {
-      new ContainerMounts(
-              (EmptyDirs) PodControl.filesOf(env, EmptyDirs::new),
-              start.program(),
-              start.memoryBytes(),
-              start.mounts().stream().map(one -> one.forFiles(ofPod)).toList())
-          .installOn(new HostDisk(env).volume);
+    List<MountConfig> mounts = new ArrayList<>(start.mounts());
+    if (mounts.stream().noneMatch(one -> one.path().matches("/+dev(/+shm)?/*"))) {
+      mounts.addFirst(SHARED_MEMORY);
     }
+    new ContainerMounts(
+            (EmptyDirs) PodControl.filesOf(env, EmptyDirs::new),
+            start.program(),
+            start.memoryBytes(),
+            mounts.stream().map(one -> one.forFiles(ofPod)).toList())
+        .installOn(new HostDisk(env).volume);
   }
 
   /** Deletes the emptyDirs of some pods of the caller's node, given their main processes. */

@@ -59,6 +59,13 @@ class MySqlIT {
         .toList();
   }
 
+  private static final String SHOWS_TABLES =
+      """
+      $(command -v mariadbd mysqld) --defaults-file=/etc/my.cnf &
+      until $(command -v mariadb mysql) --no-defaults -h127.0.0.1 -uann -p"$MYSQL_PASSWORD" my-shop -e 'show tables'; do sleep 1; done
+      wait
+      """;
+
   private static RunResult podWith(Path folder, String script) throws Exception {
     String manifest =
         """
@@ -78,20 +85,24 @@ class MySqlIT {
               containers:
                 - name: db
                   image: mysql
+                  env:
+                    - {name: MYSQL_DATABASE, value: my-shop}
+                    - {name: MYSQL_USER, value: ann}
+                    - {name: MYSQL_PASSWORD, value: "it's a\\\\b"}
                   volumeMounts: [{name: init, mountPath: /docker-entrypoint-initdb.d}]
         """
             .formatted(script);
     Deployment db =
         Deployment.fromManifest(Files.writeString(folder.resolve("db.yaml"), manifest).toString())
-            .image("mysql", MySql.named("db").program().script("ls /data/mysql/db; sleep 9"));
-    return Emulation.of(Scenario.named("pod").duration(Duration.ofSeconds(1)).entry(db.entry()))
+            .image("mysql", MySql.named("db").program().script(SHOWS_TABLES));
+    return Emulation.of(Scenario.named("pod").duration(Duration.ofSeconds(20)).entry(db.entry()))
         .run();
   }
 
   @Test
   void podRunsTheInitialScriptsOfItsManifest(@TempDir Path folder) throws Exception {
     assertThat(podWith(folder, "2-rows.sql").recording().log())
-        .anyMatch(line -> line.endsWith("memo.ibd"));
+        .anyMatch(line -> line.endsWith(" memo"));
     assertThat(String.valueOf(podWith(folder, "0-early.sql").end().failure()))
         .contains("0-early.sql", "at line 1")
         .doesNotContain("rename table");

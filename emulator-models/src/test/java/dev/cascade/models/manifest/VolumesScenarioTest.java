@@ -235,19 +235,8 @@ class VolumesScenarioTest {
         sleep 0.1; echo fits; sleep 0.1
         head -c 200K /dev/zero > /disk/b; sleep 9
         """;
-    String manifest =
-        Files.readString(KEEPER).replace("emptyDir: {}", "emptyDir: {sizeLimit: 1Mi}");
-    Deployment keeper =
-        Deployment.fromManifest(Files.writeString(folder.resolve("a.yaml"), manifest).toString())
-            .image("keeper", LinuxProgram.of("keeper", 1).script(script));
 
-    RunResult run =
-        Emulation.of(
-                Scenario.named("volumes").duration(Duration.ofSeconds(1)).entry(keeper.entry()))
-            .run();
-
-    assertThat(run.recording().log()).anyMatch(line -> line.endsWith("fits"));
-    assertThat(String.valueOf(run.end().failure())).contains("(disk) exceeds its sizeLimit");
+    assertFitsAndThenExceeds(folder, script);
   }
 
   @Test
@@ -258,6 +247,11 @@ class VolumesScenarioTest {
           @paths = ("/proc/self/fd/" . fileno F, "/disk/a");
           syscall 265, -100, $paths[0], -100, $paths[1], 0x400 and die $!; sleep 9'
         """;
+
+    assertFitsAndThenExceeds(folder, script);
+  }
+
+  private static void assertFitsAndThenExceeds(Path folder, String script) throws IOException {
     String manifest =
         Files.readString(KEEPER).replace("emptyDir: {}", "emptyDir: {sizeLimit: 1Mi}");
     Deployment keeper =
@@ -319,6 +313,29 @@ class VolumesScenarioTest {
     assertThat(logOf(pair, 30))
         .containsSubsequence(
             "No space left on device", "1048576 /dev/shm/big", "own log", "kept after a restart");
+  }
+
+  @Test
+  void aPodSharesItsOwnMemoryWithoutAVolume(@TempDir Path folder) throws IOException {
+    String manifest =
+        """
+        kind: Deployment
+        metadata: {name: pair}
+        spec:
+          template:
+            spec:
+              containers: [{name: writer, image: writer}, {name: reader, image: reader}]
+        """;
+    String writer =
+        "[ -e /dev/shm/a ] && echo kept after a restart && sleep 99; echo shared > /dev/shm/a; sleep 2";
+    String reader = "sleep 1; cat /dev/shm/a; fallocate -l 65M /dev/shm/b; sleep 99";
+    Deployment pair =
+        Deployment.fromManifest(Files.writeString(folder.resolve("a.yaml"), manifest).toString())
+            .image("writer", LinuxProgram.of("writer", 1).script(writer))
+            .image("reader", LinuxProgram.of("reader", 1).script(reader));
+
+    assertThat(logOf(pair, 30))
+        .containsSubsequence("shared", "No space left on device", "kept after a restart");
   }
 
   @Test
