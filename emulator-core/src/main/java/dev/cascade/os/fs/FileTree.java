@@ -524,6 +524,9 @@ public final class FileTree {
     if (node.isLinkable) {
       points.named(node);
     }
+    if (node instanceof RegularFile file && file.mirror != null) {
+      file.mirror.noteStores();
+    }
     node.isLinkable = false;
   }
 

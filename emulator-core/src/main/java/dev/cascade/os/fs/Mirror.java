@@ -27,9 +27,14 @@ final class Mirror {
     collect(from, to);
     mappings++;
     isWritable |= mayStore;
-    volume.hasMappedForStores |= mayStore && file.links > 0;
+    noteStores();
     loaded.set((int) (from / BLOCK_BYTES), (int) Blocks.covering(to));
     refresh(from, to);
+  }
+
+  /** Follows a mapping and a new name: stores outlast their program only in a file with a name. */
+  void noteStores() {
+    volume.hasMappedForStores |= isWritable && file.links > 0;
   }
 
   /** Copies a range of bytes from the page cache. */

@@ -59,8 +59,7 @@ record Chain(List<Point> links, int faults, boolean isInOneTry) {
 
   /** Makes the chains for those points of one sort before which nothing lasts. */
   static List<Chain> repeating(List<Point> links, StoryRun listing, Duration rest) {
-    boolean canRepeat =
-        listing.watch.proofs().seesAllChanges() && !listing.plan.has(StoryPlan.Extra.RESENDS);
+    boolean canRepeat = !listing.plan.has(StoryPlan.Extra.RESENDS);
     long firstHarm = firstHarm(links.getFirst(), listing);
     return links.stream()
         .filter(one -> canRepeat && one.step().first().index <= firstHarm)

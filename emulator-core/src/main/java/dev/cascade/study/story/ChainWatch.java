@@ -149,10 +149,14 @@ final class ChainWatch {
             number, Objects.requireNonNull(write.effect().stream()).connection());
   }
 
-  /** Whether nothing may have lasted before the last try, such as a stored failure. */
+  /**
+   * Whether no stored failure explains the last try. One in a mapped file would have stopped the
+   * second try already.
+   */
   boolean isHarmlessBeforeLastTry(StoryRun run) {
     List<Attempt> tries = run.story().repeater().tries();
-    return isHarmless(run, tries.getFirst(), tries.getLast().begunNanos());
+    return (run.watch.proofs().seesAllChanges() || triggers.size() > 1)
+        && showsNoHarm(run, tries.getFirst(), tries.getLast().begunNanos());
   }
 
   /** Whether the last try has failed, and nothing may have lasted until the system had settled. */
@@ -167,9 +171,11 @@ final class ChainWatch {
   }
 
   private boolean isHarmless(StoryRun run, Attempt from, long untilNanos) {
-    Proofs proofs = run.watch.proofs();
-    return proofs.seesAllChanges()
-        && proofs.harmsIn(from.begunNanos(), untilNanos, this::isExcused).isEmpty();
+    return run.watch.proofs().seesAllChanges() && showsNoHarm(run, from, untilNanos);
+  }
+
+  private boolean showsNoHarm(StoryRun run, Attempt from, long untilNanos) {
+    return run.watch.proofs().harmsIn(from.begunNanos(), untilNanos, this::isExcused).isEmpty();
   }
 
   private boolean isExcused(StoryRow row) {

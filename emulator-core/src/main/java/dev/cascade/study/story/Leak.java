@@ -32,7 +32,7 @@ public final class Leak {
             Wrapping.ofLines(
                 """
                 After %s, the service does not recover: %s later, the attempt still %s.
-                The attempt was made again after each fault, and nothing was stored. The last fault was "%s".
+                The attempt was made again after each fault, and %s. The last fault was "%s".
                 Maybe each failure keeps a connection, a permit or a lock?"""
                     .formatted(
                         faults == 1 ? "1 fault" : faults + " faults in a row",
@@ -42,6 +42,9 @@ public final class Leak {
                         last.failure()
                             .map(why -> "fails.\n  " + why.replaceFirst("\\.$", ""))
                             .orElse("hangs"),
+                        run.watch.proofs().seesAllChanges()
+                            ? "nothing was stored"
+                            : "only a mapped file may have changed",
                         chain.linkOf(faults - 1).name())));
     lines.addAll(run.watch.atEnd().waits());
     run.watch.atEnd().errors().forEach(text -> lines.addAll(Wrapping.ofLines(text)));

@@ -123,6 +123,17 @@ class VolumeTest {
 
   /** Issue 86: each cut visited all unsynced writes, so that the commit seemed to be stuck. */
   @Test
+  void storesIntoAMappingCountOnceItsFileHasAName() {
+    Machine machine = new Machine();
+    OpenFile file = machine.tree.openNameless(machine.volume.root, EnumSet.of(Flag.RDWR), 0666);
+    machine.mappings.map(file.node, 0, 1, true, true);
+
+    assertThat(machine.volume.hasMappedForStores()).isFalse();
+    machine.tree.link(file.node, "/named");
+    assertThat(machine.volume.hasMappedForStores()).isTrue();
+  }
+
+  @Test
   void commitsAFullJournalOfCuts() {
     Machine machine = new Machine();
     OpenFile file = machine.open("a");

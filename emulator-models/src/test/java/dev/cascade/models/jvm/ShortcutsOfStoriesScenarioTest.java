@@ -78,10 +78,11 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
             "run: ");
   }
 
-  @Test
+  @ParameterizedTest
   @Tag("long")
-  void leakIsFoundAlsoIfATokenExpiresDuringTheChain() {
-    launch("losses", "leaks tokens");
+  @CsvSource({"leaks tokens", "leaks maps"})
+  void leakIsFoundAlsoIfNoTryOfTheChainCounts(String variant) {
+    launch("losses", variant);
 
     assertThat(messageOf(namesWith(Status.FAILED).getLast())).contains("does not recover");
   }
