@@ -302,7 +302,10 @@ class FailingDiskIT {
     assertThat(folder.resolve("keys")).isEmptyDirectory();
   }
 
-  /** Follows the calls back from the methods that write to the commands that reach them. */
+  /**
+   * Follows the calls back from the methods that write to the commands that reach them. The limit
+   * would also hit the memory of a story's programs, so its case is in {@link StoryCommandTest}.
+   */
   @Test
   void everyCommandThatWritesHasACase() {
     JavaClasses classes =
@@ -323,6 +326,7 @@ class FailingDiskIT {
     }
 
     assertThat(writing)
-        .hasSameElementsAs(Stream.concat(cases().map(Case::name), Stream.of("node")).toList());
+        .hasSameElementsAs(
+            Stream.concat(cases().map(Case::name), Stream.of("node", "story")).toList());
   }
 }

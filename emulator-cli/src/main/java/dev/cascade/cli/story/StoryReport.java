@@ -9,6 +9,7 @@ import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.PageKind;
 import dev.cascade.cli.process.ExitCode;
 import dev.cascade.run.WholeFiles;
+import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.JunitXml;
 import dev.cascade.run.folder.JunitXml.How;
 import dev.cascade.run.folder.RunFolderWriter;
@@ -41,6 +42,9 @@ public final class StoryReport {
   private final List<JunitXml.TestCase> tests = new ArrayList<>();
   private ExitCode code = ExitCode.AS_EXPECTED;
   private @Nullable Point firstFailure;
+
+  /** The first file that could not be written. The verdict is printed all the same. */
+  private @Nullable WriteException problem;
 
   /**
    * Its files.
@@ -114,19 +118,34 @@ public final class StoryReport {
       lines.add("  " + places.approvals + ":");
       loop.acceptanceOf(run).forEach(line -> lines.add("    " + line));
     }
-    RunFolderWriter begun = RunFolderWriter.begin(places.runs, run.result().scenario());
-    SavedRun saved =
-        SavedRun.of(
-            begun,
-            run.result(),
-            AnswerSearch.of(run.result()),
-            commands.saved(point),
-            PageKind.NONE);
-    saved.requireSaved();
-    to.put("runFolder", saved.folder());
-    lines.add("The run, with the programs' log:");
-    lines.add("  " + saved.folder());
+    writes(
+        () -> {
+          SavedRun saved =
+              SavedRun.of(
+                  RunFolderWriter.begin(places.runs, run.result().scenario()),
+                  run.result(),
+                  AnswerSearch.of(run.result()),
+                  commands.saved(point),
+                  PageKind.NONE);
+          saved.requireSaved();
+          to.put("runFolder", saved.folder());
+          lines.addAll(List.of("The run, with the programs' log:", "  " + saved.folder()));
+        });
     return String.join("\n", lines.stream().map(Masking::shown).toList());
+  }
+
+  private boolean writes(Runnable write) {
+    try {
+      write.run();
+      return true;
+    } catch (WriteException failed) {
+      problem = problem == null ? failed : problem;
+      return false;
+    }
+  }
+
+  private boolean writes(Path file, String text) {
+    return writes(new WholeFiles(WholeFiles.OTHER_OUT).makingFolders().add(file, text)::write);
   }
 
   private void note(
@@ -165,11 +184,14 @@ public final class StoryReport {
         leak != null ? Outcome.VIOLATED : doubt != null ? Outcome.INCONCLUSIVE : Outcome.HOLDS,
         null,
         message);
-    new WholeFiles(WholeFiles.OTHER_OUT).makingFolders().add(places.page, loop.page()).write();
     List<String> lines =
         new ArrayList<>(Wrapping.ofLines("%s: %s.".formatted(places.title, verdict.headline())));
     lines.addAll(verdict.text());
-    lines.add("  page         " + places.page);
+    json.put("headline", verdict.headline());
+    if (writes(places.page, loop.page())) {
+      lines.add("  page         " + places.page);
+      json.put("page", places.page.toString());
+    }
     lines.addAll(verdict.causeLines());
     if (message != null) {
       lines.addAll(Wrapping.ofLines(message));
@@ -179,9 +201,8 @@ public final class StoryReport {
       lines.addAll(
           List.of("To repeat one point, with its steps:", "  " + commands.printed(firstFailure)));
     }
-    lines.addAll(Proposal.save(verdict, approvals, places.page, places.approvals));
+    writes(() -> lines.addAll(Proposal.save(verdict, approvals, places.page, places.approvals)));
     print(lines);
-    json.put("headline", verdict.headline()).put("page", places.page.toString());
     ArrayNode states = json.putArray("endStates");
     for (Difference one : verdict.differences()) {
       one.lines()
@@ -189,13 +210,21 @@ public final class StoryReport {
     }
   }
 
-  /** Writes what is left. */
+  /**
+   * Writes the JUnit XML, and prints the JSON.
+   *
+   * @throws WriteException if any file of the story is missing
+   */
   public ExitCode end() {
     String xml = JunitXml.of(places.title, tests, BigDecimal.valueOf(loop.elapsed().toSeconds()));
-    new WholeFiles(WholeFiles.OTHER_OUT).makingFolders().add(places.junit(), xml).write();
+    if (writes(places.junit(), xml)) {
+      json.put("junit", places.junit().toString());
+    }
     if (!output.isText()) {
-      json.put("verdict", nameOf(code.verdict())).put("junit", places.junit().toString());
-      output.print(json.set("points", points));
+      output.print(json.put("verdict", nameOf(code.verdict())).set("points", points));
+    }
+    if (problem != null) {
+      throw problem;
     }
     return code;
   }
