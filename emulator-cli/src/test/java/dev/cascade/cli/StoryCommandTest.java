@@ -75,6 +75,15 @@ class StoryCommandTest {
   }
 
   @Test
+  void aScenarioNeedsNoDuration() throws IOException {
+    Path scenario = folder.resolve("shop/shop.yaml");
+    Files.writeString(
+        scenario, Files.readString(scenario).replaceFirst("(?m)^ *duration:.*\n", ""));
+
+    assertThat(story("--of shpo -- true").err()).contains("no program (shpo)");
+  }
+
+  @Test
   void aLostReplyDoublesTheCharge() throws IOException {
     Cli.Said said = story("--of shop --faults lost-reply --look-ahead 0s -o json " + ORDER);
     JsonNode json = RunJson.MAPPER.readTree(said.out());
@@ -83,6 +92,18 @@ class StoryCommandTest {
     assertThat(json.at("/endStates/0/difference/0").asText()).isEqualTo(TWICE);
     assertThat(json.findValuesAsText("command")).singleElement().asString().endsWith(ORDER);
     assertThat(Path.of(json.get("junit").asText())).content().contains("failures=\"1\"", TWICE);
+  }
+
+  @Test
+  @Tag("long")
+  void theVerdictIsPrintedAlsoIfItsPageCannotBeWritten() throws IOException {
+    Files.createDirectories(cli.runs().resolve("shop/story-orders.html"));
+
+    Cli.Said said = story("--of shop --faults lost-reply --look-ahead 0s " + ORDER);
+
+    assertThat(said.code()).isEqualTo(2);
+    assertThat(said.out()).contains(TWICE).doesNotContain("story-orders.html");
+    assertThat(said.err()).contains("story-orders.html", "cannot be", "--out");
   }
 
   @Test

@@ -116,12 +116,7 @@ final class GivenValues {
     if (!given.hasPrograms) {
       return;
     }
-    // A short word may be a part of a script or of a class's name by chance.
-    Masking.hideVariables(
-        value ->
-            value.matches("\\pL{1,15}")
-                ? texts.contains(value)
-                : texts.stream().anyMatch(text -> text.contains(value)));
+    Masking.hideVariablesIn(texts);
     texts.stream().filter(text -> !names.contains(text)).forEach(Masking::hideInUrls);
     given.leaves.stream() // the ids of a schema's rows tell a test's steps apart
         .filter(leaf -> given.isInSetting(leaf) && !leaf.path.endsWith(".sql."))

@@ -139,6 +139,15 @@ public final class Masking {
         .forEach(Masking::hide);
   }
 
+  /** The same for those in some texts. A short word may be a part of a script by chance. */
+  public static void hideVariablesIn(List<String> texts) {
+    hideVariables(
+        value ->
+            value.matches("\\pL{1,15}")
+                ? texts.contains(value)
+                : texts.stream().anyMatch(text -> text.contains(value)));
+  }
+
   private static boolean isPath(String text) {
     File file = new File(text);
     return file.isAbsolute() && file.exists() && file.getParentFile() != null;
@@ -259,6 +268,15 @@ public final class Masking {
       at = hidden.nextClearBit(start);
     }
     return at == 0 ? text : shown.append(text, at, text.length()).toString();
+  }
+
+  /** Masks a value that a program has stored or sent, and all in it that a URL would not show. */
+  public static String maskedValue(String value) {
+    return SEGMENTS.contains(value)
+        ? MASK
+        : TOKEN
+            .matcher(masked(value))
+            .replaceAll(one -> SEGMENTS.contains(one.group()) ? MASK : "$0");
   }
 
   /** A program may put a short word before its token, as in /botTOKEN. */

@@ -12,6 +12,7 @@ import dev.cascade.cli.story.ScriptedSystem;
 import dev.cascade.cli.story.StoryOptions;
 import dev.cascade.cli.story.StoryReport;
 import dev.cascade.models.linux.LinuxProgram;
+import dev.cascade.random.DurationText;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.Jvms;
 import dev.cascade.run.Shell;
@@ -80,7 +81,7 @@ public final class StoryCommand implements Callable<Integer> {
     }
     script.command.addAll(request);
     String text = script.text();
-    Masking.hideVariables(text::contains); // the user's shell has put them in
+    Masking.hideVariablesIn(request.isEmpty() ? List.of(text) : request); // a shell puts them in
     Path approvals = script.approvalsBeside(which.file());
     StoryTerms terms = options.terms(Approvals.read(approvals));
     Emulation scripted = scripted(text, terms);
@@ -115,7 +116,8 @@ public final class StoryCommand implements Callable<Integer> {
   }
 
   private Emulation scripted(String text, StoryTerms terms) {
-    ScenarioFile file = which.readToRun(output);
+    ScenarioFile file =
+        which.readToRun(output, "duration=" + DurationText.format(StorySystem.RUN_MAX));
     Emulation whole =
         Emulation.of(
             file, mitigations.names, seed == null ? file.scenario().timing().seed() : seed);

@@ -69,9 +69,9 @@ public final class ScenarioOptions {
   }
 
   /** The file with the user's changes; a mitigation is checked when it is switched on. */
-  public ScenarioFile readToRun(OutputOptions output) {
+  public ScenarioFile readToRun(OutputOptions output, String... moreSettings) {
     ScenarioReader reader = new ScenarioReader(Models.catalog());
-    return chosen(warned(reader.readToRun(source(), overrides(List.of())), output));
+    return chosen(warned(reader.readToRun(source(), overrides(List.of(moreSettings))), output));
   }
 
   private static ScenarioFile warned(ScenarioFile file, OutputOptions output) {

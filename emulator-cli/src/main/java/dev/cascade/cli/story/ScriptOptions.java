@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** What a story does, and where its approvals are. */
+/** The command or script of a story, and the place of its approvals. */
 public final class ScriptOptions {
   /** The request. Only the command can declare it, as it follows the scenario. */
   public final List<String> command = new ArrayList<>();

@@ -9,7 +9,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What a story has read of its stores, and the HTTP calls that its programs have received. */
+/**
+ * The data that a story has read from its stores, and the HTTP calls that its programs have
+ * received.
+ */
 public final class Readings {
   public final ReceivedCalls calls = new ReceivedCalls();
   private @Nullable Reading open;
@@ -56,6 +59,11 @@ public final class Readings {
     open = null;
   }
 
+  /** An earlier reading is no end once a further attempt has begun. */
+  void attempted() {
+    after = null;
+  }
+
   void requestedLater(Attempt request) {
     laterRequest = request;
   }
@@ -65,7 +73,7 @@ public final class Readings {
     return Optional.ofNullable(before);
   }
 
-  /** That after the settling of the last attempt. */
+  /** That after the last settling, if no attempt has followed. */
   public Optional<Reading> after() {
     return Optional.ofNullable(after);
   }

@@ -23,6 +23,7 @@ public final class ReceivedCalls {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private int unfinished;
     private boolean isAccepted;
+    private int status;
 
     private Call(String server) {
       this.server = server;
@@ -30,6 +31,11 @@ public final class ReceivedCalls {
 
     public byte[] bytes() {
       return bytes.toByteArray();
+    }
+
+    /** The status of its last response; 0 without one. */
+    public int status() {
+      return status;
     }
   }
 
@@ -57,11 +63,16 @@ public final class ReceivedCalls {
     }
   }
 
-  /** A server may accept a request without reading its body. */
-  public void answered(Object connection, int status) {
+  /**
+   * Takes a response. A server may accept a request without reading its body.
+   *
+   * @param isClientGone whether that body may have broken off
+   */
+  public void answered(Object connection, int status, boolean isClientGone) {
     Call call = lastOfConnection.get(connection);
-    if (call != null && status < 400) {
-      call.isAccepted = true;
+    if (call != null) {
+      call.status = status;
+      call.isAccepted |= status < 400 && !isClientGone;
     }
   }
 

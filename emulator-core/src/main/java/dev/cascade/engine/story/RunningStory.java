@@ -176,6 +176,7 @@ public final class RunningStory {
     shortRest = null;
     Attempt attempt = attempts.begin(kind, next != Phase.ACTING, nowNanos());
     repeater.begun(attempt);
+    readings.attempted();
     return attempt;
   }
 

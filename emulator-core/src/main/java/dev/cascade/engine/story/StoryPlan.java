@@ -36,7 +36,7 @@ public record StoryPlan(
     VARIED
   }
 
-  /** What a run does beside the story's own code. */
+  /** The work of a run beside the story's own code. */
   public enum Extra {
     /** It reads the stores before the first attempt, and after each settling. */
     READS_STATES,

@@ -6,7 +6,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Rows of a store that have the same columns: of a table, a key or a topic. */
 public record Table(Head head, List<List<@Nullable String>> rows) {
-  /** What one of its rows is. */
+  /** The column that marks a value which expires. */
+  public static final String EXPIRES = "(expires)";
+
+  /** The kind of its rows. */
   public enum Unit {
     ROW,
     VALUE,

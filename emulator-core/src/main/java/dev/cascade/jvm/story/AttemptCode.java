@@ -63,14 +63,12 @@ public final class AttemptCode {
   /** Takes null for the default time. */
   public void settle(@Nullable Duration rest) {
     StoryCalls.settle(rest);
-    if (hasUnreadAttempt) {
-      hasUnreadAttempt = false;
-      Stores.read();
-    }
+    afterSettling();
   }
 
-  /** Follows the settling of a first start, if the story has one. */
-  void afterFirstStart() {
+  /** Follows each settling, also that of a first start. */
+  void afterSettling() {
+    hasUnreadAttempt = false;
     if (StoryCalls.readsStates() && StoryCalls.hasReadStart()) {
       Stores.read();
     }

@@ -82,7 +82,7 @@ public final class StoryProgram {
   private void run(List<String> classes, List<String> methods, List<String> after)
       throws Throwable {
     startWatchdog();
-    attempts.afterFirstStart();
+    attempts.afterSettling();
     List<Throwable> failures = new ArrayList<>();
     for (String name : classes) {
       create(initialized(name));

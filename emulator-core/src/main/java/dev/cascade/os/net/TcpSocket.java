@@ -539,8 +539,8 @@ public final class TcpSocket extends IpSocket {
     for (int i = 0; i < passage.httpRequestsBegun(); i++) {
       ((LowLevel) process.env).httpCalls().requested(this);
     }
-    if (servesProgram(passage) && !socket.hasGotFin()) { // else its body may have broken off
-      passage.httpStatuses().forEach(status -> calls().answered(this, status));
+    if (servesProgram(passage)) {
+      passage.httpStatuses().forEach(status -> calls().answered(this, status, socket.hasGotFin()));
     }
     httpDebts += 2 * passage.httpRequestsBegun() - passage.httpRequestsEnded();
     Label name = passage.name();

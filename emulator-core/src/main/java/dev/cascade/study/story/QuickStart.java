@@ -2,7 +2,6 @@ package dev.cascade.study.story;
 
 import dev.cascade.study.story.Point.Kind;
 import dev.cascade.study.story.StoryRun.Outcome;
-import dev.cascade.study.story.state.EndStates;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,11 +112,11 @@ final class QuickStart {
     } else if (other.farRun().outcome() != fromZero.farRun().outcome()
         || !other.first().plan.equals(fromZero.first().plan)) {
       return Optional.of("the story's work ends at another time.");
-    } else if (!other
+    } else if (fromZero
         .states()
-        .map(EndStates::changed)
-        .equals(fromZero.states().map(EndStates::changed))) {
-      return Optional.of("the request changes other tables or keys.");
+        .filter(states -> !states.expects(other.first().story()))
+        .isPresent()) {
+      return Optional.of("the request leaves other rows, keys, messages or calls.");
     } else if (twins.size() < other.points().size()) {
       return Optional.of("two points cannot be told apart.");
     }

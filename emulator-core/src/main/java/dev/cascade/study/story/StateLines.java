@@ -3,6 +3,7 @@ package dev.cascade.study.story;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.study.story.StoryVerdict.Line;
 import dev.cascade.study.story.state.EndStates;
+import dev.cascade.text.Masking;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,10 @@ final class StateLines {
           new Line("varies", "with the seed, and is taken for an id: " + some(states.varying())));
     }
     if (!terms.approvals().ignored().isEmpty()) {
-      lines.add(new Line("ignored", some(terms.approvals().ignored())));
+      lines.add(new Line("ignored", Masking.shown(some(terms.approvals().ignored()))));
+    }
+    if (!states.idle().isEmpty()) {
+      lines.add(new Line("left out", "calls like those of an idle system: " + some(states.idle())));
     }
     unread(states, first)
         .forEach((name, why) -> lines.add(new Line("not read", name + ": " + why)));

@@ -129,12 +129,13 @@ final class StorySearch {
       quickStart.prepareBeside(StoryPoints.stepsOf(far.watch, terms).size());
     }
     Duration rest = restFor(far.need);
+    boolean learnsStates = terms.endStates() && !runner.isPrepared();
     StoryPlan variedPlan =
         terms.planOf(Mode.VARIED).resting(rest).with(StoryPlan.Extra.SENDS_LATER, false);
     CompletableFuture<Optional<StoryRun>> variedRun =
         StoryRunner.begin(
-            () -> Optional.of(variedPlan).filter(_ -> terms.endStates()).map(runner::run),
-            isParallel && terms.endStates());
+            () -> Optional.of(variedPlan).filter(_ -> learnsStates).map(runner::run),
+            isParallel && learnsStates);
     StoryRun first = runner.run(terms.planOf(Mode.AS_WRITTEN).resting(rest));
     var _ = variedRun.handle((_, _) -> true).join();
     StoryRun varied = PointQueue.valueOf(variedRun).orElseThrow().orElse(null);
@@ -360,9 +361,13 @@ final class StorySearch {
     return !terms.firstStart() && changesOfStart >= changesMin;
   }
 
-  /** Returns the same story from a prepared start, after its runs without a fault. */
+  /**
+   * Returns the same story from a prepared start, after its runs without a fault. It expects the
+   * end states from zero.
+   */
   StorySearch from(PreparedStart prepared) {
     StorySearch other = new StorySearch(runner.from(prepared), terms, Listener.NONE);
+    other.states = states;
     var unused = other.listOnce(false);
     return other;
   }

@@ -11,7 +11,6 @@ import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.scenario.TopologyEntry;
-import dev.cascade.scenario.patch.ScenarioPatch;
 import dev.cascade.schedule.Schedule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +24,7 @@ import java.util.stream.Stream;
 /** A user's system, with the program that tells its story. */
 public final class StorySystem {
   /** The longest run: an hour of settling, an hour of looking ahead, and the waits around them. */
-  private static final Duration RUN_MAX = Duration.ofHours(3);
+  public static final Duration RUN_MAX = Duration.ofHours(3);
 
   private final Emulation system;
   private final Function<StoryPlan, TopologyEntry<?>> teller;
@@ -41,9 +40,9 @@ public final class StorySystem {
     return told(Emulation.of(built.duration(RUN_MAX)), arguments);
   }
 
-  /** The same for the system of a scenario file. */
+  /** The same for the system of a scenario file, which must last {@link #RUN_MAX}. */
   public static StorySystem of(Emulation system, List<String> arguments) {
-    return told(system.with(ScenarioPatch.EMPTY.set("duration", RUN_MAX)), arguments);
+    return told(system, arguments);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.cascade.models.jvm;
 
 import static dev.cascade.models.jvm.StoryPrograms.call;
+import static dev.cascade.testkit.AtEachStep.Fault.DELAY;
 import static dev.cascade.testkit.AtEachStep.Fault.KILL;
 import static dev.cascade.testkit.AtEachStep.Fault.LOST_REPLY;
 import static dev.cascade.testkit.AtEachStep.Fault.LOST_REQUEST;
@@ -97,6 +98,8 @@ class EndStatesScenarioTest extends StoryLaunches {
           repeated   | confirmed, but unlike the run without a fault ledger POST /add 2 calls, not 1: query.orders=""
           race       | story attempts 2 confirmed, not 1
           stopped    | a later request lacks its effect ledger POST /add stays as it was
+          twice      | not confirmed, and unlike the run without a fault ledger POST /add 0 calls, not 2
+          unsettled  | The story has not settled after its attempt
           unreadable |
           """)
   void eachKindOfDifferenceIsNamed(String story, String words) {
@@ -147,6 +150,14 @@ class EndStatesScenarioTest extends StoryLaunches {
             "changes cache count, cache due, cache events, cache job:*, cache open, cache queue",
             "confirmed, but unlike the run without a fault cache count value is 2, not 1",
             "1 point fails");
+  }
+
+  @Test
+  @Tag("long")
+  @EnabledIf("dev.cascade.models.linux.Redis#isAvailable")
+  void aKeyThatExpiresDuringADelayIsNoLoss() {
+    assertThat(tell("expiring")).contains("changes cache rate, cache seen");
+    assertThat(namesWith(Status.FAILED)).isEmpty();
   }
 
   static final class Told {
@@ -207,6 +218,20 @@ class EndStatesScenarioTest extends StoryLaunches {
       story.settle();
     }
 
+    @AtEachStep(of = "shop", system = "withWorker", faults = KILL, endStates = true)
+    void twice(Story story) {
+      story.attempt(() -> call("shop/orders"));
+      stopped(story);
+    }
+
+    @AtEachStep(of = "shop", system = "withWorker", faults = KILL, endStates = true)
+    void unsettled(Story story) {
+      stopped(story);
+      if (story.attempt(() -> call("shop/orders"))) {
+        story.settle();
+      }
+    }
+
     static ScenarioBuilder withPostgres() {
       return CheckoutStories.system();
     }
@@ -250,6 +275,12 @@ class EndStatesScenarioTest extends StoryLaunches {
     void onRedis(Story story) {
       stopped(story);
     }
+
+    @AtEachStep(of = "shop", system = "withRedis", faults = DELAY, endStates = true)
+    void expiring(Story story) {
+      story.attempt(() -> call("shop/rate"));
+      story.settle();
+    }
   }
 
   /** Its worker ends at its first failure, although that call has arrived. */
@@ -275,7 +306,11 @@ class EndStatesScenarioTest extends StoryLaunches {
 
     public static void main(String[] none) throws IOException {
       StoryPrograms.serve(
-          (_, _) -> {
+          (path, _) -> {
+            if (path.contains("rate")) {
+              send(redis -> redis.setex("rate", 100, "1"));
+              return send(redis -> redis.sadd("seen", "ann"));
+            }
             String id = UUID.randomUUID().toString().substring(0, 8) + "0";
             send(redis -> redis.hset("job:" + id, Map.of("state", "new")));
             send(redis -> redis.expire("job:" + id, 86_400));
@@ -295,7 +330,7 @@ class EndStatesScenarioTest extends StoryLaunches {
 
     private static Object send(Command command) {
       for (int tries = 1; ; tries++) {
-        try (Jedis redis = new Jedis("cache-1", 6379)) {
+        try (Jedis redis = new Jedis("cache-1", 6379, 0)) {
           return command.on(redis);
         } catch (RuntimeException failed) {
           if (tries == 2) {

@@ -1,5 +1,6 @@
 package dev.cascade.jvm.story.store;
 
+import dev.cascade.engine.story.Table;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +61,7 @@ final class RedisStore implements Store {
       boolean expires = !textOf(reply(wire)).equals("-1");
       for (Map<String, @Nullable String> item : itemsOf(types.get(i), (List<?>) reply(wire))) {
         if (expires) {
-          item.put("(expires)", "yes");
+          item.put(Table.EXPIRES, "yes");
         }
         tables.add("value", prefix + textOf(keys.get(i)), item);
       }

@@ -68,7 +68,9 @@ public record Approvals(
       problems.error(item.location(), "This entry has no key. " + EXAMPLE);
     } else if (entry.get("ignore") != null) {
       allow(entry, problems, "ignore");
-      String pattern = textOf(entry, "ignore", problems);
+      // The stars of a mask would ignore more.
+      String pattern =
+          Objects.requireNonNullElse(entry.text("ignore"), "").strip().replaceAll("\\s+", " ");
       if (!pattern.contains(" ")) {
         problems.error(
             entry.valueLocation("ignore"),

@@ -43,13 +43,15 @@ final class Calls {
   private Calls() {}
 
   static List<Row> rowsOf(List<ReceivedCalls.Call> calls) {
-    return calls.stream().flatMap(call -> rowsOf(call.server, call.bytes()).stream()).toList();
+    return calls.stream()
+        .flatMap(call -> rowsOf(call.server, call.bytes(), call.status()).stream())
+        .toList();
   }
 
-  static List<Row> rowsOf(String server, byte[] bytes) {
+  static List<Row> rowsOf(String server, byte[] bytes, int status) {
     return requestsIn(bytes).stream()
         .filter(one -> !SAFE.contains(one.head.method().name()))
-        .map(one -> rowOf(server, one))
+        .map(one -> rowOf(server, one, status))
         .toList();
   }
 
@@ -76,9 +78,12 @@ final class Calls {
     return requests;
   }
 
-  private static Row rowOf(String server, Request request) {
+  private static Row rowOf(String server, Request request, int status) {
     QueryStringDecoder target = new QueryStringDecoder(request.head.uri());
     Map<String, @Nullable String> fields = new LinkedHashMap<>();
+    if (status >= 400) {
+      fields.put("(refused)", String.valueOf(status));
+    }
     addForm("query", target.rawQuery(), fields);
     String body = request.body.toString(StandardCharsets.UTF_8);
     String type = request.head.headers().get(HttpHeaderNames.CONTENT_TYPE, "");

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Says in a few lines how one change differs from an expected one. */
@@ -21,29 +22,34 @@ final class Comparison {
 
   private final Change actual;
   private final Change expected;
+  private final Map<Place, Integer> kindsIn = new TreeMap<>();
   private final List<String> lines = new ArrayList<>();
 
   private Comparison(Change actual, Change expected) {
     this.actual = actual;
     this.expected = expected;
+    expected.counts.keySet().forEach(item -> kindsIn.merge(item.place(), 1, Integer::sum));
   }
 
   /** Returns none if they are equal. Equal differences have equal lines. */
-  static List<String> of(Change actual, Change expected) {
-    return new Comparison(actual, expected).lines();
+  static List<String> of(Change actual, Change expected, Predicate<Item> isExcused) {
+    return new Comparison(actual, expected).lines(isExcused);
   }
 
   static String line(Place place, String words) {
     return "%s  %s  %s".formatted(place.store(), place.name(), words);
   }
 
-  private List<String> lines() {
+  private List<String> lines(Predicate<Item> isExcused) {
     Set<Item> differing = new LinkedHashSet<>(actual.counts.keySet());
     differing.addAll(expected.counts.keySet());
     differing.removeIf(item -> excessOf(item) == 0);
     Map<Place, List<Item>> byPlace = new TreeMap<>();
     differing.stream()
-        .sorted(Comparator.comparing(item -> item.fields().toString()))
+        .filter(isExcused.negate())
+        .map(item -> Map.entry(item.fields().toString(), item))
+        .sorted(Map.Entry.comparingByKey())
+        .map(Map.Entry::getValue)
         .forEach(item -> byPlace.computeIfAbsent(item.place(), _ -> new ArrayList<>()).add(item));
     byPlace.forEach(this::addPlace);
     addJoins(differing);
@@ -63,7 +69,8 @@ final class Comparison {
     List<Item> missing = new ArrayList<>(items.stream().filter(one -> excessOf(one) < 0).toList());
     for (Item extra : items.stream().filter(one -> excessOf(one) > 0).toList()) {
       Item twin = items.size() > PAIRED_MAX ? extra : twinOf(extra, missing);
-      lines.add(line(place, missing.remove(twin) ? otherValues(extra, twin) : otherCount(extra)));
+      boolean isPair = !twin.equals(extra) && missing.remove(twin);
+      lines.add(line(place, isPair ? otherValues(extra, twin) : otherCount(extra)));
     }
     missing.forEach(item -> lines.add(line(place, otherCount(item))));
   }
@@ -114,11 +121,9 @@ final class Comparison {
         count >= 0 && wanted >= 0
             ? "%s, not %d".formatted(place.counted(count), wanted)
             : place.counted(Math.abs(count - wanted)) + (count > wanted ? " more" : " fewer");
-    List<String> shared = count > 1 ? actual.sharedBy(item) : List.of();
-    boolean isOnlyKind =
-        wanted > 0
-            && expected.counts.keySet().stream().filter(one -> one.place().equals(place)).count()
-                == 1;
+    List<String> shared =
+        count > Math.max(1, wanted) ? actual.sharedBy(item, Math.max(1, wanted)) : List.of();
+    boolean isOnlyKind = wanted > 0 && kindsIn.getOrDefault(place, 0) == 1;
     return numbers
         + (shared.isEmpty() ? "" : ", with the same " + Item.joined(shared, ", "))
         + (isOnlyKind || item.text().isEmpty() ? "" : ": " + item.text());
@@ -126,13 +131,12 @@ final class Comparison {
 
   /** The joins of an item that is extra or missing would only repeat that. */
   private void addJoins(Set<Item> differing) {
-    Set<Set<Change.Holder>> own = actual.joinsWithout(differing);
-    Set<Set<Change.Holder>> wanted = expected.joinsWithout(differing);
+    Map<Change.Join, Integer> own = actual.joinsWithout(differing::contains);
+    Map<Change.Join, Integer> wanted = expected.joinsWithout(differing::contains);
     SortedSet<String> all = new TreeSet<>();
-    Stream.concat(own.stream(), wanted.stream())
-        .filter(join -> own.contains(join) != wanted.contains(join))
-        .flatMap(Set::stream)
-        .filter(holder -> expected.countOf(holder.item()) > 0)
+    Stream.concat(own.keySet().stream(), wanted.keySet().stream())
+        .filter(join -> !Objects.equals(own.get(join), wanted.get(join)))
+        .flatMap(join -> join.holders().keySet().stream())
         .forEach(
             holder -> all.add(line(holder.item().place(), holder.field() + " joins other rows")));
     lines.addAll(all);

@@ -5,13 +5,12 @@ import dev.cascade.engine.story.Readings;
 import dev.cascade.engine.story.Readings.Reading;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.StoryPlan;
+import dev.cascade.engine.story.Table;
 import dev.cascade.study.story.state.Difference.Kind;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -20,7 +19,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The end states that a story's runs without a fault have, by which it judges the others. */
 public final class EndStates {
@@ -28,10 +26,7 @@ public final class EndStates {
   private final SortedMap<String, String> problems = new TreeMap<>();
   private final Noise noise;
   private final Predicate<String> isIgnored;
-
-  /** The fields in which all calls of an idle system to one place agree. */
-  private final Map<Place, Map<String, @Nullable String>> idleCalls = new LinkedHashMap<>();
-
+  private final IdleCalls idleCalls;
   private final End first;
   private final List<End> expected = new ArrayList<>();
 
@@ -72,17 +67,14 @@ public final class EndStates {
     noise = new Noise(rowsOf(runs.first), rowsOf(runs.varied));
     Lens lens = new Lens(noise, isIgnored, before);
     Readings idle = runs.idle.readings();
-    for (Row call : Calls.rowsOf(idle.calls.between(0, idle.calls.count()))) {
-      Item item = lens.look(call).item();
-      idleCalls
-          .computeIfAbsent(item.place(), _ -> new LinkedHashMap<>(item.fields()))
-          .entrySet()
-          .retainAll(item.fields().entrySet());
-    }
+    idleCalls =
+        new IdleCalls(
+            Calls.rowsOf(idle.calls.between(0, idle.calls.count())).stream()
+                .map(call -> lens.look(call).item())
+                .toList());
     first = endOf(runs.first);
     expected.add(first);
     runs.others.forEach(other -> expected.add(endOf(other)));
-    expected.add(endOf(runs.varied));
     expectedLate.addAll(expected);
     runs.far.ifPresent(far -> expectedLate.addFirst(endOf(far)));
   }
@@ -107,7 +99,7 @@ public final class EndStates {
   private End endOf(RunningStory run) {
     Readings readings = run.readings();
     Lens lens = new Lens(noise, isIgnored, readings.before().orElseThrow());
-    Predicate<Item> counts = Predicate.not(this::isIdleCall);
+    Predicate<Item> counts = idleCalls.negate();
     return new End(
         lens.changeOf(rowsOf(run), counts),
         run.attempts().stream().filter(Attempt::isConfirmed).count(),
@@ -119,9 +111,13 @@ public final class EndStates {
             .orElseGet(TreeSet::new));
   }
 
-  private boolean isIdleCall(Item item) {
-    Map<String, @Nullable String> agreed = idleCalls.get(item.place());
-    return agreed != null && item.fields().entrySet().containsAll(agreed.entrySet());
+  /** Whether a value has expired, as it does within the time of looking ahead without a fault. */
+  private boolean hasExpired(Item item, End end) {
+    int lateCount = expectedLate.getFirst().change.countOf(item);
+    return item.fields().containsKey(Table.EXPIRES)
+        && lateCount < first.change.countOf(item)
+        && lateCount <= end.change.countOf(item)
+        && end.change.countOf(item) <= first.change.countOf(item);
   }
 
   /** Says why the end of a run cannot be judged. */
@@ -146,13 +142,19 @@ public final class EndStates {
     return Optional.empty();
   }
 
+  /** Whether a run's end can be read, and differs in nothing from one that is expected. */
+  public boolean expects(RunningStory run) {
+    return problemOf(run).isEmpty() && differencesOf(run).isEmpty();
+  }
+
   /** Returns how a run's end differs from all that are expected. It must have no problem. */
   public List<Difference> differencesOf(RunningStory run) {
     End end = endOf(run);
     List<End> plain = run.plan().ahead().isZero() ? expected : expectedLate;
+    Predicate<Item> isExcused = item -> hasExpired(item, end);
     List<Difference> nearest = new ArrayList<>();
     for (End other : plain) {
-      List<String> lines = new ArrayList<>(Comparison.of(end.change, other.change));
+      List<String> lines = new ArrayList<>(Comparison.of(end.change, other.change, isExcused));
       if (end.confirmed > other.confirmed) {
         lines.addFirst(
             "story  attempts  %d confirmed, not %d".formatted(end.confirmed, other.confirmed));
@@ -161,9 +163,10 @@ public final class EndStates {
           new Difference(
               end.confirmed < other.confirmed ? Kind.UNCONFIRMED : Kind.CONFIRMED, lines));
     }
-    if (end.confirmed < first.confirmed && !run.plan().has(StoryPlan.Extra.RESENDS)) {
+    if (end.confirmed == 0 && first.confirmed > 0 && !run.plan().has(StoryPlan.Extra.RESENDS)) {
       nearest.add(
-          new Difference(Kind.UNCONFIRMED_WITH_TRACES, Comparison.of(end.change, Change.NONE)));
+          new Difference(
+              Kind.UNCONFIRMED_WITH_TRACES, Comparison.of(end.change, Change.NONE, isExcused)));
     }
     return Stream.of(
             Collections.min(nearest, Comparator.comparingInt(one -> one.lines().size())),
@@ -172,7 +175,9 @@ public final class EndStates {
         .toList();
   }
 
-  /** After a request that has failed, the same one may have the effect of a first. */
+  /**
+   * If the attempt has failed, the later request may change the places that the attempt would have.
+   */
   private List<String> laterLines(RunningStory run, End end, End plain) {
     Attempt request = run.readings().laterRequest().orElse(null);
     if (request == null || plain.later.isEmpty()) {
@@ -206,9 +211,14 @@ public final class EndStates {
   public List<String> varying() {
     Set<Place> places = first.change.places();
     return noise.varying().stream()
-        .filter(field -> places.contains(field.place()) && !field.name().matches("(\\*|header ).*"))
+        .filter(field -> places.contains(field.place()) && field.isData())
         .map(Place.Field::text)
         .toList();
+  }
+
+  /** The places of the calls that an idle system makes. */
+  public List<String> idle() {
+    return idleCalls.places();
   }
 
   /** The entries whose data it reads. */

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A row as it is compared: without the values of its ids and times, and what the user ignores. */
 record Item(Place place, Map<String, @Nullable String> fields) {
+  /** Begins the name of a field that holds an id of the row's key or path. Its number follows. */
+  static final String ID_OF_NAME = "*";
+
   /** The characters of a value and the fields of a row that are shown; they fit a line or two. */
   private static final int VALUE_MAX = 32;
 
@@ -29,7 +32,7 @@ record Item(Place place, Map<String, @Nullable String> fields) {
     if (value == null) {
       return fields.containsKey(name) ? "null" : "absent";
     }
-    String masked = Masking.masked(value);
+    String masked = Masking.maskedValue(value);
     String shown = masked.replaceAll("[\\p{Cc}\\s]+", " ");
     if (shown.codePointCount(0, shown.length()) > VALUE_MAX) {
       shown = shown.substring(0, shown.offsetByCodePoints(0, VALUE_MAX)) + "..." + hashOf(masked);
@@ -41,7 +44,7 @@ record Item(Place place, Map<String, @Nullable String> fields) {
   String text() {
     List<String> parts =
         fields.keySet().stream()
-            .filter(name -> !name.startsWith("*"))
+            .filter(name -> !name.startsWith(ID_OF_NAME))
             .sorted((one, other) -> Boolean.compare(tells(other), tells(one)))
             .map(name -> name + "=" + valueOf(name))
             .toList();

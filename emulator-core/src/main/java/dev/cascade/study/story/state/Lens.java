@@ -23,7 +23,7 @@ final class Lens {
   private record Old(Table.Head head, List<@Nullable String> values) {}
 
   /**
-   * What is compared of a row.
+   * The compared part of a row.
    *
    * @param ids the values that the item lacks, apart from times
    */
@@ -43,24 +43,23 @@ final class Lens {
         Map<String, String> marks = new LinkedHashMap<>(seen.headers);
         marks.putAll(seen.ids);
         change.add(seen.item, row.count(), marks);
-        if (row.count() > 0) {
-          seen.ids.forEach((name, id) -> join(row.head(), seen.item, name, id, change));
-        }
+        seen.ids.forEach((name, id) -> join(row, seen.item, name, id, change));
       }
     }
     return change;
   }
 
-  private void join(Table.Head head, Item item, String name, String id, Change change) {
+  private void join(Row changed, Item item, String name, String id, Change change) {
+    Table.Head head = changed.head();
     String join = noise.joinOf(head, new Field(item.place(), name), id).orElse(null);
     Table.Owner owner = head.owners().get(name);
     if (join != null) {
-      change.join(join, new Change.Holder(item, name));
+      change.join(join, new Change.Holder(item, name), changed.count());
     }
     if (join != null && owner != null) {
       oldRow(head.store(), owner, id)
           .map(row -> look(Row.of(row.head, row.values, 1)).item)
-          .ifPresent(partner -> change.join(join, new Change.Holder(partner, owner.column())));
+          .ifPresent(partner -> change.joinOld(join, partner));
     }
   }
 

@@ -2,8 +2,10 @@ package dev.cascade.study.story.state;
 
 import dev.cascade.engine.story.Table;
 import dev.cascade.study.story.state.Place.Field;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -122,8 +124,7 @@ final class Noise {
 
   Located locate(Row row) {
     Table.Head head = row.head();
-    Map<String, @Nullable String> fields = new LinkedHashMap<>();
-    row.fields().forEach((name, value) -> fields.put(Shapes.without(name), value));
+    Map<String, @Nullable String> fields = withPlainNames(row.fields());
     Set<String> ids = new LinkedHashSet<>();
     String name = head.name();
     if (head.unit() == Table.Unit.VALUE || head.unit() == Table.Unit.CALL) {
@@ -135,13 +136,30 @@ final class Noise {
                     if (stableSegments.contains(found.group()) || !Shapes.mayBeId(found.group())) {
                       return Matcher.quoteReplacement(found.group());
                     }
-                    String field = "*" + (ids.size() + 1);
+                    String field = Item.ID_OF_NAME + (ids.size() + 1);
                     ids.add(field);
                     fields.put(field, found.group());
                     return "*";
                   });
     }
     return new Located(new Place(head.store(), head.unit(), name), fields, ids);
+  }
+
+  /** Names that differ only in an id or a time get numbers, in the order of their values. */
+  private static Map<String, @Nullable String> withPlainNames(Map<String, @Nullable String> given) {
+    Map<String, List<@Nullable String>> byName = new LinkedHashMap<>();
+    given.forEach(
+        (name, value) ->
+            byName.computeIfAbsent(Shapes.without(name), _ -> new ArrayList<>()).add(value));
+    Map<String, @Nullable String> fields = new LinkedHashMap<>();
+    byName.forEach(
+        (name, values) -> {
+          values.sort(Comparator.comparing(value -> Shapes.without(String.valueOf(value))));
+          for (int i = 0; i < values.size(); i++) {
+            fields.put(i == 0 ? name : name + "#" + (i + 1), values.get(i));
+          }
+        });
+    return fields;
   }
 
   /** Only its shape tells about a field that no run without a fault has. */
@@ -153,7 +171,7 @@ final class Noise {
         || (!known.contains(field) && Shapes.isHash(value));
   }
 
-  /** Returns what counts of an id. In a sentence with one, that is the other words. */
+  /** Replaces an id. A sentence with one keeps its other words. */
   String withoutId(Field field, String value) {
     Set<String> stable = stableWords.getOrDefault(field, Collections.emptySet());
     String words =
@@ -166,7 +184,7 @@ final class Noise {
     return value.contains(" ") ? IDS.matcher(words).replaceAll(Shapes.ID) : Shapes.ID;
   }
 
-  /** Returns what is equal for two ids if they join their rows; empty if this one joins none. */
+  /** Returns a key that two ids share if they join their rows; empty if this one joins none. */
   Optional<String> joinOf(Table.Head head, Field field, String value) {
     Table.Owner owner = head.owners().get(field.name());
     return value.length() >= DISTINCT_LENGTH

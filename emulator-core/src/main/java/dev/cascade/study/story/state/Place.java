@@ -14,6 +14,11 @@ record Place(String store, Table.Unit unit, String name) implements Comparable<P
     String text() {
       return place.text() + "." + name;
     }
+
+    /** Whether it is neither a header nor an id of its place's name. */
+    boolean isData() {
+      return !name.startsWith(Row.HEADER) && !name.startsWith(Item.ID_OF_NAME);
+    }
   }
 
   /** As an approval's {@code ignore} names it. */

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,12 +55,16 @@ class ComparisonTest {
   }
 
   private static List<Row> calls(String path, String body, String... headers) {
+    return calls(200, path, body, headers);
+  }
+
+  private static List<Row> calls(int status, String path, String body, String... headers) {
     List<Row> all = new ArrayList<>();
     for (String header : headers) {
       String request =
           "POST %s HTTP/1.1\r\nHost: bank\r\n%s\r\nContent-Length: %d\r\n\r\n%s"
               .formatted(path, header, body.length(), body);
-      all.addAll(Calls.rowsOf("bank", request.getBytes(StandardCharsets.UTF_8)));
+      all.addAll(Calls.rowsOf("bank", request.getBytes(StandardCharsets.UTF_8), status));
     }
     return all;
   }
@@ -71,9 +76,9 @@ class ComparisonTest {
   private List<String> difference(List<Row> plain, List<Row> varied, List<Row> faulty) {
     Approvals approvals = Approvals.parse(new ScenarioSource("a.yaml", ignored));
     Lens lens = new Lens(new Noise(plain, varied), approvals.isIgnored(), before);
-    assertThat(Comparison.of(lens.changeOf(varied, _ -> true), lens.changeOf(plain, _ -> true)))
-        .isEmpty();
-    return Comparison.of(lens.changeOf(faulty, _ -> true), lens.changeOf(plain, _ -> true));
+    Change expected = lens.changeOf(plain, _ -> true);
+    assertThat(Comparison.of(lens.changeOf(varied, _ -> true), expected, _ -> false)).isEmpty();
+    return Comparison.of(lens.changeOf(faulty, _ -> true), expected, _ -> false);
   }
 
   @Test
@@ -156,6 +161,100 @@ class ComparisonTest {
             "bank  POST /v1/charges  2 calls, not 1, with the same header idempotency-key");
     assertThat(difference(plain, varied, calls("/v1/charges", "{\"cents\":5}", first, second)))
         .containsExactly("bank  POST /v1/charges  2 calls, not 1");
+  }
+
+  @Test
+  void oneOfTwoEqualCallsThatIsRepeatedTellsThatToo() {
+    String[] keys = {"Key: " + uuid(1), "Key: " + uuid(2), "Key: " + uuid(3)};
+    List<Row> plain = calls("/pay", "5", keys[0], keys[1]);
+
+    assertThat(difference(plain, plain, calls("/pay", "5", keys[0], keys[0], keys[1])))
+        .containsExactly("bank  POST /pay  3 calls, not 2, with the same header key");
+    assertThat(difference(plain, plain, calls("/pay", "5", keys)))
+        .containsExactly("bank  POST /pay  3 calls, not 2");
+  }
+
+  @Test
+  void aRefusedCallIsNoAcceptedOne() {
+    List<Row> plain = calls("/pay", "5", "A: b");
+
+    assertThat(difference(plain, plain, calls(401, "/pay", "5", "A: b")))
+        .containsExactly("bank  POST /pay  body=5: (refused) is 401, not absent");
+  }
+
+  @Test
+  void aPollHidesNoOtherCallToItsPath() {
+    Lens lens = new Lens(new Noise(List.of(), List.of()), _ -> false, before);
+    Function<String, Item> call = body -> lens.look(calls("/", body, "A: b").getFirst()).item();
+    IdleCalls idle =
+        new IdleCalls(
+            IntStream.range(0, 6)
+                .mapToObj(
+                    i -> "{\"do\":\"%s\",\"n\":%d}".formatted(i % 2 == 0 ? "poll" : "ping", i))
+                .map(call)
+                .toList());
+
+    assertThat(idle)
+        .accepts(call.apply("{\"do\":\"poll\",\"n\":77}"))
+        .rejects(call.apply("{\"do\":\"send\",\"n\":1}"), call.apply("{\"do\":\"poll\"}"));
+  }
+
+  @Test
+  void fieldsThatIdsNameAreCounted() {
+    List<Row> plain = end(key("paid", "{\"%s\":5}".formatted(uuid(1))));
+
+    assertThat(
+            difference(
+                plain, plain, end(key("paid", "{\"%s\":5,\"%s\":5}".formatted(uuid(2), uuid(3))))))
+        .containsExactly("cache  paid  value.<id>=5: value.<id>#2 is 5, not absent");
+  }
+
+  @Test
+  void twoLinesOfOneOrderAreNotOneLineOfEach() {
+    Table one = row(ORDERS, "1", "lamp", null);
+    Table two = row(ORDERS, "2", "lamp", null);
+    List<Row> plain = end(one, two, row(LINES, "1", "bulb"), row(LINES, "2", "bulb"));
+
+    assertThat(
+            difference(
+                plain, plain, end(one, two, row(LINES, "2", "bulb"), row(LINES, "2", "bulb"))))
+        .contains("db  lines  order_id joins other rows");
+  }
+
+  @Test
+  void aReferenceThatShouldMoveToAnotherOldRowCounts() {
+    Table lamp = row(ORDERS, uuid(1), "lamp", null);
+    Table desk = row(ORDERS, uuid(2), "desk", null);
+    before = reading(lamp, desk, row(LINES, uuid(1), "bulb"));
+    List<Row> plain = end(lamp, desk, row(LINES, uuid(2), "bulb"));
+
+    assertThat(difference(plain, plain, end(lamp, desk, row(LINES, uuid(1), "bulb"))))
+        .containsExactly("db  lines  order_id joins other rows");
+  }
+
+  @Test
+  void anIdThatARestartReplacesInAllItsPlacesDoesNotCount() {
+    before = reading(key("leader", uuid(1)), key("members", uuid(1)));
+
+    assertThat(
+            difference(List.of(), List.of(), end(key("leader", uuid(2)), key("members", uuid(2)))))
+        .isEmpty();
+  }
+
+  @Test
+  void aTokenThatAProgramWasGivenIsMaskedInAForm() {
+    Masking.hideInUrls("markedK3y0fTheForm");
+
+    assertThat(difference(end(), end(), calls("/login?key=markedK3y0fTheForm", "", "A: b")))
+        .containsExactly("bank  POST /login  1 call, not 0: query.key=***");
+  }
+
+  @Test
+  void aMaskedNameInAnIgnoreIsNoStar() {
+    Masking.hide("marked-table-of-an-ignore");
+    ignored = "- ignore: db marked-table-of-an-ignore";
+
+    assertThat(difference(end(), end(), end(row(NOTES, "a", "b")))).hasSize(1);
   }
 
   @Test
