@@ -299,7 +299,9 @@ public final class CascadeMain implements Callable<Integer> {
   /** Prints an exception as one readable block, with a stack trace only under {@code -v}. */
   private static int explain(Exception thrown, CommandLine command, ParseResult parsed) {
     PrintWriter err = command.getErr();
-    boolean verbose = parsed.hasMatchedOption("-v");
+    boolean verbose =
+        parsed.asCommandLineList().stream()
+            .anyMatch(one -> one.getParseResult().hasMatchedOption("-v"));
     ExitCode code = ExitCode.INTERNAL;
     OutOfMemoryError full = fullMemoryIn(thrown);
     if (full != null) {

@@ -22,7 +22,7 @@ public final class RecentErrors {
   /** Printed lines that are kept; a guess at the end of a traceback and a line of an access log. */
   private static final int LINES_MAX = 8;
 
-  /** Frames that are kept of a printed stack. Node.js prints ten, which would hide the error. */
+  /** Frames that are kept of a printed stack. Those of Node.js and Ruby would hide the error. */
   private static final int FRAMES_MAX = 2;
 
   private static final Pattern NUMBER = Pattern.compile("\\b\\w*\\d\\w*");
@@ -60,7 +60,7 @@ public final class RecentErrors {
 
   /** Takes the next line of its output, and skips a blank one. */
   public void printed(long nowNanos, String line) {
-    framesInARow = line.startsWith("    at ") ? framesInARow + 1 : 0;
+    framesInARow = line.startsWith("    at ") || line.startsWith("\tfrom ") ? framesInARow + 1 : 0;
     if (framesInARow <= FRAMES_MAX && !line.isBlank()) {
       lines.add(new Line(nowNanos, line));
     }

@@ -117,8 +117,14 @@ final class Proofs {
       return false;
     }
     ServerTraces server = serverOf(row);
-    long fromNanos = Math.max(row.first().timeNanos(), row.first().heldUntilNanos);
-    long untilNanos = row.lastNanos() + (reply == null ? StepFilter.WORK_NANOS : 0);
+    long heldNanos = row.first().heldUntilNanos;
+    long untilNanos =
+        reply == null
+            ? Math.max(row.lastNanos(), heldNanos) + StepFilter.WORK_NANOS
+            : row.lastNanos();
+    // A delay ends early once its client has closed the connection.
+    long fromNanos =
+        Math.max(row.first().timeNanos(), reply == null || heldNanos > untilNanos ? 0 : heldNanos);
     return switch (row.meaning().protocol()) {
       case POSTGRES ->
           server != null

@@ -28,7 +28,7 @@ final class StateLines {
       lines.add(new Line("ignored", Masking.shown(some(terms.approvals().ignored()))));
     }
     if (!states.idle().isEmpty()) {
-      lines.add(new Line("left out", "calls like those of an idle system: " + some(states.idle())));
+      lines.add(new Line("idle calls", "are not compared: " + some(states.idle())));
     }
     unread(states, first)
         .forEach((name, why) -> lines.add(new Line("not read", name + ": " + why)));

@@ -272,7 +272,7 @@ public final class StoryLoop implements AutoCloseable {
   private StoryRun checked(StoryRun run, PointQueue points) {
     if (run.outcome() == Outcome.VIOLATED && verdict.count(Outcome.VIOLATED) == 0) {
       failureOf(run).forEach(progress);
-      say("A repeat with fresh classes now checks that, while other points run.");
+      say("A repeat now checks that, while other points run.");
     }
     return search.mustRepeat(run) ? points.beside(() -> search.checked(run)) : run;
   }

@@ -94,7 +94,7 @@ class EndStatesScenarioTest extends StoryLaunches {
       delimiter = '|',
       textBlock =
           """
-          halfDone   | not confirmed, and unlike the run without a fault ledger POST /add 0 calls, not 1: query.charges=""
+          halfDone   | not confirmed, and unlike the run without a fault ledger POST /add 0 calls, not 1: query.charges="" and unlike the state before it ledger POST /add 1 call, not 0: query.orders=""
           repeated   | confirmed, but unlike the run without a fault ledger POST /add 2 calls, not 1: query.orders=""
           race       | story attempts 2 confirmed, not 1
           stopped    | a later request lacks its effect ledger POST /add stays as it was

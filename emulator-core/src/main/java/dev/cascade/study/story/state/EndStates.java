@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** The end states that a story's runs without a fault have, by which it judges the others. */
 public final class EndStates {
+  /** More would hide a difference, and tie its approval to all that the request does. */
+  private static final int DONE_LINES_MAX = 3;
+
   private final SortedSet<String> stores = new TreeSet<>();
   private final SortedMap<String, String> problems = new TreeMap<>();
   private final Noise noise;
@@ -168,11 +171,26 @@ public final class EndStates {
           new Difference(
               Kind.UNCONFIRMED_WITH_TRACES, Comparison.of(end.change, Change.NONE, isExcused)));
     }
+    Difference least = Collections.min(nearest, Comparator.comparingInt(one -> one.lines().size()));
     return Stream.of(
-            Collections.min(nearest, Comparator.comparingInt(one -> one.lines().size())),
+            least.kind() == Kind.UNCONFIRMED ? withDoneHalf(least, end) : least,
             new Difference(Kind.STOPPED, laterLines(run, end, plain.getFirst())))
         .filter(one -> !one.lines().isEmpty())
         .toList();
+  }
+
+  /** The missing half of a failed request looks right, unless the other is shown beside it. */
+  private Difference withDoneHalf(Difference missing, End end) {
+    List<String> done =
+        Comparison.of(
+            end.change, Change.NONE, item -> end.change.countOf(item) != first.change.countOf(item));
+    return missing.lines().isEmpty() || done.isEmpty() || done.size() > DONE_LINES_MAX
+        ? missing
+        : new Difference(
+            missing.kind(),
+            Stream.of(missing.lines(), List.of("and unlike the state before it"), done)
+                .flatMap(List::stream)
+                .toList());
   }
 
   /**
