@@ -4,6 +4,7 @@ import static dev.cascade.jvm.hook.Hook.At.AFTER;
 import static dev.cascade.jvm.hook.Hook.At.BEFORE;
 import static dev.cascade.jvm.hook.Hook.At.ENTRY;
 import static dev.cascade.jvm.hook.Hook.At.INSTEAD;
+import static dev.cascade.jvm.hook.Hook.At.OUTSIDE;
 
 import dev.cascade.engine.agent.StuckThreads;
 import dev.cascade.jvm.hook.Hook;
@@ -197,6 +198,13 @@ public final class ThreadHooks {
         || thread.equals(thread.jvm().threads().find(ahead))
         || (!isOwn(ahead) && ThreadStatus.isLiving(ahead));
   }
+
+  /**
+   * It yields while another thread makes the table. That is never one of this process, but a
+   * parallel run may fill the same cache of the JDK.
+   */
+  @Hook(at = OUTSIDE, of = "java/util/concurrent/ConcurrentHashMap.initTable")
+  public static void makeTable() {}
 
   /** The writer of a crowded bin of a ConcurrentHashMap parks until its readers have left. */
   private static boolean isTreeBin(@Nullable Object blocker) {

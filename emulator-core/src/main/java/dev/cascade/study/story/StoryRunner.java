@@ -31,7 +31,6 @@ final class StoryRunner {
   /** Null if its runs begin from zero. */
   private final @Nullable PreparedStart start;
 
-  private final CompletableFuture<Boolean> booted = new CompletableFuture<>();
   private volatile Supplier<Background> background = () -> Background.UNKNOWN;
   private volatile @Nullable Reviewer reviewer;
   private volatile boolean sharesClasses = true;
@@ -65,14 +64,6 @@ final class StoryRunner {
   /** Sets what later runs take for idle work. They wait for it only when they need it. */
   void compareWith(Supplier<Background> idleWork) {
     background = idleWork;
-  }
-
-  /**
-   * Waits until a run has started its system, or has ended. Of two runs that boot Kafka at once in
-   * a cold JVM, one has drawn other ids than it does alone.
-   */
-  void awaitBootOf(CompletableFuture<StoryRun> run) {
-    var _ = CompletableFuture.anyOf(booted, run).handle((_, _) -> true).join();
   }
 
   /** Sets who judges the runs with faults. */
@@ -158,8 +149,7 @@ final class StoryRunner {
             plan,
             point,
             new StoryWatch(
-                new StoryWatch.Setting(
-                    terms, isIdle ? null : background, start, () -> booted.complete(true)),
+                new StoryWatch.Setting(terms, isIdle ? null : background, start),
                 chain,
                 time -> listener.onTick(name, time)),
             stop);

@@ -69,7 +69,7 @@ final class StorySearch {
   /**
    * Makes the runs without a fault. Returns the one that does not hold, or else the first.
    *
-   * @param isParallel whether two of them may go on at once
+   * @param isParallel whether two of them may boot at once
    */
   StoryRun list(boolean isParallel) {
     StoryRun first = listOnce(isParallel);
@@ -103,7 +103,6 @@ final class StorySearch {
                 && (idleRun.isCompletedExceptionally()
                     || idleRun.join().outcome() != Outcome.HOLDS);
     runner.compareWith(ofIdle::join);
-    runner.awaitBootOf(idleRun);
     StoryRun far =
         isInVain.getAsBoolean()
             ? null

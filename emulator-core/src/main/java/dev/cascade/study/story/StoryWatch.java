@@ -47,7 +47,6 @@ final class StoryWatch implements Run.Witness, Cues {
   private final @Nullable Supplier<Background> backgroundSource;
   private final boolean isIdle;
   private final LongConsumer ticks;
-  private final Runnable onBegun;
   private final @Nullable PreparedStart start;
   private final @Nullable ChainWatch chain;
   private final Proofs proofs = new Proofs();
@@ -82,13 +81,9 @@ final class StoryWatch implements Run.Witness, Cues {
    *
    * @param background null in the idle run, which finds it. It may wait for that run
    * @param start null to begin from zero
-   * @param onBegun runs at each tick once the story has begun
    */
   record Setting(
-      StoryTerms terms,
-      @Nullable Supplier<Background> background,
-      @Nullable PreparedStart start,
-      Runnable onBegun) {}
+      StoryTerms terms, @Nullable Supplier<Background> background, @Nullable PreparedStart start) {}
 
   /** Takes a listener for the emulated time. */
   StoryWatch(Setting setting, @Nullable ChainWatch chain, LongConsumer ticks) {
@@ -98,7 +93,6 @@ final class StoryWatch implements Run.Witness, Cues {
     this.start = setting.start;
     this.chain = chain;
     this.ticks = ticks;
-    this.onBegun = setting.onBegun;
     this.steps = new StepFilter(terms::names);
   }
 
@@ -129,9 +123,6 @@ final class StoryWatch implements Run.Witness, Cues {
   public boolean onTick(Engine engine, long timeNanos) {
     ticks.accept(timeNanos);
     Phase phase = story().phase();
-    if (phase != Phase.STARTING) {
-      onBegun.run();
-    }
     if (isIdle) {
       failingStart = inspection().failingStart().orElse(null);
     } else if (story().absence().isEmpty()) { // the story begins some seconds later

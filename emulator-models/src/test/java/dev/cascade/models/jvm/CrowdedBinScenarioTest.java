@@ -2,6 +2,7 @@ package dev.cascade.models.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.jvm.hook.Internals;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,10 @@ class CrowdedBinScenarioTest {
   static final class Table {
     static final Map<Object, Integer> MAP = new ConcurrentHashMap<>();
     static final Object KEY = keyOf(7);
+
+    /** The first tells that the program is about to fill the second. */
+    static final List<Map<Integer, Integer>> EMPTY =
+        List.of(new ConcurrentHashMap<>(), new ConcurrentHashMap<>());
 
     static {
       for (int i = 0; i < 32; i++) {
@@ -54,6 +59,18 @@ class CrowdedBinScenarioTest {
   }
 
   static final class Apps {
+    static void fillsTheEmptyMapOfTheTest() throws Exception {
+      var field =
+          Driver.class.getClassLoader().loadClass(Table.class.getName()).getDeclaredField("EMPTY");
+      field.setAccessible(true);
+      @SuppressWarnings("unchecked")
+      var maps = (List<Map<Integer, Integer>>) field.get(null);
+      maps.getFirst().put(1, 1);
+      long began = System.nanoTime();
+      maps.getLast().put(1, 1);
+      System.out.println("waited " + (System.nanoTime() - began) / 1_000_000 + " ms");
+    }
+
     static void writesTheTableOfTheTest() throws Exception {
       var field =
           Driver.class.getClassLoader().loadClass(Table.class.getName()).getDeclaredField("MAP");
@@ -100,6 +117,25 @@ class CrowdedBinScenarioTest {
     } finally {
       ended.complete(null);
     }
+  }
+
+  @Test
+  void threadOutsideTheRunThatMakesTheTableCostsNoEmulatedTime() {
+    long control = Internals.UNSAFE.objectFieldOffset(ConcurrentHashMap.class, "sizeCtl");
+    Internals.UNSAFE.putInt(Table.EMPTY.getLast(), control, -1); // as its initTable does
+    Thread.ofPlatform()
+        .daemon()
+        .start(
+            () -> {
+              while (Table.EMPTY.getFirst().isEmpty()) {
+                LockSupport.parkNanos(10_000_000);
+              }
+              LockSupport.parkNanos(200_000_000);
+              Internals.UNSAFE.putInt(Table.EMPTY.getLast(), control, 0);
+            });
+
+    assertThat(Programs.log(Programs.of(1, Apps.class, "fillsTheEmptyMapOfTheTest")))
+        .contains("app-1 waited 0 ms");
   }
 
   @Test
