@@ -184,10 +184,11 @@ public final class StoryReport {
         leak != null ? Outcome.VIOLATED : doubt != null ? Outcome.INCONCLUSIVE : Outcome.HOLDS,
         null,
         message);
+    String headline = verdict.headline() + (leak == null ? "" : ", but the story fails");
     List<String> lines =
-        new ArrayList<>(Wrapping.ofLines("%s: %s.".formatted(places.title, verdict.headline())));
+        new ArrayList<>(Wrapping.ofLines("%s: %s.".formatted(places.title, headline)));
     lines.addAll(verdict.text());
-    json.put("headline", verdict.headline());
+    json.put("headline", headline);
     if (writes(places.page, loop.page())) {
       lines.add("  page         " + places.page);
       json.put("page", places.page.toString());

@@ -221,8 +221,13 @@ public final class StoryVerdict {
       lines.add(
           new Line(
               "obsolete",
-              "the approval%s in line %s, which no point needs. Maybe delete that?"
-                  .formatted(unused.size() == 1 ? "" : "s", String.join(", ", unused))));
+              "the approval%s in line %s, which no point needs. Maybe %s?"
+                  .formatted(
+                      unused.size() == 1 ? "" : "s",
+                      String.join(", ", unused),
+                      differences().isEmpty()
+                          ? "delete that"
+                          : "a new end state below is a worse form of it")));
     }
   }
 

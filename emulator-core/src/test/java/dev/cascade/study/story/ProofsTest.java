@@ -121,6 +121,19 @@ class ProofsTest {
   }
 
   @Test
+  void delayThatEndsEarlyExcusesNoWriteBeforeItsReply() {
+    startServer(Protocol.POSTGRES);
+    serverWrites(1.2, "/tmp/export.csv", "bytes");
+    List<StoryRow> requests =
+        List.of(
+            exchange(1, Protocol.POSTGRES, READS, false),
+            exchange(2, Protocol.POSTGRES, READS, false));
+    requests.forEach(one -> one.first().heldUntilNanos = 65_000_000_000L);
+
+    assertThat(requests).map(proofs::leavesNothing).containsExactly(false, true);
+  }
+
+  @Test
   void commitThatLooksIdleHarmsOnlyAfterNewWorkInItsTransaction() {
     var unused = exchange(1, Protocol.REDIS, STAGES, false);
     StoryRow ofNewWork = exchange(2, Protocol.REDIS, COMMITS, true);
