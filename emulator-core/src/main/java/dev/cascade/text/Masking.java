@@ -270,7 +270,7 @@ public final class Masking {
     return at == 0 ? text : shown.append(text, at, text.length()).toString();
   }
 
-  /** Masks a value that a program has stored or sent, and all in it that a URL would not show. */
+  /** Masks a value that a program has stored or sent, including the tokens that URLs hide. */
   public static String maskedValue(String value) {
     return SEGMENTS.contains(value)
         ? MASK

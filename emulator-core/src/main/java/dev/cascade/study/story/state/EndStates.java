@@ -183,7 +183,9 @@ public final class EndStates {
   private Difference withDoneHalf(Difference missing, End end) {
     List<String> done =
         Comparison.of(
-            end.change, Change.NONE, item -> end.change.countOf(item) != first.change.countOf(item));
+            end.change,
+            Change.NONE,
+            item -> end.change.countOf(item) != first.change.countOf(item));
     return missing.lines().isEmpty() || done.isEmpty() || done.size() > DONE_LINES_MAX
         ? missing
         : new Difference(
