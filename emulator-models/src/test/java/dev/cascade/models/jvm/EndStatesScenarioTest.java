@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.TestExecutionResult.Status;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.StreamEntryID;
+import redis.clients.jedis.params.SetParams;
 
 /** Stories without an assertion fail for what their points leave behind. */
 @Tag("incident")
@@ -308,7 +309,7 @@ class EndStatesScenarioTest extends StoryLaunches {
       StoryPrograms.serve(
           (path, _) -> {
             if (path.contains("rate")) {
-              send(redis -> redis.setex("rate", 100, "1"));
+              send(redis -> redis.set("rate", "1", SetParams.setParams().ex(100)));
               return send(redis -> redis.sadd("seen", "ann"));
             }
             String id = UUID.randomUUID().toString().substring(0, 8) + "0";
