@@ -12,7 +12,6 @@ import dev.cascade.linux.ptrace.Call;
 import dev.cascade.linux.ptrace.Struct;
 import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Inode;
-import dev.cascade.os.fs.Tmpfs;
 import dev.cascade.os.fs.Volume;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -115,13 +114,10 @@ final class FileCalls {
   }
 
   private long resize(Task task) {
-    return resize(task, file(task, Errno.EINVAL), task.argument(1));
-  }
-
-  private long resize(Task task, DiskFile file, long size) {
+    DiskFile file = file(task, Errno.EINVAL);
     return machine.host.withDisk(
         () -> {
-          machine.disk.resize(task, file.open, size);
+          machine.disk.resize(task, file.open, task.argument(1));
           return 0;
         });
   }
@@ -131,14 +127,20 @@ final class FileCalls {
     DiskFile file = seekable(task);
     EINVAL.failIf(task.argument(2) < 0 || task.argument(3) <= 0);
     EBADF.failIf(!file.mayWrite());
-    Tmpfs memory = file.node().tmpfs();
-    if (memory == null || task.intArgument(1) != 0) {
+    if (file.node().tmpfs() == null || task.intArgument(1) != 0) {
       throw EOPNOTSUPP.failure();
     }
     EFBIG.failIf(task.argument(2) > Long.MAX_VALUE - task.argument(3));
-    long size = Math.max(file.node().size(), task.argument(2) + task.argument(3));
-    Errno.ENOSPC.failIf(size - file.node().size() > memory.freeBytes(0));
-    return resize(task, file, size);
+    long from = task.argument(2);
+    long to = from + task.argument(3);
+    return machine.host.withDisk(
+        () -> {
+          file.open.allocate(
+              from,
+              to,
+              () -> machine.disk.resize(task, file.open, Math.max(file.node().size(), to)));
+          return 0;
+        });
   }
 
   private static long hint(Task task) {

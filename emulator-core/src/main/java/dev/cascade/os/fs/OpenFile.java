@@ -139,6 +139,23 @@ public final class OpenFile {
     tree.resize(node, node.path(), size);
   }
 
+  /**
+   * Takes the space for a range of a file in memory, or none of it.
+   *
+   * @param extension gives the file the size for that
+   */
+  public void allocate(long from, long to, Runnable extension) {
+    long freeBytes = tree.hostOf(node).freeBytes(0);
+    if (node instanceof RegularFile file) {
+      ENOSPC.failIf(file.holesIn(from, to) > freeBytes / BLOCK_BYTES);
+      extension.run();
+      file.fillHoles(from, to);
+    } else {
+      ENOSPC.failIf(to - node.size() > freeBytes);
+      extension.run();
+    }
+  }
+
   public void close() {
     node.closed();
     tree.volume.of(node).release(node);

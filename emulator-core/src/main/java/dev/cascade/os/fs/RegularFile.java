@@ -165,6 +165,23 @@ final class RegularFile extends Inode {
     return length;
   }
 
+  /** The blocks of a range that take no space. */
+  long holesIn(long from, long to) {
+    collect(from, to);
+    long first = from / BLOCK_BYTES;
+    return Blocks.covering(to) - first - cached.between(first, Blocks.covering(to)).size();
+  }
+
+  /** Gives zeros to those, within the size of a file in memory. */
+  void fillHoles(long from, long to) {
+    for (long block = from / BLOCK_BYTES; block < Blocks.covering(to); block++) {
+      if (!cached.has(block)) {
+        cached.write(block * BLOCK_BYTES, new byte[0], stored);
+      }
+    }
+    volume.count(this);
+  }
+
   void write(long at, byte[] data, int length) {
     long from = Math.min(at, size()); // the gap must lose the stores beyond the old end
     collect(from, at + length);

@@ -328,14 +328,27 @@ class VolumesScenarioTest {
         """;
     String writer =
         "[ -e /dev/shm/a ] && echo kept after a restart && sleep 99; echo shared > /dev/shm/a; sleep 2";
-    String reader = "sleep 1; cat /dev/shm/a; fallocate -l 65M /dev/shm/b; sleep 99";
+    String reader =
+        """
+        sleep 1; cd /dev/shm; cat a
+        fallocate -l 40M b && fallocate -l 40M b && echo taken once
+        truncate -s 40M c; fallocate -l 40M c
+        fallocate -l 23M c && echo the rest fits
+        rm b; fallocate -l 40M c && echo free again; sleep 99
+        """;
     Deployment pair =
         Deployment.fromManifest(Files.writeString(folder.resolve("a.yaml"), manifest).toString())
             .image("writer", LinuxProgram.of("writer", 1).script(writer))
             .image("reader", LinuxProgram.of("reader", 1).script(reader));
 
     assertThat(logOf(pair, 30))
-        .containsSubsequence("shared", "No space left on device", "kept after a restart");
+        .containsSubsequence(
+            "shared",
+            "taken once",
+            "No space left on device",
+            "the rest fits",
+            "free again",
+            "kept after a restart");
   }
 
   @Test
