@@ -149,14 +149,10 @@ final class ChainWatch {
             number, Objects.requireNonNull(write.effect().stream()).connection());
   }
 
-  /**
-   * Whether no stored failure explains the last try. One in a mapped file would have stopped the
-   * second try already.
-   */
+  /** Whether no stored failure explains the last try, unless it is in a mapped file. */
   boolean isHarmlessBeforeLastTry(StoryRun run) {
     List<Attempt> tries = run.story().repeater().tries();
-    return (run.watch.proofs().seesAllChanges() || triggers.size() > 1)
-        && showsNoHarm(run, tries.getFirst(), tries.getLast().begunNanos());
+    return showsNoHarm(run, tries.getFirst(), tries.getLast().begunNanos());
   }
 
   /** Whether the last try has failed, and nothing may have lasted until the system had settled. */

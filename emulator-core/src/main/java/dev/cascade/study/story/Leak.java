@@ -44,7 +44,7 @@ public final class Leak {
                             .orElse("hangs"),
                         run.watch.proofs().seesAllChanges()
                             ? "nothing was stored"
-                            : "only a mapped file may have changed",
+                            : "a restart mends the service",
                         chain.linkOf(faults - 1).name())));
     lines.addAll(run.watch.atEnd().waits());
     run.watch.atEnd().errors().forEach(text -> lines.addAll(Wrapping.ofLines(text)));

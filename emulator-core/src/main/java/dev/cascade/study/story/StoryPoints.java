@@ -175,11 +175,16 @@ final class StoryPoints {
     }
   }
 
+  /** Kills the program that has an effect, and starts it again. */
+  static Fault.Crash killOf(SeenEffect seen) {
+    TurnEffect effect = seen.effect();
+    String program = effect.host().name() + "/" + effect.process().process().split("/", 2)[0];
+    return new Fault.Crash(Target.of(program), RunningStory.DOWNTIME);
+  }
+
   private void addKills(Step step, @Nullable StoryRow next) {
     SeenEffect last = step.row.seen();
-    TurnEffect effect = last.effect();
-    String program = effect.host().name() + "/" + effect.process().process().split("/", 2)[0];
-    Fault.Crash kill = new Fault.Crash(Target.of(program), RunningStory.DOWNTIME);
+    Fault.Crash kill = killOf(last);
     Fault.Crash cut = new Fault.Crash(writerOf(last), RunningStory.DOWNTIME);
     for (SeenEffect write : step.row.cuts()) {
       add(step, write, Kind.KILL, Trigger.before(write, kill));

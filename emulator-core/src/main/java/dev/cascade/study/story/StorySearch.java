@@ -385,11 +385,27 @@ final class StorySearch {
   Optional<StoryRun> leakAfter(Chain chain, StoryRun stuck, Duration rest) {
     List<Point.Trigger> faults = Objects.requireNonNull(stuck.watch.chain()).triggers();
     Duration time = Collections.max(List.of(terms.lookAhead(), RunningStory.REST));
-    StoryRun run = runner.run(planOf(chain, rest, faults.size(), time), faults);
+    StoryPlan plan = planOf(chain, rest, faults.size(), time);
+    StoryRun run = runner.run(plan, faults);
     List<Attempt> probes = run.story().repeater().probes();
     return Optional.of(run)
         .filter(any -> run.outcome() == Outcome.VIOLATED && !probes.isEmpty())
-        .filter(any -> probes.getLast().isStuck() && run.sendsTheSame(probes.getLast()));
+        .filter(any -> probes.getLast().isStuck() && run.sendsTheSame(probes.getLast()))
+        .filter(any -> run.watch.proofs().seesAllChanges() || isMendedByKill(run, faults));
+  }
+
+  /** Tells a leak from a failure that is stored in a mapped file, which outlasts its program. */
+  private boolean isMendedByKill(StoryRun stuck, List<Point.Trigger> faults) {
+    long atNanos =
+        stuck.story().repeater().tries().getLast().endNanos() + RunningStory.DOWNTIME.toNanos();
+    Stream<Point.Trigger> kills =
+        faults.stream()
+            .map(fault -> StoryPoints.killOf(Objects.requireNonNull(fault.before())))
+            .distinct()
+            .map(kill -> new Point.Trigger(kill, atNanos, null));
+    StoryRun run = runner.run(stuck.plan, Stream.concat(faults.stream(), kills).toList());
+    return run.story().repeater().probes().stream()
+        .anyMatch(probe -> probe.hasEnded() && probe.failure().isEmpty());
   }
 
   private StoryPlan planOf(Chain chain, Duration rest, int faults, Duration probeFor) {

@@ -39,7 +39,7 @@ final class Checkout {
   private final String url;
   private final int items;
   private final List<String> quirks;
-  private final Semaphore pool = new Semaphore(CONNECTIONS);
+  private final Semaphore pool;
   private final Map<Integer, Integer> prices = new TreeMap<>();
   private Connection db;
   private Connection locker;
@@ -57,6 +57,7 @@ final class Checkout {
     this.url = url;
     this.items = items;
     this.quirks = quirks;
+    this.pool = new Semaphore(quirks.contains("narrow") ? 1 : CONNECTIONS);
   }
 
   public static void main(String[] arguments) throws Exception {
@@ -88,7 +89,7 @@ final class Checkout {
     }
     if (has("maps")) {
       try (FileChannel file = FileChannel.open(Path.of("mark"), CREATE, READ, WRITE)) {
-        mark = file.map(FileChannel.MapMode.READ_WRITE, 0, 1);
+        mark = file.map(FileChannel.MapMode.READ_WRITE, 0, 2);
       }
       if (mark.get(0) != 0) {
         query("insert into receipts values (1)");
@@ -175,6 +176,8 @@ final class Checkout {
     try {
       if (has("remembers") && query("select count(*) from steps") > 0) {
         throw new IllegalStateException("This order has failed before.");
+      } else if (has("counts") && mark.get(1) == 3) {
+        throw new IllegalStateException("This order has failed three times.");
       } else if (has("locks")) {
         locker = locker.isClosed() ? DriverManager.getConnection(url) : locker;
         query(locker, "select 1 from pg_advisory_lock(1)");
@@ -189,6 +192,9 @@ final class Checkout {
       }
       if (has("remembers") && !isDone) {
         job("insert into steps values (0)");
+      }
+      if (has("counts") && !isDone) {
+        mark.put(1, (byte) Math.min(3, mark.get(1) + 1));
       }
       pool.release(isDone || !has("leaks") ? 1 : 0);
       if (!isDone && has("breaker") && ++failures % 4 == 0) {

@@ -80,7 +80,7 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
 
   @ParameterizedTest
   @Tag("long")
-  @CsvSource({"leaks tokens", "leaks maps"})
+  @CsvSource({"leaks tokens", "leaks maps", "leaks maps narrow"})
   void leakIsFoundAlsoIfNoTryOfTheChainCounts(String variant) {
     launch("losses", variant);
 
@@ -141,10 +141,11 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     assertThat(launch("kills", "sweeps")).contains("settled 1m looked");
   }
 
-  @Test
+  @ParameterizedTest
   @Tag("long")
-  void failureThatIsStoredAndRepeatedIsNoLeak() {
-    launch("losses", "remembers");
+  @ValueSource(strings = {"remembers", "maps counts"})
+  void failureThatIsStoredAndRepeatedIsNoLeak(String quirks) {
+    launch("losses", quirks);
 
     assertThat(statuses().values()).containsOnly(Status.SUCCESSFUL);
   }
