@@ -112,7 +112,8 @@ public final class Conversation {
       }
       int taken = (int) Math.min(direction.leftBytes, rest.remaining());
       if (direction.isLiteral) {
-        found.gist.append(StandardCharsets.ISO_8859_1.decode(rest.slice(rest.position(), taken)));
+        found.gist.append(
+            new String(rest.array(), rest.position(), taken, StandardCharsets.ISO_8859_1));
       }
       rest.position(rest.position() + taken);
       direction.leftBytes -= taken;
