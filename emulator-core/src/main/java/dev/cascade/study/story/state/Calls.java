@@ -29,12 +29,16 @@ final class Calls {
   /** The methods that change nothing (RFC 9110, 9.2.1). */
   private static final List<String> SAFE = List.of("GET", "HEAD", "OPTIONS", "TRACE");
 
+  /** AWS's JSON protocols send each action to one path, and some have equal bodies. */
+  private static final String AWS_ACTION = "x-amz-target";
+
   /** The fields of HTTP itself, and of tracing. No server knows a repeated call by those. */
   private static final Pattern GENERAL =
       Pattern.compile(
           "(accept|content|proxy|sec|trace|x-forwarded).*|authorization|cache-control|connection"
               + "|cookie|date|expect|host|http2-settings|keep-alive|pragma|te|transfer-encoding"
-              + "|upgrade|user-agent");
+              + "|upgrade|user-agent|"
+              + AWS_ACTION);
 
   private static final int UNPACKED_BYTES_MAX = 32 << 20;
 
@@ -98,7 +102,11 @@ final class Calls {
         fields.put(Row.HEADER + name, header.getValue());
       }
     }
-    String name = request.head.method().name() + " " + target.rawPath();
+    String name =
+        request.head.method().name()
+            + " "
+            + target.rawPath()
+            + request.head.headers().get(AWS_ACTION, "").replaceFirst("^(.*\\.)?(?=.)", " ");
     return Row.of(
         new Table.Head(
             server,

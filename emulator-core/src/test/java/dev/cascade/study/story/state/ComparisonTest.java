@@ -82,6 +82,16 @@ class ComparisonTest {
   }
 
   @Test
+  void twoActionsOfAwsDifferAlsoWithOneBody() {
+    List<Row> plain = calls("/", "{}", "X-Amz-Target: DynamoDB_20120810.GetItem");
+
+    assertThat(
+            difference(
+                plain, plain, calls("/", "{}", "X-Amz-Target: DynamoDB_20120810.DeleteItem")))
+        .anyMatch(line -> line.contains("POST / DeleteItem  1 call, not 0"));
+  }
+
+  @Test
   void theValuesOfIdsAndTimesDoNotCountButANullDoes() {
     List<Row> plain = end(row(ORDERS, "1", "lamp", "10:00"));
     List<Row> varied = end(row(ORDERS, "1", "lamp", "11:00"));
