@@ -12,6 +12,8 @@ public final class Stores {
   private static final List<Store> KINDS =
       List.of(new PostgresStore(), new MySqlStore(), new RedisStore(), new KafkaStore());
 
+  private static final String FOREIGN = "it has another protocol";
+
   private interface Visit {
     void to(String entry, Store store, Wire wire) throws IOException;
   }
@@ -46,11 +48,15 @@ public final class Stores {
       try (Wire wire = new Wire(host, store.port())) {
         isListening = true;
         visit.to(entry, store, wire);
-      } catch (IOException | BufferUnderflowException | IllegalArgumentException failed) {
+      } catch (IOException failed) {
         if (isListening || !(failed instanceof ConnectException)) {
-          StoryCalls.cannotRead(
-              entry, Objects.requireNonNullElse(failed.getMessage(), "it has another protocol"));
+          StoryCalls.cannotRead(entry, Objects.requireNonNullElse(failed.getMessage(), FOREIGN));
         }
+      } catch (BufferUnderflowException
+          | IllegalArgumentException
+          | IndexOutOfBoundsException
+          | ClassCastException malformed) {
+        StoryCalls.cannotRead(entry, FOREIGN);
       }
       if (isListening && store.isCluster()) {
         return;

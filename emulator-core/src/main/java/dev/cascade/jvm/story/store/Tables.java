@@ -58,6 +58,10 @@ final class Tables {
     }
   }
 
+  Map<Head, List<List<@Nullable String>>> all() {
+    return all;
+  }
+
   void report() {
     all.forEach(
         (head, rows) ->
