@@ -4,6 +4,7 @@ import dev.cascade.engine.check.Sighting;
 import dev.cascade.engine.check.Usage;
 import dev.cascade.scenario.DrawnFault;
 import dev.cascade.text.Masking;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param usage what a whole run with {@code survives} has exercised, and any run's costs; not API
  * @param sightings the patterns from which a search may branch; not API
  */
+@RecordBuilder
 public record Checks(
     List<Check> results,
     List<DrawnFault> drawn,

@@ -20,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,7 @@ public record RunResult(
    *     the latter
    * @param checks its invariants, history and drawn faults
    */
+  @RecordBuilder
   public record Findings(
       Verdict verdict,
       List<PropertyVerdict> properties,
@@ -152,19 +154,22 @@ public record RunResult(
 
   /** The same with other measurements. */
   RunResult measured(Map<String, @Nullable Double> measurements) {
-    Findings others =
-        new Findings(
-            findings.verdict(),
-            findings.properties(),
-            findings.timeline(),
-            findings.steadyBefore(),
-            findings.steadyAfter(),
-            measurements,
-            findings.unmeasured(),
-            findings.missedFaults(),
-            findings.unmetFaults(),
-            findings.checks());
+    Findings others = RunResultFindingsCopy.of(findings).measurements(measurements).build();
     return RunResultCopy.of(this).findings(others).build();
+  }
+
+  /** The same with one more check, which was made after its end and does not hold. */
+  public RunResult failing(Checks.Check check) {
+    Checks own = findings.checks();
+    Checks all =
+        ChecksCopy.of(own)
+            .results(Stream.concat(own.results().stream(), Stream.of(check)).toList())
+            .build();
+    Verdict verdict =
+        check.outcome() == Checks.Outcome.VIOLATED ? Verdict.FAIL : Verdict.INCONCLUSIVE;
+    return RunResultCopy.of(this)
+        .findings(RunResultFindingsCopy.of(findings).verdict(verdict).checks(all).build())
+        .build();
   }
 
   /** The same, with the faults that it has drawn as steps of its scenario. */

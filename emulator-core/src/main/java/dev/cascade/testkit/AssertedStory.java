@@ -199,7 +199,7 @@ final class AssertedStory implements AutoCloseable {
         run.violated()
             .filter(any -> run.outcome() == Outcome.VIOLATED)
             .map(name -> new Explanation(run.result(), name));
-    return new FailedRun(run.result(), test).saved(lines, explanation.orElse(null), false);
+    return new FailedRun(run.judgedResult(), test).saved(lines, explanation.orElse(null), false);
   }
 
   private void requireWithoutPoints(StoryRun run) {

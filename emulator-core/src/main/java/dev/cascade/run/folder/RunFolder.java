@@ -107,7 +107,8 @@ public final class RunFolder {
   /**
    * Rejects a run that its folder does not reproduce.
    *
-   * @throws RunFolderException if it followed the wall clock, or a real client's path is masked
+   * @throws RunFolderException if it followed the wall clock, belongs to the command story, or a
+   *     real client's path is masked
    */
   public void requireRepeatable() {
     RunInfo about = about();
@@ -119,6 +120,13 @@ public final class RunFolder {
             Maybe run it in virtual time first: %s"""
               .formatted(
                   argument(), about.command().replaceFirst(" --time real( --shards \\d+)?", "")));
+    }
+    if (about.command().startsWith("./cascade story ")) {
+      throw new RunFolderException(
+          """
+          The run (%s) belongs to a story.
+            Maybe repeat it with its steps: %s"""
+              .formatted(argument(), about.command()));
     }
     if (Files.exists(path.resolve(ArrivalsFile.NAME))
         && read(ArrivalsFile.NAME, ArrivalsFile::lacksSecret)) {

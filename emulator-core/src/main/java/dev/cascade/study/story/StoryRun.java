@@ -1,6 +1,7 @@
 package dev.cascade.study.story;
 
 import dev.cascade.engine.story.Attempt;
+import dev.cascade.engine.story.Readings.Reading;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.RunningStory.Phase;
 import dev.cascade.engine.story.StoryPlan;
@@ -10,6 +11,7 @@ import dev.cascade.run.Run;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.RunOptions;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.Verdict;
 import dev.cascade.scenario.Scenario;
 import dev.cascade.study.explore.SearchRun;
 import dev.cascade.study.story.state.Difference;
@@ -198,12 +200,42 @@ public final class StoryRun {
         .equals(watch.firstSizeOf(story().repeater().tries().getFirst()));
   }
 
+  /**
+   * The stores before its first attempt, if all runs of its seed have the same. They differ once
+   * they settle, as each does so for its own time.
+   */
+  Optional<Reading> commonStart() {
+    RunningStory story = story();
+    return story
+        .readings()
+        .before()
+        .filter(_ -> !plan.isOfFirstStart() && !story.attempts().isEmpty())
+        .filter(
+            _ ->
+                story.rests().stream()
+                    .allMatch(rest -> rest.endNanos() > story.attempts().getFirst().begunNanos()));
+  }
+
   RunningStory story() {
     return watch.story();
   }
 
   public RunResult result() {
     return result;
+  }
+
+  /**
+   * Its result for a run's folder, which must not say that it passes if only the story knows
+   * better.
+   */
+  public RunResult judgedResult() {
+    if (!outcome.isFailure() || result.verdict() != Verdict.PASS) {
+      return result;
+    }
+    return result.failing(
+        outcome == Outcome.VIOLATED
+            ? new Checks.Check("story", Checks.Outcome.VIOLATED, result.end().virtualTime(), reason)
+            : new Checks.Check("story", Checks.Outcome.UNKNOWN, null, reason));
   }
 
   public Outcome outcome() {
