@@ -92,6 +92,12 @@ class StoryCommandTest {
     assertThat(json.at("/endStates/0/difference/0").asText()).isEqualTo(TWICE);
     assertThat(json.findValuesAsText("command")).singleElement().asString().endsWith(ORDER);
     assertThat(Path.of(json.get("junit").asText())).content().contains("failures=\"1\"", TWICE);
+
+    String run = json.findValue("runFolder").asText();
+    assertThat(Path.of(run, "junit.xml")).content().contains("failures=\"1\"", TWICE);
+    assertThat(cli.call("replay", run).err()).contains("belongs to a story", "--point 1");
+    assertThat(cli.call("why", run, "story").err()).contains("belongs to a story");
+    assertThat(cli.call("report", run).code()).isZero();
   }
 
   @Test
@@ -166,6 +172,24 @@ class StoryCommandTest {
     Cli.Said said = story("--of shop --look-ahead 0s --jvms 2 " + ORDER);
 
     assertThat(said.out()).contains(TWICE, "1 point fails").containsPattern("other JVMs +[1-9]");
+  }
+
+  @Test
+  @Tag("long")
+  void aFirstStartNeedsNoRequest() throws IOException {
+    Path shop = folder.resolve("shop/service/shop.py");
+    Files.writeString(
+        shop,
+        """
+        import time, urllib.request
+        time.sleep(5)
+        urllib.request.urlopen("http://bank:8080/charges", b"{}")
+        """
+            + Files.readString(shop));
+
+    Cli.Said said = story("--of shop --first-start --faults kill --look-ahead 0s");
+
+    assertThat(said.out()).as(said.err()).contains(TWICE, "--first-start");
   }
 
   @Test

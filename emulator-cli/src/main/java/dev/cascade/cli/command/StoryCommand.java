@@ -5,6 +5,8 @@ import dev.cascade.cli.option.MitigationsOption;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.RunsOption;
 import dev.cascade.cli.option.ScenarioOptions;
+import dev.cascade.cli.process.ExitCode;
+import dev.cascade.cli.process.Interrupts;
 import dev.cascade.cli.process.Models;
 import dev.cascade.cli.process.UsageException;
 import dev.cascade.cli.story.ScriptOptions;
@@ -31,6 +33,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -80,6 +83,7 @@ public final class StoryCommand implements Callable<Integer> {
           "A story lasts as long as its system works. Maybe leave out --duration?");
     }
     script.command.addAll(request);
+    script.isOptional = options.isOfFirstStart;
     String text = script.text();
     Masking.hideVariablesIn(request.isEmpty() ? List.of(text) : request); // a shell puts them in
     Path approvals = script.approvalsBeside(which.file());
@@ -106,12 +110,26 @@ public final class StoryCommand implements Callable<Integer> {
       StoryRun first = loop.list(selection, Math.min(cores, RunPool.costlyRunsInHeap()));
       report.addFirst(first);
       if (!loop.points().isEmpty()) {
-        for (Point point : begin(loop, selection)) {
-          report.add(point, loop.tryPoint(point), selection.points() != null);
+        Interrupts interrupts = Interrupts.onFirst(loop::stop);
+        try {
+          tryPoints(loop, selection, report);
+          report.add(loop.finish(), terms.approvals());
+        } finally {
+          interrupts.close();
         }
-        report.add(loop.finish(), terms.approvals());
       }
-      return report.end().code;
+      ExitCode code = report.end();
+      return (loop.isStopped() ? ExitCode.INTERRUPTED : code).code;
+    }
+  }
+
+  private void tryPoints(StoryLoop loop, StoryLoop.Selection selection, StoryReport report) {
+    try {
+      for (Point point : begin(loop, selection)) {
+        report.add(point, loop.tryPoint(point), selection.points() != null);
+      }
+    } catch (CancellationException stopped) {
+      tell("The story ends early, with the points that it has judged.");
     }
   }
 

@@ -45,9 +45,18 @@ public final class ScriptOptions {
           "The approved end states. Default: SCENARIO.STORY.approved.yaml beside the scenario, where STORY is the script's name or the URL's path.")
   @Nullable Path approvals;
 
+  /** Whether the first start is an attempt, so that the story needs no other. */
+  public boolean isOptional;
+
+  private boolean isLeftOut() {
+    return isOptional && command.isEmpty() && script == null;
+  }
+
   /** The text of the script. Linux would take a CR for a part of each line. */
   public String text() {
-    if (command.isEmpty() == (script == null)) {
+    if (isLeftOut()) {
+      return "#!/bin/sh\n";
+    } else if (command.isEmpty() == (script == null)) {
       throw new UsageException(
           "A story needs either a command or --script. Maybe add: -- curl -fsS -X POST http://shop:8080/orders");
     } else if (script == null) {
@@ -67,7 +76,7 @@ public final class ScriptOptions {
     List<String> line =
         List.of(text().lines().findFirst().orElseThrow().substring(2).strip().split("\\s+", -1));
     boolean isByEnv = line.size() == 2 && line.getFirst().endsWith("/env");
-    return List.of("bash", script == null ? command.getFirst() : line.get(isByEnv ? 1 : 0));
+    return List.of("bash", command.isEmpty() ? line.get(isByEnv ? 1 : 0) : command.getFirst());
   }
 
   public Map<String, String> files() {
@@ -88,6 +97,9 @@ public final class ScriptOptions {
 
   /** A name for files: that of the script, or the path of the command's URL, or its program. */
   public String name() {
+    if (isLeftOut()) {
+      return "first-start";
+    }
     String name =
         script != null
             ? stemOf(script)

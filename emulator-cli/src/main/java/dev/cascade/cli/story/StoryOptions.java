@@ -32,6 +32,12 @@ public final class StoryOptions {
   boolean isRepeatable;
 
   @Option(
+      names = "--first-start",
+      description =
+          "Also gives faults to the first start, such as its migrations. It needs no request.")
+  public boolean isOfFirstStart;
+
+  @Option(
       names = "--short",
       description = "Tries only the points at and right after lasting changes.")
   boolean isShort;
@@ -92,7 +98,7 @@ public final class StoryOptions {
               .flatMap(one -> StoryTerms.kindsOf(one.strip().toLowerCase(Locale.ROOT)).stream())
               .toList(),
           "",
-          false,
+          isOfFirstStart,
           StoryTerms.faultTime("--delay-up-to", delay),
           StoryTerms.faultTime("--hold-up-to", hold),
           StoryTerms.faultTime("--outage-for", outage),
@@ -110,6 +116,7 @@ public final class StoryOptions {
     return " --of "
         + Shell.quoted(String.join(",", programs))
         + (isRepeatable ? " --repeatable" : "")
+        + (isOfFirstStart ? " --first-start" : "")
         + typed("--faults", faults, DEFAULT_FAULTS)
         + typed("--delay-up-to", delay, StoryTerms.DELAY)
         + typed("--hold-up-to", hold, StoryTerms.HOLD)

@@ -8,6 +8,7 @@ import dev.cascade.cli.batch.SavedRun;
 import dev.cascade.cli.option.OutputOptions;
 import dev.cascade.cli.option.PageKind;
 import dev.cascade.cli.process.ExitCode;
+import dev.cascade.run.RunResult;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
 import dev.cascade.run.folder.JunitXml;
@@ -120,11 +121,12 @@ public final class StoryReport {
     }
     writes(
         () -> {
+          RunResult result = run.judgedResult();
           SavedRun saved =
               SavedRun.of(
-                  RunFolderWriter.begin(places.runs, run.result().scenario()),
-                  run.result(),
-                  AnswerSearch.of(run.result()),
+                  RunFolderWriter.begin(places.runs, result.scenario()),
+                  result,
+                  AnswerSearch.of(result),
                   commands.saved(point),
                   PageKind.NONE);
           saved.requireSaved();
@@ -175,7 +177,11 @@ public final class StoryReport {
 
   /** Takes the verdict of a story that has points. */
   public void add(StoryVerdict verdict, Approvals approvals) {
-    String doubt = verdict.doubt().orElse(null);
+    String untried = verdict.untriedRanges();
+    String doubt =
+        verdict
+            .doubt()
+            .orElse(untried.isEmpty() ? null : "To try the rest, add --point " + untried);
     Leak leak = verdict.leak().orElse(null);
     String message =
         leak == null ? doubt : saved(leak.run(), leak.lines(), null, json.putObject("leak"));
@@ -201,6 +207,11 @@ public final class StoryReport {
     if (firstFailure != null) {
       lines.addAll(
           List.of("To repeat one point, with its steps:", "  " + commands.printed(firstFailure)));
+    }
+    if (leak != null) {
+      lines.addAll(
+          List.of("A leak has no point, so repeat the story:", "  " + commands.printed(null)));
+      json.withObjectProperty("leak").put("command", commands.printed(null));
     }
     writes(() -> lines.addAll(Proposal.save(verdict, approvals, places.page, places.approvals)));
     print(lines);

@@ -59,6 +59,13 @@ public final class Readings {
     open = null;
   }
 
+  /** Fills in a first reading that was left out. */
+  public void takeStart(Reading known) {
+    if (before != null) {
+      before = new Reading(known.tables, known.stores, known.problems, before.calls);
+    }
+  }
+
   /** An earlier reading is no end once a further attempt has begun. */
   void attempted() {
     after = null;

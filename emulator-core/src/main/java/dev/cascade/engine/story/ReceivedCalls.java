@@ -39,7 +39,7 @@ public final class ReceivedCalls {
     }
   }
 
-  void switchOn() {
+  public void switchOn() {
     isOn = true;
   }
 

@@ -43,7 +43,9 @@ public record StoryPlan(
     /** It makes a failed attempt again. */
     RESENDS,
     /** It sends a request after the check, and reads the stores once more. */
-    SENDS_LATER
+    SENDS_LATER,
+    /** It leaves out the first reading, which a run with the same history until then has made. */
+    KNOWS_START
   }
 
   /** A run without a fault, which settles as the story asks. */

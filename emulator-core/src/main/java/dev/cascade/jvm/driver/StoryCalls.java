@@ -65,6 +65,16 @@ public final class StoryCalls {
     return ask(story -> story.readings().before().isPresent());
   }
 
+  /** Notes the time of the first reading, and returns true, if another run has made that. */
+  public static boolean skipsStart() {
+    boolean isKnown = ask(story -> story.plan().has(StoryPlan.Extra.KNOWS_START));
+    if (isKnown) {
+      beginReading();
+      endReading();
+    }
+    return isKnown;
+  }
+
   public static boolean skipsIds() {
     return ask(story -> story.plan().mode() == StoryPlan.Mode.VARIED);
   }

@@ -56,7 +56,9 @@ public final class AttemptCode {
       if (StoryCalls.skipsIds()) {
         Stores.skipIds();
       }
-      Stores.read();
+      if (!StoryCalls.skipsStart()) {
+        Stores.read();
+      }
     }
   }
 

@@ -3,7 +3,6 @@ package dev.cascade.study.story;
 import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.RunningStory.Phase;
-import dev.cascade.engine.story.StoryPlan;
 import dev.cascade.study.story.Point.Kind;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -59,10 +58,9 @@ record Chain(List<Point> links, int faults, boolean isInOneTry) {
 
   /** Makes the chains for those points of one sort before which nothing lasts. */
   static List<Chain> repeating(List<Point> links, StoryRun listing, Duration rest) {
-    boolean canRepeat = !listing.plan.has(StoryPlan.Extra.RESENDS);
     long firstHarm = firstHarm(links.getFirst(), listing);
     return links.stream()
-        .filter(one -> canRepeat && one.step().first().index <= firstHarm)
+        .filter(one -> one.step().first().index <= firstHarm)
         // A delayed request arrives in the end.
         .filter(one -> one.kind() != Kind.DELAY || listing.watch.proofs().leavesNothing(one.step()))
         .gather(

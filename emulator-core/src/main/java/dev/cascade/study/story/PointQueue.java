@@ -77,7 +77,9 @@ final class PointQueue {
       equals
           .entrySet()
           .removeIf(one -> one.getKey().looksAhead() && !scouts.containsAll(one.getValue()));
-      chainsAmong(asWritten()).forEach(one -> likelyLinks.addAll(one.links()));
+      chainsAmong(asWritten()).stream()
+          .filter(one -> one.isInOneTry() || !search.terms().isRepeatable())
+          .forEach(one -> likelyLinks.addAll(one.links()));
       isPrepared = search.quickStart().paysFor(wanted.size() - equals.size());
     }
   }
@@ -269,8 +271,10 @@ final class PointQueue {
         Objects.requireNonNullElse(rest, RunningStory.REST));
   }
 
-  private static boolean failsAndHolds(PointVerdict scout) {
-    return scout.outcome() == Outcome.HOLDS && !scout.digest().isConfirmed();
+  /** A repeatable story hides the failure. */
+  private boolean failsAndHolds(PointVerdict scout) {
+    return scout.outcome() == Outcome.HOLDS
+        && (search.terms().isRepeatable() || !scout.digest().isConfirmed());
   }
 
   private void begin(Point point) {

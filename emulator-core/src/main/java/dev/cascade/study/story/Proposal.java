@@ -28,7 +28,7 @@ public final class Proposal {
         .write();
     Path folder = target.getParent();
     return List.of(
-        "If all these end states are harmless, approve them:",
+        "If all end states in this file are harmless, approve them:",
         "  %scp %s %s"
             .formatted(
                 folder == null || Files.isDirectory(folder)

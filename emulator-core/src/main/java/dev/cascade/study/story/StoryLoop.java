@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,8 +42,11 @@ public final class StoryLoop implements AutoCloseable {
   private @Nullable PointRuns runs;
   private @Nullable PointQueue queue;
   private boolean takesAll;
+  private boolean hasSeveralPoints;
+  private boolean isCheckingViolation;
   private Duration pointsFrom = Duration.ZERO;
   private volatile boolean isClosed;
+  private volatile boolean isStopped;
   private Duration nextProgress = FIRST_PROGRESS;
   private volatile boolean hasPoints;
 
@@ -114,6 +118,7 @@ public final class StoryLoop implements AutoCloseable {
     double share = Objects.requireNonNull(queue).doneShare();
     double seconds = clock.elapsed().minus(pointsFrom).toSeconds() * (1 - share) / share;
     return verdict.headline()
+        + (isCheckingViolation ? "; one of those is violated, unless its repeat differs" : "")
         + (share == 0
             ? ""
             : seconds < 90
@@ -204,16 +209,27 @@ public final class StoryLoop implements AutoCloseable {
     }
     Objects.requireNonNull(runs).begin();
     verdict.want(wanted, isShort);
-    queue =
-        new PointQueue(
-            search,
-            runs,
-            wanted,
-            takesAll && !selection.isAlone,
-            () -> showProgress(this::countsAndTimeLeft));
+    hasSeveralPoints = wanted.size() > 1;
+    queue = new PointQueue(search, runs, wanted, takesAll && !selection.isAlone, this::onWait);
     pointsFrom = clock.elapsed();
     hasPoints = true;
     return wanted;
+  }
+
+  private void onWait() {
+    if (isStopped) {
+      throw new CancellationException();
+    }
+    showProgress(this::countsAndTimeLeft);
+  }
+
+  /** Lets {@link #tryPoint} throw a {@link CancellationException}, from any thread. */
+  public void stop() {
+    isStopped = true;
+  }
+
+  public boolean isStopped() {
+    return isStopped;
   }
 
   private static boolean isSelected(Point point, String selected) {
@@ -270,11 +286,14 @@ public final class StoryLoop implements AutoCloseable {
   }
 
   private StoryRun checked(StoryRun run, PointQueue points) {
-    if (run.outcome() == Outcome.VIOLATED && verdict.count(Outcome.VIOLATED) == 0) {
+    isCheckingViolation = run.outcome() == Outcome.VIOLATED;
+    if (isCheckingViolation && hasSeveralPoints && verdict.count(Outcome.VIOLATED) == 0) {
       failureOf(run).forEach(progress);
       say("A repeat now checks that, while other points run.");
     }
-    return search.mustRepeat(run) ? points.beside(() -> search.checked(run)) : run;
+    StoryRun checked = search.mustRepeat(run) ? points.beside(() -> search.checked(run)) : run;
+    isCheckingViolation = false;
+    return checked;
   }
 
   /** Says how a point was judged, as in "in a chain"; empty until it is. */
@@ -305,14 +324,22 @@ public final class StoryLoop implements AutoCloseable {
 
   /** Ends all runs. The chains end first, and a pass is checked with fresh classes. */
   public StoryVerdict finish() {
+    try {
+      awaitLastRuns();
+    } catch (CancellationException stopped) {
+      verdict.doubt("It was interrupted before its last checks.");
+    }
+    close();
+    return verdict;
+  }
+
+  private void awaitLastRuns() {
     if (queue != null && verdict.untried().isEmpty()) {
       queue.chains().forEach(verdict::add);
     }
     if (verdict.kind() == StoryVerdict.Kind.HOLDS || verdict.kind() == StoryVerdict.Kind.PARTIAL) {
       (queue == null ? search.confirm() : queue.confirm()).ifPresent(verdict::doubt);
     }
-    close();
-    return verdict;
   }
 
   @Override

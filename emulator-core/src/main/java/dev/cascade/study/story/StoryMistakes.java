@@ -46,7 +46,7 @@ final class StoryMistakes {
     for (Attempt attempt : story.attempts()) {
       if (attempt.kind() == Attempt.Kind.PLAIN && attempt.failure().isPresent()) {
         return Optional.of(
-            "An attempt fails even without a fault, so faults would test nothing. %s\nIf that is right, use attemptExpectingRefusal."
+            "An attempt fails even without a fault, so faults would test nothing. %s\nIf that is right, use attemptExpectingRefusal, or in a script: story refusal"
                 .formatted(attempt.failure().get()));
       } else if (attempt.kind() == Attempt.Kind.REFUSED && attempt.failure().isEmpty()) {
         return Optional.of(

@@ -1,6 +1,7 @@
 package dev.cascade.study.story;
 
 import dev.cascade.engine.RunFailure;
+import dev.cascade.engine.story.Readings.Reading;
 import dev.cascade.engine.story.StoryPlan;
 import dev.cascade.engine.story.StoryPlan.Mode;
 import dev.cascade.run.remote.RunPool;
@@ -33,6 +34,7 @@ final class StoryRunner {
 
   private volatile Supplier<Background> background = () -> Background.UNKNOWN;
   private volatile @Nullable Reviewer reviewer;
+  private volatile @Nullable Reading knownStart;
   private volatile boolean sharesClasses = true;
   private volatile boolean isConfirmed;
   private volatile boolean hasRepeatedViolation;
@@ -64,6 +66,11 @@ final class StoryRunner {
   /** Sets what later runs take for idle work. They wait for it only when they need it. */
   void compareWith(Supplier<Background> idleWork) {
     background = idleWork;
+  }
+
+  /** Sets the stores before the first attempt, for the runs that do not read them. */
+  void startFrom(Reading reading) {
+    knownStart = reading;
   }
 
   /** Sets who judges the runs with faults. */
@@ -153,6 +160,9 @@ final class StoryRunner {
                 chain,
                 time -> listener.onTick(name, time)),
             stop);
+    if (plan.has(StoryPlan.Extra.KNOWS_START)) {
+      run.story().readings().takeStart(Objects.requireNonNull(knownStart));
+    }
     Reviewer judge = reviewer;
     return judge == null || (point == null && chain == null) ? run : judge.review(run);
   }

@@ -1,6 +1,7 @@
 package dev.cascade.study.story;
 
 import dev.cascade.engine.story.Attempt;
+import dev.cascade.engine.story.Readings.Reading;
 import dev.cascade.engine.story.Repeats;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.StoryPlan;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -135,12 +137,17 @@ final class StorySearch {
         StoryRunner.begin(
             () -> Optional.of(variedPlan).filter(_ -> learnsStates).map(runner::run),
             isParallel && learnsStates);
-    StoryRun first = runner.run(terms.planOf(Mode.AS_WRITTEN).resting(rest));
+    Optional<Reading> start = far.commonStart();
+    start.ifPresent(runner::startFrom);
+    Function<Mode, StoryPlan> plain =
+        mode ->
+            terms.planOf(mode).resting(rest).with(StoryPlan.Extra.KNOWS_START, start.isPresent());
+    StoryRun first = runner.run(plain.apply(Mode.AS_WRITTEN));
     var _ = variedRun.handle((_, _) -> true).join();
     StoryRun varied = PointQueue.valueOf(variedRun).orElseThrow().orElse(null);
     StoryRun last = listed(first, () -> StoryMistakes.in(first, terms));
     if (last.outcome() == Outcome.HOLDS && first.story().hasPair()) {
-      StoryRun swapped = runner.run(terms.planOf(Mode.SWAPPED).resting(rest));
+      StoryRun swapped = runner.run(plain.apply(Mode.SWAPPED));
       last = listed(swapped, () -> StoryMistakes.inSwapped(swapped, first));
     }
     if (last.outcome() == Outcome.HOLDS && varied != null) {
@@ -410,6 +417,7 @@ final class StorySearch {
 
   private StoryPlan planOf(Chain chain, Duration rest, int faults, Duration probeFor) {
     return plainPlanOf(Mode.AS_WRITTEN)
+        .with(StoryPlan.Extra.RESENDS, terms.isRepeatable() && chain.isInOneTry())
         .withFault(Duration.ofNanos(chain.linkOf(0).trigger().timeNanos()), rest)
         .repeating(
             new Repeats(

@@ -102,6 +102,9 @@ final class StoryWatch implements Run.Witness, Cues {
     faults = inspection.cues();
     inspection.listen(this);
     story().mustBeginWithin(RunningStory.PATIENCE);
+    if (terms.firstStart() && terms.endStates() && !isIdle) {
+      story().readings().calls.switchOn();
+    }
     if (terms.firstStart()) { // no turn should wait for it
       awaitBackground();
     }

@@ -84,6 +84,11 @@ final class CheckoutStories {
     order(story);
   }
 
+  @AtEachStep(of = "shop", faults = LOST_REQUEST, lookAhead = "0s", repeatable = true)
+  void repeatedLosses(Story story) throws Exception {
+    order(story);
+  }
+
   @AtEachStep(of = "shop", faults = LOST_REQUEST, lookAhead = "0s")
   void patient(Story story) throws Exception {
     boolean isConfirmed = story.attempt(() -> call("shop/orders"));

@@ -5,6 +5,7 @@ import static dev.cascade.testkit.AtEachStep.Fault.DELAY;
 import static dev.cascade.testkit.AtEachStep.Fault.KILL;
 import static dev.cascade.testkit.AtEachStep.Fault.LOST_REPLY;
 import static dev.cascade.testkit.AtEachStep.Fault.LOST_REQUEST;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.linux.Redis;
@@ -13,6 +14,8 @@ import dev.cascade.scenario.ScenarioBuilder;
 import dev.cascade.testkit.AtEachStep;
 import dev.cascade.testkit.Story;
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -101,6 +104,8 @@ class EndStatesScenarioTest extends StoryLaunches {
           stopped    | a later request lacks its effect ledger POST /add stays as it was
           twice      | not confirmed, and unlike the run without a fault ledger POST /add 0 calls, not 2
           unsettled  | The story has not settled after its attempt
+          migration  | confirmed, but unlike the run without a fault ledger POST /add 2 calls, not 1
+          foreign    | not read cache: it has another protocol
           unreadable |
           """)
   void eachKindOfDifferenceIsNamed(String story, String words) {
@@ -233,6 +238,43 @@ class EndStatesScenarioTest extends StoryLaunches {
       }
     }
 
+    static ScenarioBuilder withMigration() {
+      return Scenario.named("migration")
+          .entry(
+              JvmProgram.of("ledger", 1)
+                  .main(StoryPrograms.Ledger.class)
+                  .waitingForPort(80)
+                  .entry())
+          .entry(
+              JvmProgram.of("shop", 1)
+                  .main(Registering.class)
+                  .dependsOn("ledger")
+                  .waitingForPort(80)
+                  .entry());
+    }
+
+    @AtEachStep(
+        of = "shop",
+        system = "withMigration",
+        faults = KILL,
+        firstStart = true,
+        endStates = true)
+    void migration(Story unused) {}
+
+    static ScenarioBuilder withForeignServer() {
+      return StoryPrograms.system().entry(JvmProgram.of("cache", 1).main(Babbler.class).entry());
+    }
+
+    @AtEachStep(
+        of = "shop",
+        system = "withForeignServer",
+        faults = LOST_REPLY,
+        lookAhead = "0s",
+        endStates = true)
+    void foreign(Story story) {
+      retry(story);
+    }
+
     static ScenarioBuilder withPostgres() {
       return CheckoutStories.system();
     }
@@ -295,6 +337,26 @@ class EndStatesScenarioTest extends StoryLaunches {
         }
       } catch (IOException failed) {
         System.out.println("The worker ends: " + failed);
+      }
+    }
+  }
+
+  /** Calls a peer at each start. */
+  static final class Registering {
+    public static void main(String[] none) throws IOException {
+      call("ledger/add?members");
+      StoryPrograms.serve((_, _) -> true);
+    }
+  }
+
+  /** Answers at the port of Redis with values of the wrong types. */
+  static final class Babbler {
+    public static void main(String[] none) throws IOException {
+      try (ServerSocket server = new ServerSocket(6379)) {
+        while (true) {
+          Socket client = server.accept();
+          client.getOutputStream().write("+db0:keys=1\r\n+OK\r\n:1\r\n".getBytes(UTF_8));
+        }
       }
     }
   }

@@ -89,6 +89,15 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
 
   @Test
   @Tag("long")
+  void leakIsFoundAlsoIfTheRequestIsRepeatable() {
+    launch("repeatedLosses", "leaks");
+
+    assertThat(messageOf(namesWith(Status.FAILED).getLast())).contains("does not recover");
+    assertThat(ways).doesNotContainValue("in a chain");
+  }
+
+  @Test
+  @Tag("long")
   void breakerThatLetsGoAgainIsNoLeak() {
     launch("losses", "breaker");
 
