@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -233,6 +234,25 @@ class LauncherIT {
 
     assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
     assertThat(process.exitValue()).isEqualTo(70);
+  }
+
+  @Test
+  @Tag("long")
+  @EnabledIf("dev.cascade.cli.StoryCommandTest#canRun")
+  void aStoryReportsItsPointsAfterCtrlC() throws IOException, InterruptedException {
+    cli.call("init", "shop", "--story", "--dir", folder.toString());
+    String words = "story %s --of shop --alone --out %s -- curl -X POST http://shop:8080/orders";
+    Process process =
+        ChildJvm.start(
+            List.of("-XX:ActiveProcessorCount=1"),
+            List.of(words.formatted(folder.resolve("shop/shop.yaml"), cli.runs()).split(" ")));
+    await().atMost(Duration.ofMinutes(10)).until(() -> Files.exists(cli.runs().resolve("shop")));
+
+    interrupt(process);
+    Ended ended = ended(process);
+
+    assertThat(ended.code()).isEqualTo(130);
+    assertThat(ended.out()).contains("2 calls, not 1", "not tried", "To try the rest, add --point");
   }
 
   private static void interrupt(Process process) throws IOException, InterruptedException {
