@@ -25,24 +25,29 @@ record ProgramsAtEnd(
   static ProgramsAtEnd of(Inspection inspection, StoryTerms terms) {
     RunningStory story = inspection.story();
     Predicate<String> isService = host -> isService(host, inspection, terms);
-    List<String> errors = new ArrayList<>();
-    List<String> ofNamed = new ArrayList<>();
-    for (ProgramLife one : inspection.allPrograms()) {
-      List<String> last = one.errorsSince(story.begunNanos());
-      if (!last.isEmpty() && isService.test(one.shown().host())) {
-        errors.add(
-            "The last errors of %s:\n%s"
-                .formatted(one.shown().host(), String.join("\n", last).indent(2).stripTrailing()));
-        if (terms.names(one.shown().process(), one.shown().host())) {
-          ofNamed.add(errors.getLast());
-        }
-      }
-    }
     return new ProgramsAtEnd(
         story.absence().orElse(""),
         story.phase() == Phase.OVER ? List.of() : WaitLines.of(inspection, isService),
-        errors,
-        ofNamed);
+        errorsOf(inspection, one -> isService.test(one.shown().host())),
+        errorsOfNamed(inspection, terms));
+  }
+
+  /** It looks at no thread, so it can be called during a turn. */
+  static List<String> errorsOfNamed(Inspection inspection, StoryTerms terms) {
+    return errorsOf(inspection, one -> terms.names(one.shown().process(), one.shown().host()));
+  }
+
+  private static List<String> errorsOf(Inspection inspection, Predicate<ProgramLife> isShown) {
+    List<String> errors = new ArrayList<>();
+    for (ProgramLife one : inspection.allPrograms()) {
+      List<String> last = one.errorsSince(inspection.story().begunNanos());
+      if (!last.isEmpty() && isShown.test(one)) {
+        errors.add(
+            "From the log of %s:\n%s"
+                .formatted(one.shown().host(), String.join("\n", last).indent(2).stripTrailing()));
+      }
+    }
+    return errors;
   }
 
   /** Whether a host runs a program of the user's, other than the story. */

@@ -61,7 +61,7 @@ record StoryFailure(StoryRun run, StoryRun listing) {
           || (point == null && (run.outcome() == Outcome.VIOLATED || failed().isPresent()))) {
         run.watch.atEnd().errors().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
       } else if (run.plan.has(StoryPlan.Extra.READS_STATES)) { // no assertion says what is wrong
-        run.watch.atEnd().errorsOfNamed().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
+        run.watch.errorsOfAttempts().forEach(text -> lines.addAll(Wrapping.ofLines(text)));
       }
     }
     lines.addAll(steps());

@@ -217,7 +217,7 @@ public final class StoryLoop implements AutoCloseable {
   }
 
   private void onWait() {
-    if (isStopped) {
+    if (isStopped && !isCheckingViolation) {
       throw new CancellationException();
     }
     showProgress(this::countsAndTimeLeft);

@@ -75,6 +75,7 @@ final class StoryWatch implements Run.Witness, Cues {
   private int effects;
   private int changesOfStart;
   private ProgramsAtEnd atEnd = ProgramsAtEnd.UNKNOWN;
+  private @Nullable List<String> errorsBeforeLater;
 
   /**
    * The circumstances of a run.
@@ -167,6 +168,9 @@ final class StoryWatch implements Run.Witness, Cues {
     Phase phase = story().phase();
     if (phase != Phase.STARTING || terms.firstStart()) {
       awaitBackground();
+    }
+    if (phase == Phase.LATER && errorsBeforeLater == null) {
+      errorsBeforeLater = ProgramsAtEnd.errorsOfNamed(inspection(), terms);
     }
     if (phase != Phase.OVER) {
       proofs.add(nowNanos, effect, inspection().skewNanos(effect.host()));
@@ -442,6 +446,14 @@ final class StoryWatch implements Run.Witness, Cues {
 
   ProgramsAtEnd atEnd() {
     return atEnd;
+  }
+
+  /** Those of the named programs. A later request that succeeds would only push them out. */
+  List<String> errorsOfAttempts() {
+    return errorsBeforeLater != null
+            && story().readings().laterRequest().filter(Attempt::isConfirmed).isPresent()
+        ? errorsBeforeLater
+        : atEnd.errorsOfNamed();
   }
 
   /** The errors with which servers have answered the story. */

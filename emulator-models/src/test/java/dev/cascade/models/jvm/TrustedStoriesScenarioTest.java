@@ -179,7 +179,7 @@ class TrustedStoriesScenarioTest extends StoryLaunches {
     run("permit broken", "servesAgain");
 
     assertThat(messageOf("503 in place of POST /add"))
-        .containsSubsequence("timed out", "Semaphore", "The last errors of shop-1", "503");
+        .containsSubsequence("timed out", "Semaphore", "From the log of shop-1", "503");
   }
 
   @Test
