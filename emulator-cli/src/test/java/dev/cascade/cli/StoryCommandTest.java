@@ -194,6 +194,18 @@ class StoryCommandTest {
 
   @Test
   @Tag("long")
+  void aScriptNamesTheLaterRequest() {
+    String text =
+        "#!/bin/sh\nstory later true\nstory attempt curl -X POST shop:8080/orders || true\n";
+
+    assertThat(script(text, "--point 1").out()).contains("No later request is sent");
+    assertThat(script(text.replace("later true", "heal"), "--point 1").out())
+        .contains("changes")
+        .doesNotContain("No later request is sent");
+  }
+
+  @Test
+  @Tag("long")
   void aMistakeInAScriptIsNamed() {
     assertThat(script("#!/bin/sh\nstory atempt true\n", "-q").out()).contains("no verb (atempt)");
   }

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a script's story, as a test's method does. It runs inside the emulation, and takes its
@@ -21,6 +22,9 @@ final class Director {
   private static final int PORT = 7;
 
   private boolean isUnsettled;
+
+  /** The call that runs a request. For the later one, that is the script's end. */
+  private @Nullable Caller runner;
 
   /** One call of story.sh. */
   private static final class Caller implements Closeable {
@@ -111,18 +115,19 @@ final class Director {
 
   private boolean obey(Caller caller, Story story, ServerSocket server) throws IOException {
     String verb = caller.word(0);
+    runner = caller;
     isUnsettled =
         verb.matches("attempt|refusal|at-once") || (isUnsettled && !verb.equals("settle"));
     switch (verb) {
       case "attempt" -> {
-        return story.attempt(caller::request);
+        return story.attempt(this::request);
       }
       case "refusal" -> {
-        return story.attemptExpectingRefusal(caller::request);
+        return story.attemptExpectingRefusal(this::request);
       }
       case "at-once" -> {
         try (Caller second = new Caller(server)) {
-          Story.Outcomes both = story.attemptAtOnce(caller::request, second::request);
+          Story.Outcomes both = story.attemptAtOnce(this::request, second::request);
           second.say(both.second() ? "yes" : "no");
           return both.first();
         }
@@ -134,6 +139,7 @@ final class Director {
           story.settle(DurationText.parse(caller.word(1)));
         }
       }
+      case "later" -> story.later(this::request);
       case "kill" -> story.kill(caller.word(1));
       case "pause" -> story.pause(caller.word(1), DurationText.parse(caller.word(2)));
       case "partition" -> story.partition(caller.word(1), caller.word(2));
@@ -143,13 +149,17 @@ final class Director {
     return true;
   }
 
+  private void request() throws IOException {
+    Objects.requireNonNull(runner).request();
+  }
+
   /** A script without a check need not settle. One that breaks off has failed all the same. */
   private void end(Caller script, Story story) {
     List<String> end = script.words.subList(1, script.words.size());
     if (script.word(0).equals("mistake")) {
       throw new IllegalStateException(String.join(" ", end));
     }
-    story.later(script::request);
+    runner = script;
     if (isUnsettled) {
       story.settle();
     }

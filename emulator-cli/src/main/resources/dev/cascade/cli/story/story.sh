@@ -52,7 +52,10 @@ case $1 in
     wait $!
     exit $(($? + second))
     ;;
-  later) save "$own/later" "${@:2}" ;;
+  later)
+    save "$own/later" "${@:2}"
+    call later && serve /dev/null
+    ;;
   settle | kill | pause | partition | heal) call "$@" && serve /dev/null ;;
   --tell)
     mkdir "$own/bin"

@@ -20,6 +20,7 @@ public final class Readings {
   private @Nullable Reading after;
   private @Nullable Reading later;
   private @Nullable Attempt laterRequest;
+  private boolean repeatsAttempt;
 
   /**
    * The stores at one time.
@@ -71,7 +72,13 @@ public final class Readings {
     after = null;
   }
 
-  void requestedLater(Attempt request) {
+  /** Whether the later request is the last attempt once more. */
+  public boolean repeatsAttempt() {
+    return repeatsAttempt;
+  }
+
+  void requestedLater(Attempt request, boolean isRepeat) {
+    repeatsAttempt = isRepeat;
     laterRequest = request;
   }
 

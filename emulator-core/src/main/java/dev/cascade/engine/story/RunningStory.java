@@ -407,11 +407,11 @@ public final class RunningStory {
   }
 
   /** Begins the request that follows the check. */
-  public Attempt beginLater() {
+  public Attempt beginLater(boolean isRepeat) {
     phase = Phase.LATER;
     laterFromNanos = nowNanos();
     Attempt request = attempts.beginAside(nowNanos());
-    readings.requestedLater(request);
+    readings.requestedLater(request, isRepeat);
     return request;
   }
 

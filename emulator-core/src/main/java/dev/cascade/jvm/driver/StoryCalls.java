@@ -92,8 +92,8 @@ public final class StoryCalls {
     return resends;
   }
 
-  public static Object beginLater() {
-    return ask(RunningStory::beginLater);
+  public static Object beginLater(boolean isRepeat) {
+    return ask(story -> story.beginLater(isRepeat));
   }
 
   /** Gives the later request and its work the time of a settling. */

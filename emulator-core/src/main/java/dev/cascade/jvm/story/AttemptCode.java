@@ -87,7 +87,7 @@ public final class AttemptCode {
       return false;
     }
     StoryCalls.endMethod();
-    Object request = StoryCalls.beginLater();
+    Object request = StoryCalls.beginLater(laterWork == null);
     Thread sender = new Thread(() -> send(request, work), "later request");
     sender.setDaemon(true);
     sender.start();

@@ -177,7 +177,11 @@ final class StorySearch {
                 first().story(),
                 varied.story(),
                 Stream.ofNullable(listings.get(Mode.SWAPPED)).map(StoryRun::story).toList(),
-                Optional.of(farRun().story()).filter(EndStates::isRead)),
+                Optional.of(farRun().story()).filter(EndStates::isRead),
+                time ->
+                    listings.values().stream()
+                        .map(run -> runner.run(run.plan.resting(time)).story())
+                        .toList()),
             terms.approvals());
     states = found;
     return StoryMistakes.inStates(found, first().story())

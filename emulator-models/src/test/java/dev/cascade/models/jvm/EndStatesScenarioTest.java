@@ -18,11 +18,18 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,6 +112,8 @@ class EndStatesScenarioTest extends StoryLaunches {
           twice      | not confirmed, and unlike the run without a fault ledger POST /add 0 calls, not 2
           unsettled  | The story has not settled after its attempt
           migration  | confirmed, but unlike the run without a fault ledger POST /add 2 calls, not 1
+          hoarded    | a later request has another effect ledger POST /add 2 calls, not 1
+          hoardedSum | a later request has another effect ledger POST /add query.orders is 2, not 1
           foreign    | not read cache: it has another protocol
           unreadable |
           """)
@@ -166,6 +175,13 @@ class EndStatesScenarioTest extends StoryLaunches {
     assertThat(namesWith(Status.FAILED)).isEmpty();
   }
 
+  @Test
+  @Tag("long")
+  void workThatComesLateAlsoWithoutAFaultIsExpected() {
+    assertThat(tell("reminded")).contains("as work came after");
+    assertThat(namesWith(Status.FAILED)).isEmpty();
+  }
+
   static final class Told {
     static ScenarioBuilder system() {
       return StoryPrograms.system();
@@ -209,13 +225,47 @@ class EndStatesScenarioTest extends StoryLaunches {
     }
 
     static ScenarioBuilder withWorker() {
+      return withShop(JvmProgram.of("shop", 1).main(Frail.class));
+    }
+
+    private static ScenarioBuilder withShop(JvmProgram shop) {
       return Scenario.named("worker")
           .entry(
               JvmProgram.of("ledger", 1)
                   .main(StoryPrograms.Ledger.class)
                   .waitingForPort(80)
                   .entry())
-          .entry(JvmProgram.of("shop", 1).main(Frail.class).waitingForPort(80).entry());
+          .entry(shop.waitingForPort(80).entry());
+    }
+
+    static ScenarioBuilder withBuffer() {
+      return withShop(JvmProgram.of("shop", 1).main(Hoarding.class));
+    }
+
+    @AtEachStep(of = "shop", system = "withBuffer", faults = LOST_REQUEST, endStates = true)
+    void hoarded(Story story) {
+      story.later(() -> call("shop/others"));
+      stopped(story);
+    }
+
+    @AtEachStep(of = "shop", system = "withBuffer", faults = LOST_REQUEST, endStates = true)
+    void hoardedSum(Story story) {
+      story.attempt(() -> call("shop/sums"));
+      story.settle();
+    }
+
+    static ScenarioBuilder withReminder() {
+      return withShop(JvmProgram.of("shop", 1).main(Reminding.class));
+    }
+
+    @AtEachStep(
+        of = "shop",
+        system = "withReminder",
+        faults = AtEachStep.Fault.OUTAGE,
+        outageFor = "4m",
+        endStates = true)
+    void reminded(Story story) {
+      stopped(story);
     }
 
     @AtEachStep(of = "shop", system = "withWorker", faults = LOST_REPLY, endStates = true)
@@ -239,18 +289,7 @@ class EndStatesScenarioTest extends StoryLaunches {
     }
 
     static ScenarioBuilder withMigration() {
-      return Scenario.named("migration")
-          .entry(
-              JvmProgram.of("ledger", 1)
-                  .main(StoryPrograms.Ledger.class)
-                  .waitingForPort(80)
-                  .entry())
-          .entry(
-              JvmProgram.of("shop", 1)
-                  .main(Registering.class)
-                  .dependsOn("ledger")
-                  .waitingForPort(80)
-                  .entry());
+      return withShop(JvmProgram.of("shop", 1).main(Registering.class).dependsOn("ledger"));
     }
 
     @AtEachStep(
@@ -338,6 +377,47 @@ class EndStatesScenarioTest extends StoryLaunches {
       } catch (IOException failed) {
         System.out.println("The worker ends: " + failed);
       }
+    }
+  }
+
+  /** Calls a peer for each order, and again after more time than a story looks ahead. */
+  static final class Reminding {
+    public static void main(String[] none) throws IOException {
+      ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+      StoryPrograms.serve(
+          (_, _) -> {
+            var _ = timer.schedule(() -> call("ledger/add?reminders"), 8, TimeUnit.MINUTES);
+            timer.execute(Reminding::announce);
+            return true;
+          });
+    }
+
+    private static void announce() {
+      try {
+        call("ledger/add?orders");
+      } catch (IOException away) {
+        LockSupport.parkNanos(Duration.ofSeconds(10).toNanos());
+        announce();
+      }
+    }
+  }
+
+  /** Keeps an order that it could not send, and sends it with the next. */
+  static final class Hoarding {
+    public static void main(String[] none) throws IOException {
+      List<String> unsent = new ArrayList<>();
+      StoryPrograms.serve(
+          (path, _) -> {
+            unsent.add(path);
+            if (path.contains("sums")) {
+              call("ledger/add?orders=" + unsent.size());
+              unsent.clear();
+            }
+            for (; !unsent.isEmpty(); unsent.removeLast()) {
+              call("ledger/add?orders");
+            }
+            return true;
+          });
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -65,6 +66,13 @@ final class Change {
 
   int countOf(Item item) {
     return counts.getOrDefault(item, 0);
+  }
+
+  /** The items that have come to each place, less those that have gone. */
+  Map<Place, Integer> growth() {
+    Map<Place, Integer> sums = new TreeMap<>();
+    counts.forEach((item, count) -> sums.merge(item.place(), count, Integer::sum));
+    return sums;
   }
 
   /** Names the ids and headers of which an item's copies have at most so many values. */

@@ -11,6 +11,7 @@ public record Difference(Kind kind, List<String> lines) {
     CONFIRMED("confirmed, but unlike the run without a fault"),
     UNCONFIRMED("not confirmed, and unlike the run without a fault"),
     UNCONFIRMED_WITH_TRACES("not confirmed, but unlike the state before it"),
+    LEFT_OVER("a later request has another effect"),
     STOPPED("a later request lacks its effect");
 
     public final String words;

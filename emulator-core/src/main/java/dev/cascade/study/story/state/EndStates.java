@@ -7,16 +7,20 @@ import dev.cascade.engine.story.RunningStory;
 import dev.cascade.engine.story.StoryPlan;
 import dev.cascade.engine.story.Table;
 import dev.cascade.study.story.state.Difference.Kind;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -36,13 +40,17 @@ public final class EndStates {
   /** They settle for longer, so that more may have expired. */
   private final List<End> expectedLate = new ArrayList<>();
 
+  private final Function<Duration, List<RunningStory>> longerRuns;
+  private final Duration spanSeen;
+  private final Map<Duration, List<End>> expectedAfter = new TreeMap<>();
+
   /**
    * The end of one run.
    *
    * @param confirmed the number of its attempts that are
-   * @param later the places that its later request has changed; none unless that is confirmed
+   * @param later the work of its later request; none unless that is confirmed
    */
-  private record End(Change change, long confirmed, SortedSet<Place> later) {}
+  private record End(Change change, long confirmed, Change later) {}
 
   /**
    * The runs without a fault, which must all have {@link #isRead read} their end.
@@ -50,13 +58,15 @@ public final class EndStates {
    * @param varied has another seed, another clock and other sequences
    * @param others the other order of two attempts at once, if the story has those
    * @param far has looked ahead
+   * @param longer makes further ones, which settle for a time
    */
   public record Plain(
       RunningStory idle,
       RunningStory first,
       RunningStory varied,
       List<RunningStory> others,
-      Optional<RunningStory> far) {}
+      Optional<RunningStory> far,
+      Function<Duration, List<RunningStory>> longer) {}
 
   public EndStates(Plain runs, Approvals approvals) {
     Readings readings = runs.first.readings();
@@ -80,6 +90,15 @@ public final class EndStates {
     runs.others.forEach(other -> expected.add(endOf(other)));
     expectedLate.addAll(expected);
     runs.far.ifPresent(far -> expectedLate.addFirst(endOf(far)));
+    longerRuns = runs.longer;
+    spanSeen = spanOf(runs.far.orElse(runs.first));
+  }
+
+  /** The whole minutes from a run's last attempt until its reading. */
+  private static Duration spanOf(RunningStory run) {
+    return Duration.ofNanos(
+            run.rests().getLast().endNanos() - run.attempts().getLast().begunNanos())
+        .truncatedTo(ChronoUnit.MINUTES);
   }
 
   /** Whether a run has come as far as the reading after its attempt. */
@@ -110,8 +129,8 @@ public final class EndStates {
             .later()
             .filter(_ -> readings.laterRequest().orElseThrow().isConfirmed())
             .map(later -> rowsOf(readings, readings.after().orElseThrow(), later))
-            .map(rows -> lens.changeOf(rows, counts).places())
-            .orElseGet(TreeSet::new));
+            .map(rows -> lens.changeOf(rows, counts))
+            .orElse(Change.NONE));
   }
 
   /** Whether a value has expired, as it does within the time of looking ahead without a fault. */
@@ -154,6 +173,26 @@ public final class EndStates {
   public List<Difference> differencesOf(RunningStory run) {
     End end = endOf(run);
     List<End> plain = run.plan().ahead().isZero() ? expected : expectedLate;
+    List<Difference> found = differencesOf(run, end, plain);
+    Duration span = spanOf(run);
+    return found.isEmpty() || span.compareTo(spanSeen) <= 0
+        ? found
+        : differencesOf(
+            run, end, Stream.concat(plain.stream(), expectedAfter(span).stream()).toList());
+  }
+
+  /** A run that has waited longer than all without a fault may have met work that they have too. */
+  private synchronized List<End> expectedAfter(Duration span) {
+    return expectedAfter.computeIfAbsent(
+        span,
+        _ ->
+            longerRuns.apply(span).stream()
+                .filter(run -> problemOf(run).isEmpty())
+                .map(this::endOf)
+                .toList());
+  }
+
+  private List<Difference> differencesOf(RunningStory run, End end, List<End> plain) {
     Predicate<Item> isExcused = item -> hasExpired(item, end);
     List<Difference> nearest = new ArrayList<>();
     for (End other : plain) {
@@ -174,7 +213,10 @@ public final class EndStates {
     Difference least = Collections.min(nearest, Comparator.comparingInt(one -> one.lines().size()));
     return Stream.of(
             least.kind() == Kind.UNCONFIRMED ? withDoneHalf(least, end) : least,
-            new Difference(Kind.STOPPED, laterLines(run, end, plain.getFirst())))
+            new Difference(Kind.STOPPED, laterLines(run, end, plain.getFirst())),
+            new Difference(
+                Kind.LEFT_OVER,
+                least.lines().isEmpty() ? leftOverLines(run, end, plain.getFirst()) : List.of()))
         .filter(one -> !one.lines().isEmpty())
         .toList();
   }
@@ -200,17 +242,42 @@ public final class EndStates {
    */
   private List<String> laterLines(RunningStory run, End end, End plain) {
     Attempt request = run.readings().laterRequest().orElse(null);
-    if (request == null || plain.later.isEmpty()) {
+    if (request == null || plain.later.counts.isEmpty()) {
       return List.of();
     } else if (!request.isConfirmed()) {
       return List.of("story  request  " + (request.hasEnded() ? "fails" : "never ends"));
-    } else if (end.confirmed < plain.confirmed && end.later.containsAll(plain.change.places())) {
+    } else if (end.confirmed < plain.confirmed
+        && end.later.places().containsAll(plain.change.places())) {
       return List.of();
     }
-    return plain.later.stream()
-        .filter(place -> !end.later.contains(place))
+    Set<Place> changed = end.later.places();
+    return plain.later.places().stream()
+        .filter(place -> !changed.contains(place))
         .map(place -> Comparison.line(place, "stays as it was"))
         .toList();
+  }
+
+  /**
+   * An open transaction or a buffer hides what an attempt has left, until the next request. If that
+   * repeats one which has changed nothing, its effect is known. Of any other, only its size is.
+   */
+  private static List<String> leftOverLines(RunningStory run, End end, End plain) {
+    Set<Place> places = plain.change.places();
+    boolean isFresh = end.confirmed == 0 && Collections.disjoint(end.change.places(), places);
+    places.retainAll(end.later.places());
+    if (!(isFresh && plain.confirmed == 1 && run.readings().repeatsAttempt())) {
+      Map<Place, Integer> limits = plain.change.growth();
+      plain.later.growth().forEach((place, count) -> limits.merge(place, count, Math::max));
+      Map<Place, Integer> growth = end.later.growth();
+      places.removeIf(
+          place -> growth.getOrDefault(place, 0) <= Math.max(0, limits.getOrDefault(place, 0)));
+    }
+    return places.isEmpty()
+        ? List.of()
+        : Comparison.of(
+            end.later,
+            isFresh ? plain.change : plain.later,
+            item -> !places.contains(item.place()) || item.fields().containsKey(Table.EXPIRES));
   }
 
   /** Whether the attempts change anything that can be read. */
@@ -219,7 +286,7 @@ public final class EndStates {
   }
 
   public boolean laterRequestHasEffect() {
-    return !first.later.isEmpty();
+    return !first.later.counts.isEmpty();
   }
 
   /** The places that the attempts change. */
