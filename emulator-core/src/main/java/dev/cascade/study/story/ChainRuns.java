@@ -64,6 +64,9 @@ final class ChainRuns {
         && chain.links().size() > 1) {
       runs.run(Chain.of(List.of(chain.links().getLast()))); // its faults take a second each
     }
+    if (search.terms().isRepeatable()) { // no try has been sent again without a fault
+      runs.passes.clear();
+    }
     return runs;
   }
 
@@ -137,10 +140,7 @@ final class ChainRuns {
     faultsSurvived = Math.max(faultsSurvived, met - 1);
     hasRunOut |=
         met < run.story().repeater().tries().size() && chain.linkOf(0).kind() != Point.Kind.DELAY;
-    if (search.terms().isRepeatable()) { // no try has been sent again without a fault
-      return;
-    } else if (holds(run)
-        && run.story().repeater().tries().size() == 1) { // as it would have had alone
+    if (holds(run) && run.story().repeater().tries().size() == 1) { // as it would have had alone
       passes.put(chain.linkOf(0), PointVerdict.of(StoryDigest.of(run)));
     }
     if (!asksService(run)) {

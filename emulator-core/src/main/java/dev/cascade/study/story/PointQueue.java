@@ -126,6 +126,10 @@ final class PointQueue {
                 .map(all -> all.stream().map(one -> runsOf(one).orElseThrow()).toList()));
   }
 
+  List<ChainRuns> endedChains() {
+    return List.copyOf(ended.values());
+  }
+
   /** See {@link StorySearch#confirm}. */
   Optional<String> confirm() {
     Future<Optional<String>> future = confirmation;

@@ -329,6 +329,9 @@ public final class StoryLoop implements AutoCloseable {
     } catch (CancellationException stopped) {
       verdict.doubt("It was interrupted before its last checks.");
     }
+    if (queue != null && isStopped) {
+      queue.endedChains().forEach(verdict::add);
+    }
     close();
     return verdict;
   }

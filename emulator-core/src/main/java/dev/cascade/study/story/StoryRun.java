@@ -210,6 +210,7 @@ public final class StoryRun {
         .readings()
         .before()
         .filter(_ -> !plan.isOfFirstStart() && !story.attempts().isEmpty())
+        .filter(_ -> !watch.hasChangeInFirstReading())
         .filter(
             _ ->
                 story.rests().stream()

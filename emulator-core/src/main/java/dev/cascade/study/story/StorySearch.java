@@ -181,6 +181,7 @@ final class StorySearch {
                 time ->
                     listings.values().stream()
                         .map(run -> runner.run(run.plan.resting(time)).story())
+                        .filter(story -> StoryMistakes.inAttempts(story).isEmpty())
                         .toList()),
             terms.approvals());
     states = found;

@@ -74,6 +74,7 @@ final class StoryWatch implements Run.Witness, Cues {
   private int lookUps;
   private int effects;
   private int changesOfStart;
+  private boolean hasChangeInFirstReading;
   private ProgramsAtEnd atEnd = ProgramsAtEnd.UNKNOWN;
   private @Nullable List<String> errorsBeforeLater;
 
@@ -169,6 +170,7 @@ final class StoryWatch implements Run.Witness, Cues {
     if (phase != Phase.STARTING || terms.firstStart()) {
       awaitBackground();
     }
+    hasChangeInFirstReading |= isInFirstReading() && isChange(effect);
     if (phase == Phase.LATER && errorsBeforeLater == null) {
       errorsBeforeLater = ProgramsAtEnd.errorsOfNamed(inspection(), terms);
     }
@@ -187,6 +189,14 @@ final class StoryWatch implements Run.Witness, Cues {
     if (faults != null) {
       faults.before(nowNanos, effect);
     }
+  }
+
+  private boolean isInFirstReading() {
+    return story().readings().open().isPresent() && story().readings().before().isEmpty();
+  }
+
+  boolean hasChangeInFirstReading() {
+    return hasChangeInFirstReading;
   }
 
   /** Whether the story only reads the stores, or its script talks to it or writes its own files. */

@@ -262,7 +262,6 @@ class EndStatesScenarioTest extends StoryLaunches {
         of = "shop",
         system = "withReminder",
         faults = AtEachStep.Fault.OUTAGE,
-        outageFor = "4m",
         endStates = true)
     void reminded(Story story) {
       stopped(story);
@@ -386,7 +385,7 @@ class EndStatesScenarioTest extends StoryLaunches {
       ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
       StoryPrograms.serve(
           (_, _) -> {
-            var _ = timer.schedule(() -> call("ledger/add?reminders"), 8, TimeUnit.MINUTES);
+            var _ = timer.schedule(() -> call("ledger/add?reminders"), 390, TimeUnit.SECONDS);
             timer.execute(Reminding::announce);
             return true;
           });

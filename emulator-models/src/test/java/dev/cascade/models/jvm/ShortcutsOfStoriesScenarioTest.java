@@ -87,10 +87,11 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     assertThat(messageOf(namesWith(Status.FAILED).getLast())).contains("does not recover");
   }
 
-  @Test
+  @ParameterizedTest
   @Tag("long")
-  void leakIsFoundAlsoIfTheRequestIsRepeatable() {
-    launch("repeatedLosses", "leaks");
+  @ValueSource(strings = {"leaks", "leaks swallows"})
+  void leakIsFoundAlsoIfTheRequestIsRepeatable(String quirks) {
+    launch("repeatedLosses", quirks);
 
     assertThat(messageOf(namesWith(Status.FAILED).getLast())).contains("does not recover");
     assertThat(ways).doesNotContainValue("in a chain");

@@ -94,11 +94,11 @@ public final class EndStates {
     spanSeen = spanOf(runs.far.orElse(runs.first));
   }
 
-  /** The whole minutes from a run's last attempt until its reading. */
+  /** The whole seconds from a run's last attempt until its reading. */
   private static Duration spanOf(RunningStory run) {
     return Duration.ofNanos(
             run.rests().getLast().endNanos() - run.attempts().getLast().begunNanos())
-        .truncatedTo(ChronoUnit.MINUTES);
+        .truncatedTo(ChronoUnit.SECONDS);
   }
 
   /** Whether a run has come as far as the reading after its attempt. */
@@ -175,10 +175,15 @@ public final class EndStates {
     List<End> plain = run.plan().ahead().isZero() ? expected : expectedLate;
     List<Difference> found = differencesOf(run, end, plain);
     Duration span = spanOf(run);
-    return found.isEmpty() || span.compareTo(spanSeen) <= 0
-        ? found
-        : differencesOf(
-            run, end, Stream.concat(plain.stream(), expectedAfter(span).stream()).toList());
+    if (found.isEmpty() || span.compareTo(spanSeen) <= 0) {
+      return found;
+    }
+    Duration minutes = span.truncatedTo(ChronoUnit.MINUTES); // so that points share those runs
+    Stream<End> longer =
+        Stream.of(minutes, minutes.plusMinutes(1))
+            .filter(one -> one.compareTo(spanSeen) > 0)
+            .flatMap(one -> expectedAfter(one).stream());
+    return differencesOf(run, end, Stream.concat(plain.stream(), longer).toList());
   }
 
   /** A run that has waited longer than all without a fault may have met work that they have too. */
@@ -216,7 +221,7 @@ public final class EndStates {
             new Difference(Kind.STOPPED, laterLines(run, end, plain.getFirst())),
             new Difference(
                 Kind.LEFT_OVER,
-                least.lines().isEmpty() ? leftOverLines(run, end, plain.getFirst()) : List.of()))
+                least.lines().isEmpty() ? leftOverLines(run, end, first) : List.of()))
         .filter(one -> !one.lines().isEmpty())
         .toList();
   }
