@@ -1,6 +1,7 @@
 package dev.cascade.study.story;
 
 import dev.cascade.engine.story.Attempt;
+import dev.cascade.engine.story.StoryPlan;
 import dev.cascade.study.story.StoryRun.Outcome;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -38,6 +39,7 @@ final class ChainRuns {
 
   private int faultsSurvived;
   private @Nullable Leak leak;
+  private @Nullable String doubt;
 
   private ChainRuns(StorySearch search, Duration rest, boolean isQuick) {
     this.search = search;
@@ -49,7 +51,9 @@ final class ChainRuns {
   static ChainRuns of(Chain chain, StorySearch search, Duration rest, boolean isQuick) {
     ChainRuns runs = new ChainRuns(search, rest, isQuick);
     if (chain.isInOneTry()) {
-      runs.runInOneTry(chain.links());
+      if (!search.sendsLater()) {
+        runs.runInOneTry(chain.links());
+      }
       return runs;
     }
     runs.waiting.add(chain);
@@ -82,6 +86,11 @@ final class ChainRuns {
 
   Optional<Leak> leak() {
     return Optional.ofNullable(leak);
+  }
+
+  /** Says why it cannot tell whether the service leaks, if that is so. */
+  Optional<String> doubt() {
+    return Optional.ofNullable(doubt);
   }
 
   /** Further chains for some of the other links, which any core can run. */
@@ -121,7 +130,8 @@ final class ChainRuns {
   }
 
   private static boolean asksService(StoryRun run) {
-    return watchOf(run).traffic.isAskedAfter(run.story().repeater().tries());
+    return run.plan.has(StoryPlan.Extra.SENDS_LATER)
+        || watchOf(run).traffic.isAskedAfter(run.story().repeater().tries());
   }
 
   private static ChainWatch watchOf(StoryRun run) {
@@ -150,8 +160,26 @@ final class ChainRuns {
 
   private void lookForLeak(Chain chain, StoryRun stuck) {
     StoryRun fromZero = stuck.watch.isPrepared() ? search.run(chain, rest) : stuck;
-    if (watchOf(fromZero).isStuck(fromZero.story())) {
-      leak = search.leakAfter(chain, fromZero, rest).map(one -> new Leak(chain, one)).orElse(null);
+    StoryRun run =
+        watchOf(fromZero).isStuck(fromZero.story())
+            ? search.leakAfter(chain, fromZero, rest).orElse(null)
+            : null;
+    if (run == null) {
+      return;
+    } else if (run.watch.proofs().seesAllChanges()) {
+      leak = new Leak(chain, run);
+      return;
+    }
+    // A failure that is stored in a mapped file outlasts its program, and a leak does not.
+    Optional<Attempt> probe = search.probeAfterKill(run, watchOf(fromZero).triggers());
+    if (probe.filter(one -> one.hasEnded() && one.failure().isEmpty()).isPresent()) {
+      leak = new Leak(chain, run);
+    } else if (probe.filter(Attempt::isStuck).isEmpty()) {
+      doubt =
+          "The service stays stuck after %d faults in a row. That is a leak, unless it has stored the failure in a file that it maps. A restart would tell, but the attempt then fails in another way. Maybe log in within the attempt?%s"
+              .formatted(
+                  run.plan.repeats().faults(),
+                  probe.flatMap(Attempt::failure).map(why -> "\n  " + why).orElse(""));
     }
   }
 

@@ -197,9 +197,12 @@ final class StorySearch {
 
   /** The plan from which those of faults are made. A request without an effect is left out. */
   private StoryPlan plainPlanOf(Mode mode) {
-    return listingOf(mode)
-        .plan
-        .with(StoryPlan.Extra.SENDS_LATER, states != null && states.laterRequestHasEffect());
+    return listingOf(mode).plan.with(StoryPlan.Extra.SENDS_LATER, sendsLater());
+  }
+
+  /** Whether each point ends with a later request. */
+  boolean sendsLater() {
+    return states != null && states.laterRequestHasEffect();
   }
 
   /** Whether its check has come later than in a run that does not look ahead. */
@@ -402,12 +405,13 @@ final class StorySearch {
     List<Attempt> probes = run.story().repeater().probes();
     return Optional.of(run)
         .filter(any -> run.outcome() == Outcome.VIOLATED && !probes.isEmpty())
-        .filter(any -> probes.getLast().isStuck() && run.sendsTheSame(probes.getLast()))
-        .filter(any -> run.watch.proofs().seesAllChanges() || isMendedByKill(run, faults));
+        .filter(any -> probes.getLast().isStuck() && run.sendsTheSame(probes.getLast()));
   }
 
-  /** Tells a leak from a failure that is stored in a mapped file, which outlasts its program. */
-  private boolean isMendedByKill(StoryRun stuck, List<Point.Trigger> faults) {
+  /**
+   * Repeats a run of {@link #leakAfter} with a restart after its faults. Returns its last probe.
+   */
+  Optional<Attempt> probeAfterKill(StoryRun stuck, List<Point.Trigger> faults) {
     long atNanos =
         stuck.story().repeater().tries().getLast().endNanos() + RunningStory.DOWNTIME.toNanos();
     Stream<Point.Trigger> kills =
@@ -416,8 +420,7 @@ final class StorySearch {
             .distinct()
             .map(kill -> new Point.Trigger(kill, atNanos, null));
     StoryRun run = runner.run(stuck.plan, Stream.concat(faults.stream(), kills).toList());
-    return run.story().repeater().probes().stream()
-        .anyMatch(probe -> probe.hasEnded() && probe.failure().isEmpty());
+    return run.story().repeater().probes().reversed().stream().findFirst();
   }
 
   private StoryPlan planOf(Chain chain, Duration rest, int faults, Duration probeFor) {

@@ -95,6 +95,7 @@ public final class StoryVerdict {
   void add(ChainRuns chain) {
     faultsSurvived = Math.max(faultsSurvived, chain.faultsSurvived());
     leak = leak == null ? chain.leak().orElse(null) : leak;
+    doubt = doubt == null ? chain.doubt().orElse(null) : doubt;
   }
 
   /** The first chain after which the service has stayed stuck. */
@@ -252,7 +253,7 @@ public final class StoryVerdict {
         .quickStart()
         .problem()
         .ifPresent(why -> lines.add(new Line("start", "from zero in each run, as " + why)));
-    if (leak == null && faultsSurvived > 0) {
+    if (leak == null && doubt == null && faultsSurvived > 0) {
       lines.add(new Line("leaks", "none in %d faults in a row".formatted(faultsSurvived)));
     }
   }

@@ -48,6 +48,8 @@ final class Checkout {
   private Future<?> undoing;
   private ByteBuffer mark;
   private boolean isJammed;
+  private boolean isRestarted;
+  private int credit;
   private final long startMillis = System.currentTimeMillis();
   private int failures;
   private long openUntilMillis;
@@ -88,6 +90,7 @@ final class Checkout {
       locker = DriverManager.getConnection(url);
     }
     if (has("maps")) {
+      isRestarted = Files.exists(Path.of("mark"));
       try (FileChannel file = FileChannel.open(Path.of("mark"), CREATE, READ, WRITE)) {
         mark = file.map(FileChannel.MapMode.READ_WRITE, 0, 2);
       }
@@ -159,6 +162,8 @@ final class Checkout {
   private int order() throws SQLException, InterruptedException {
     if (has("tokens") && System.currentTimeMillis() - startMillis > 520_000) {
       throw new SecurityException("The token has expired.");
+    } else if (has("forgets") && isRestarted) {
+      throw new SecurityException("The session is unknown.");
     } else if (undoing != null) {
       undoing.cancel(false);
     }
@@ -182,7 +187,9 @@ final class Checkout {
         locker = locker.isClosed() ? DriverManager.getConnection(url) : locker;
         query(locker, "select 1 from pg_advisory_lock(1)");
       }
-      int total = total();
+      int spent = credit;
+      credit = 0;
+      int total = total() - spent;
       store(total);
       isDone = true;
       return total;
@@ -235,6 +242,8 @@ final class Checkout {
         return 0;
       } else if (item == 3 && has("blames")) {
         throw new IllegalStateException("The item is sold out.", failed);
+      } else if (item == 3 && has("credits")) {
+        credit = PRICE;
       } else if (item == 3 && has("poisons")) {
         prices.put(item, 0);
       } else if (item == 3 && has("undoes")) {

@@ -130,14 +130,14 @@ class EndStatesScenarioTest extends StoryLaunches {
   @CsvSource({
     "migrates, ",
     "swallows migrates, 'db orders total is 50, not 60'",
-    "hides, 'db receipts 0 rows, not 1'"
+    "hides, 'db receipts 0 rows, not 1'",
+    "credits, 'a later request has another effect db orders total is 50, not 60'"
   })
   void rowsOfPostgresGiveEachPointTheVerdictThatItGetsAlone(String quirks, String words) {
     System.setProperty(CheckoutStories.QUIRKS, quirks);
     String printed = tell("onPostgres");
     var failed = namesWith(Status.FAILED);
 
-    assertThat(ways).containsValue("in a chain");
     assertThat(printed).contains(words == null ? "changes db orders, db receipts" : words);
     assertThat(failed.isEmpty()).isEqualTo(words == null);
 
@@ -180,6 +180,13 @@ class EndStatesScenarioTest extends StoryLaunches {
   void workThatComesLateAlsoWithoutAFaultIsExpected() {
     assertThat(tell("reminded")).contains("as work came after");
     assertThat(namesWith(Status.FAILED)).isEmpty();
+  }
+
+  @Test
+  @Tag("long")
+  @EnabledIf("dev.cascade.models.linux.Redis#isAvailable")
+  void aLostWriteIsNotExcusedByWhatComesAfterThePointsEnd() {
+    assertThat(tell("undone")).contains("unlike the run without a fault cache held");
   }
 
   static final class Told {
@@ -357,6 +364,17 @@ class EndStatesScenarioTest extends StoryLaunches {
       stopped(story);
     }
 
+    @AtEachStep(
+        of = "shop",
+        system = "withRedis",
+        faults = AtEachStep.Fault.OUTAGE,
+        lookAhead = "0s",
+        endStates = true)
+    void undone(Story story) {
+      story.attempt(() -> call("shop/hold"));
+      story.settle();
+    }
+
     @AtEachStep(of = "shop", system = "withRedis", faults = DELAY, endStates = true)
     void expiring(Story story) {
       story.attempt(() -> call("shop/rate"));
@@ -452,6 +470,8 @@ class EndStatesScenarioTest extends StoryLaunches {
             if (path.contains("rate")) {
               send(redis -> redis.set("rate", "1", SetParams.setParams().ex(100)));
               return send(redis -> redis.sadd("seen", "ann"));
+            } else if (path.contains("hold")) {
+              return hold();
             }
             String id = UUID.randomUUID().toString().substring(0, 8) + "0";
             send(redis -> redis.hset("job:" + id, Map.of("state", "new")));
@@ -468,6 +488,14 @@ class EndStatesScenarioTest extends StoryLaunches {
                             "events", StreamEntryID.NEW_ENTRY, new TreeMap<>(Map.of("job", id))));
             return send(redis -> redis.incr("count"));
           });
+    }
+
+    /** Confirms at once, ignores a failure, and lets go after a point with an outage has ended. */
+    private static boolean hold() {
+      ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+      var _ = timer.submit(() -> send(redis -> redis.sadd("held", "seat")));
+      var _ = timer.schedule(() -> send(redis -> redis.del("held")), 115, TimeUnit.SECONDS);
+      return true;
     }
 
     private static Object send(Command command) {

@@ -87,6 +87,14 @@ class ShortcutsOfStoriesScenarioTest extends StoryLaunches {
     assertThat(messageOf(namesWith(Status.FAILED).getLast())).contains("does not recover");
   }
 
+  @Test
+  @Tag("long")
+  void leakThatARestartCannotConfirmIsNoPass() {
+    launch("losses", "leaks maps forgets");
+
+    assertThat(messageOf(namesWith(Status.FAILED).getLast())).contains("stays stuck after 10");
+  }
+
   @ParameterizedTest
   @Tag("long")
   @ValueSource(strings = {"leaks", "leaks swallows"})

@@ -42,6 +42,10 @@ public final class EndStates {
 
   private final Function<Duration, List<RunningStory>> longerRuns;
   private final Duration spanSeen;
+
+  /** The time from the last attempt until the settling, without a fault. */
+  private final Duration spanBeforeRest;
+
   private final Map<Duration, List<End>> expectedAfter = new TreeMap<>();
 
   /**
@@ -92,6 +96,10 @@ public final class EndStates {
     runs.far.ifPresent(far -> expectedLate.addFirst(endOf(far)));
     longerRuns = runs.longer;
     spanSeen = spanOf(runs.far.orElse(runs.first));
+    spanBeforeRest =
+        Duration.ofNanos(
+            runs.first.rests().getLast().quietFromNanos()
+                - runs.first.attempts().getLast().begunNanos());
   }
 
   /** The whole seconds from a run's last attempt until its reading. */
@@ -178,20 +186,16 @@ public final class EndStates {
     if (found.isEmpty() || span.compareTo(spanSeen) <= 0) {
       return found;
     }
-    Duration minutes = span.truncatedTo(ChronoUnit.MINUTES); // so that points share those runs
-    Stream<End> longer =
-        Stream.of(minutes, minutes.plusMinutes(1))
-            .filter(one -> one.compareTo(spanSeen) > 0)
-            .flatMap(one -> expectedAfter(one).stream());
-    return differencesOf(run, end, Stream.concat(plain.stream(), longer).toList());
+    List<End> asLong = expectedAfter(span.minus(spanBeforeRest).truncatedTo(ChronoUnit.SECONDS));
+    return differencesOf(run, end, Stream.concat(plain.stream(), asLong.stream()).toList());
   }
 
   /** A run that has waited longer than all without a fault may have met work that they have too. */
-  private synchronized List<End> expectedAfter(Duration span) {
+  private synchronized List<End> expectedAfter(Duration rest) {
     return expectedAfter.computeIfAbsent(
-        span,
+        rest,
         _ ->
-            longerRuns.apply(span).stream()
+            longerRuns.apply(rest).stream()
                 .filter(run -> problemOf(run).isEmpty())
                 .map(this::endOf)
                 .toList());
