@@ -2,6 +2,10 @@ package dev.cascade.linux;
 
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.Watchdog;
+import dev.cascade.linux.kernel.Command;
+import dev.cascade.linux.kernel.Host;
+import dev.cascade.linux.kernel.Machine;
+import dev.cascade.linux.kernel.Signals;
 import dev.cascade.linux.ptrace.Tracer;
 import dev.cascade.node.Alarm;
 import dev.cascade.node.Env;
@@ -30,6 +34,9 @@ public final class LinuxLaunch {
     /** Takes a line of the standard output, or of the standard error. */
     void printed(String line, boolean isError);
 
+    /** Takes a line of the log of system calls. */
+    default void called(String line) {}
+
     void listens(int port);
 
     /** Takes the status as a shell reports it. All its processes have ended then. */
@@ -42,6 +49,7 @@ public final class LinuxLaunch {
   private final OpenSockets sockets;
   private final Alarm alarm;
   private final Tracer tracer = new Tracer();
+  private final Linux linux;
   private final Machine machine;
   private final Runnable cancelCleanUp;
   private final Runnable ignoreClockSteps;
@@ -54,19 +62,19 @@ public final class LinuxLaunch {
    */
   public LinuxLaunch(
       Env<Object> env,
-      Images.Recipe image,
+      DiskImages.Recipe image,
       Map<String, String> files,
       Command command,
       Observer observer) {
     this.env = env;
     this.observer = observer;
     unstarted.add(command);
-    Images.Made made = Images.of(image, () -> Watchdog.noteProgress(env));
+    DiskImages.Made made = DiskImages.of(image, () -> Watchdog.noteProgress(env));
     this.disk = new HostDisk(env);
     disk.advance();
     if (disk.isNew()) {
       made.files().installOn(disk.volume);
-      Images.add(disk.volume, files);
+      DiskImages.add(disk.volume, files);
       made.binaries().forEach(((LowLevel) env)::noteBinary);
     }
     disk.claimSpace();
@@ -75,8 +83,8 @@ public final class LinuxLaunch {
     sockets.onListen(observer::listens);
     ((LowLevel) env).life().connectsBy(sockets::connections);
     disk.nameRequestsWith(sockets::requestOfCaller);
-    this.machine =
-        new Machine(host, tracer, command, RandomStream.of(env.random("linux").nextLong()));
+    this.linux = new Linux(host, tracer, command, RandomStream.of(env.random("linux").nextLong()));
+    this.machine = linux.machine;
     this.cancelCleanUp = ((LowLevel) env).onRunEnd(this::killRealProcesses);
     this.ignoreClockSteps = ((LowLevel) env).onClockStep(machine.clocks::followStep);
     ((LowLevel) env).markProgramHost();
@@ -91,9 +99,9 @@ public final class LinuxLaunch {
     long nextNanos =
         tracer.call(
             () -> {
-              unstarted.forEach(machine.processes::start);
+              unstarted.forEach(linux::start);
               unstarted.clear();
-              return machine.turn();
+              return linux.turn();
             });
     if (machine.processes.hasEnded()) {
       kill();
@@ -106,6 +114,11 @@ public final class LinuxLaunch {
   /** Makes its first process, which has yet to start, PID 1 of a container. */
   public void runAsInit() {
     machine.processes.startsInit = true;
+  }
+
+  /** Tells its observer of each system call. That changes no run. */
+  public void logCalls() {
+    machine.log.isOn = true;
   }
 
   /** Sends a signal, other than SIGKILL, to its first process. */
@@ -142,7 +155,7 @@ public final class LinuxLaunch {
   private void killRealProcesses() {
     isOver = true;
     try {
-      tracer.run(machine.processes::killAll);
+      tracer.run(linux::killAll);
     } finally {
       tracer.close();
     }
@@ -194,6 +207,11 @@ public final class LinuxLaunch {
         ((LowLevel) env).requireInRepeat(line); // it may hold numbers from RDRAND
         observer.printed(line, isError);
       }
+    }
+
+    @Override
+    public void called(String line) {
+      observer.called(line);
     }
 
     @Override

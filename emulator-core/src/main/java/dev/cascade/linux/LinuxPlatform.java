@@ -1,5 +1,6 @@
 package dev.cascade.linux;
 
+import dev.cascade.linux.kernel.Command;
 import dev.cascade.linux.ptrace.PlatformDenial;
 import java.util.List;
 import java.util.Map;
@@ -7,8 +8,6 @@ import java.util.Optional;
 
 /** Tells whether Linux programs can run on this machine. */
 public final class LinuxPlatform {
-  /** How far a host's clock may run ahead of the engine's. More would need fewer turns. */
-  public static final long CLOCK_LEAD_NANOS = 200_000;
 
   /** It forks, uses a pipe, and takes a signal. */
   private static final Command SELF_TEST =
@@ -35,7 +34,7 @@ public final class LinuxPlatform {
       return byName;
     }
     try {
-      var unused = Images.of(new Images.Recipe(null, Map.of(), SELF_TEST), () -> {});
+      var unused = DiskImages.of(new DiskImages.Recipe(null, Map.of(), SELF_TEST), () -> {});
       hasPassed = true;
       return Optional.empty();
     } catch (RuntimeException | LinkageError unfit) {

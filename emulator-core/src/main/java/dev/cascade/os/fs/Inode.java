@@ -178,6 +178,11 @@ public abstract class Inode {
     return isMounted() ? 1 : links;
   }
 
+  /** Its {@code st_rdev}; 0 for a file that is no device. */
+  public int deviceNumber() {
+    return 0;
+  }
+
   public abstract long size();
 
   /** The bytes that a read of a file can get from an offset on. It precedes each read. */

@@ -3,7 +3,7 @@ package dev.cascade.study.story;
 import dev.cascade.engine.agent.Sentry;
 import dev.cascade.engine.check.Cues;
 import dev.cascade.engine.check.TurnEffect;
-import dev.cascade.linux.LinuxPlatform;
+import dev.cascade.linux.kernel.Machine;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.NavigableSet;
@@ -95,7 +95,6 @@ final class ServerTraces {
 
   /** The commits that may lie in a span. Their clock counts microseconds, and may be ahead. */
   NavigableSet<Long> commitsIn(long fromNanos, long untilNanos) {
-    return commits.subSet(
-        fromNanos - 1000, true, untilNanos + LinuxPlatform.CLOCK_LEAD_NANOS, true);
+    return commits.subSet(fromNanos - 1000, true, untilNanos + Machine.LEAD_NANOS, true);
   }
 }

@@ -1,7 +1,7 @@
 package dev.cascade.models.linux;
 
-import dev.cascade.linux.Command;
-import dev.cascade.linux.Images;
+import dev.cascade.linux.DiskImages;
+import dev.cascade.linux.kernel.Command;
 import dev.cascade.models.program.Placeholders;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -97,17 +97,17 @@ public record HostCommands(
   }
 
   /** A host with a set-up has its own, as that may draw an id. The others share one. */
-  public Images.Recipe image() {
+  public DiskImages.Recipe image() {
     String setUp = config.setUp();
     if (setUp != null) {
-      return new Images.Recipe(
+      return new DiskImages.Recipe(
           null,
           configuredFiles(),
           command(List.of(SHELL, "-ec", filled(setUp)), Collections.emptyMap()),
           host);
     }
     Command own = command(Collections.emptyMap());
-    return new Images.Recipe(
+    return new DiskImages.Recipe(
         null,
         Collections.emptyMap(),
         new Command(

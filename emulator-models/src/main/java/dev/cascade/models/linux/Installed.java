@@ -1,12 +1,13 @@
 package dev.cascade.models.linux;
 
 import dev.cascade.engine.check.ProgramModel;
-import dev.cascade.linux.Command;
+import dev.cascade.linux.kernel.Command;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -117,12 +118,15 @@ record Installed(@Nullable Path app, List<Path> software) {
   /** Returns the real file behind a path of the host; empty for one on the host's own disk. */
   Optional<Path> realFileOf(String shown) {
     Path path = Path.of(shown).normalize();
-    if (app != null && path.startsWith(Command.APP)) {
-      return Optional.of(app.resolve(Path.of(Command.APP).relativize(path)));
-    }
-    return Stream.concat(Command.SYSTEM_SOFTWARE.stream().map(Path::of), software.stream())
-            .anyMatch(path::startsWith)
-        ? Optional.of(path)
+    Command sight =
+        new Command(
+            List.of(),
+            Collections.emptyMap(),
+            software.stream().map(Path::toString).toList(),
+            1,
+            Objects.toString(app, null));
+    return sight.realRoots().stream().anyMatch(path::startsWith)
+        ? Optional.of(Path.of(sight.realPathOf(path.toString())))
         : Optional.empty();
   }
 

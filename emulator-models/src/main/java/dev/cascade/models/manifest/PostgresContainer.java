@@ -2,7 +2,7 @@ package dev.cascade.models.manifest;
 
 import static dev.cascade.models.manifest.Trees.put;
 
-import dev.cascade.linux.Command;
+import dev.cascade.linux.kernel.Command;
 import dev.cascade.os.fs.ContainerMounts.Rights;
 import dev.cascade.scenario.config.Tree;
 import dev.cascade.scenario.config.Tree.Mapping;

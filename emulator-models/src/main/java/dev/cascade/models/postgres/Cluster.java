@@ -1,6 +1,6 @@
 package dev.cascade.models.postgres;
 
-import dev.cascade.linux.Images;
+import dev.cascade.linux.DiskImages;
 import dev.cascade.models.linux.HostCommands;
 import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.linux.ServerFinder;
@@ -92,10 +92,10 @@ record Cluster(String database, PostgresConfig config) {
    * The set-up has two steps, so that all entries of one installation share the first, which takes
    * longest. All hosts share both, as a standby needs the files of its primary.
    */
-  Images.Recipe image() {
-    Images.Recipe first = on("", shell(":").setUp(INITIALIZE)).image();
-    Images.Recipe second = on(database + "-1", filling()).image();
-    return new Images.Recipe(first, second.files(), second.command());
+  DiskImages.Recipe image() {
+    DiskImages.Recipe first = on("", shell(":").setUp(INITIALIZE)).image();
+    DiskImages.Recipe second = on(database + "-1", filling()).image();
+    return new DiskImages.Recipe(first, second.files(), second.command());
   }
 
   private LinuxProgram filling() {

@@ -1,7 +1,7 @@
 package dev.cascade.models.postgres;
 
-import dev.cascade.linux.Command;
 import dev.cascade.linux.LinuxLaunch;
+import dev.cascade.linux.kernel.Command;
 import dev.cascade.models.linux.LinuxProcess;
 import dev.cascade.models.linux.LinuxProgram;
 import dev.cascade.models.program.LifecycleRules;

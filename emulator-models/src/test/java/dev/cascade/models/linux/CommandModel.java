@@ -1,9 +1,9 @@
 package dev.cascade.models.linux;
 
 import dev.cascade.engine.check.ProgramModel;
-import dev.cascade.linux.Command;
-import dev.cascade.linux.Images;
+import dev.cascade.linux.DiskImages;
 import dev.cascade.linux.LinuxLaunch;
+import dev.cascade.linux.kernel.Command;
 import dev.cascade.models.program.Guest;
 import dev.cascade.models.program.Lifecycle;
 import dev.cascade.models.program.ProgramKind;
@@ -60,7 +60,7 @@ final class CommandModel implements ProgramModel<CommandModel.Config> {
       running =
           new LinuxLaunch(
               supervisor.env(),
-              new Images.Recipe(null, Map.of(), nothing),
+              new DiskImages.Recipe(null, Map.of(), nothing),
               Map.of(),
               command,
               this);

@@ -2,7 +2,7 @@ package dev.cascade.models.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.cascade.linux.Command;
+import dev.cascade.linux.kernel.Command;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.DrawnSteps;
 import dev.cascade.scenario.Scenario;

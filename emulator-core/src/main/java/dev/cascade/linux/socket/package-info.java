@@ -1,0 +1,5 @@
+/** The sockets of each family. No API. */
+@NullMarked
+package dev.cascade.linux.socket;
+
+import org.jspecify.annotations.NullMarked;
