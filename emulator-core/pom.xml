@@ -77,6 +77,23 @@
       <groupId>org.yaml</groupId>
       <artifactId>snakeyaml</artifactId>
     </dependency>
+    <!-- They read container images. Unlike zstd-jni, aircompressor can be a private copy. -->
+    <dependency>
+      <groupId>io.airlift</groupId>
+      <artifactId>aircompressor-v3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-codec</groupId>
+      <artifactId>commons-codec</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
     <!-- The port for real clients; unlike the JDK's server it can reset a connection, and sees a client leave. -->
     <dependency>
       <groupId>io.netty</groupId>
@@ -230,6 +247,11 @@
                       <include>io.netty:*</include>
                       <include>org.apache.commons:commons-numbers-*</include>
                       <include>org.apache.commons:commons-statistics-*</include>
+                      <include>io.airlift:aircompressor-v3</include>
+                      <include>commons-codec:commons-codec</include>
+                      <include>org.apache.commons:commons-compress</include>
+                      <include>commons-io:commons-io</include>
+                      <include>org.apache.commons:commons-lang3</include>
                       <include>org.hdrhistogram:*</include>
                       <include>org.yaml:*</include>
                     </includes>
@@ -307,6 +329,26 @@
                       <pattern>org.yaml.</pattern>
                       <shadedPattern>shaded.cascade.org.yaml.</shadedPattern>
                     </relocation>
+                    <relocation>
+                      <pattern>io.airlift.</pattern>
+                      <shadedPattern>shaded.cascade.io.airlift.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.apache.commons.codec.</pattern>
+                      <shadedPattern>shaded.cascade.org.apache.commons.codec.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.apache.commons.compress.</pattern>
+                      <shadedPattern>shaded.cascade.org.apache.commons.compress.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.apache.commons.io.</pattern>
+                      <shadedPattern>shaded.cascade.org.apache.commons.io.</shadedPattern>
+                    </relocation>
+                    <relocation>
+                      <pattern>org.apache.commons.lang3.</pattern>
+                      <shadedPattern>shaded.cascade.org.apache.commons.lang3.</shadedPattern>
+                    </relocation>
                   </relocations>
                   <filters>
                     <filter>
@@ -314,6 +356,7 @@
                       <excludes>
                         <exclude>**/module-info.class</exclude>
                         <exclude>**/*.proto</exclude>
+                        <exclude>aircompressor/**</exclude>
                         <exclude>META-INF/INDEX.LIST</exclude>
                         <exclude>META-INF/io.netty.*</exclude>
                         <exclude>META-INF/native-image/**</exclude>

@@ -88,6 +88,12 @@ public final class EntryPlacement {
       }
     }
 
+    void aliases(List<String> names) {
+      if (shard != null) {
+        shard.machines().aliases.put(entry(), names);
+      }
+    }
+
     void movingName(String host) {
       if (shard != null && isFirst()) {
         shard.directory().point(entry(), new MovingName(host, 0, null));

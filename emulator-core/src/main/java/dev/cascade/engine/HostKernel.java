@@ -12,6 +12,7 @@ import dev.cascade.node.internal.PodRoute;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -47,6 +48,17 @@ public abstract class HostKernel {
     if (placement instanceof EntryPlacement.View<?> ofShard) {
       ofShard.movingName(host);
     }
+  }
+
+  /** Lets further names stand for the entry's hosts. */
+  public static void placeAliases(Placement<?> placement, List<String> names) {
+    if (placement instanceof EntryPlacement.View<?> ofShard) {
+      ofShard.aliases(names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList());
+    }
+  }
+
+  public final List<String> aliasesOf(String entry) {
+    return env.runtime().shard().machines().aliases.getOrDefault(entry, List.of());
   }
 
   /** Returns the kernel of a process's pod, or else of its host. */

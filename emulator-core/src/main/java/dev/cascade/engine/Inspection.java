@@ -21,6 +21,7 @@ import dev.cascade.engine.copy.DeepCopy;
 import dev.cascade.engine.copy.UncopyableException;
 import dev.cascade.engine.dump.RunningProgram;
 import dev.cascade.engine.host.Disks;
+import dev.cascade.engine.host.HostFiles;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.fault.FaultKind;
 import dev.cascade.history.Invocation;
@@ -177,6 +178,15 @@ public final class Inspection {
   /** The disks of a host, while the engine is paused. */
   public Disks disksOf(String host) {
     return Objects.requireNonNull(shard.machines().host(host)).disks();
+  }
+
+  /** The volumes that hosts share. Its first caller creates them. */
+  public HostFiles.Shared sharedDisk(Supplier<HostFiles.Shared> first) {
+    return shard.machines().sharedDisk(first);
+  }
+
+  public boolean hasSharedDisk() {
+    return shard.machines().sharedDisk != null;
   }
 
   /** Says which programs will never start, and why; see {@link FailingStarts}. */

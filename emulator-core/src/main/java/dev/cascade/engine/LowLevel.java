@@ -37,6 +37,12 @@ public interface LowLevel {
   /** Adds a real program or library to the run's {@link UsedBinaries}. That changes no run. */
   void noteBinary(String path);
 
+  /** The same for an image. */
+  void noteImage(String name, String digest);
+
+  /** The volumes that hosts share. Its first caller creates them. */
+  HostFiles.Shared sharedDisk(Supplier<HostFiles.Shared> first);
+
   /**
    * Tells explanations that this host's turns mix the work of many messages. That changes no run.
    */

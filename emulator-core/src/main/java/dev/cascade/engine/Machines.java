@@ -1,6 +1,7 @@
 package dev.cascade.engine;
 
 import dev.cascade.engine.host.Disks;
+import dev.cascade.engine.host.HostFiles;
 import dev.cascade.engine.host.Template;
 import dev.cascade.engine.host.Templates;
 import dev.cascade.network.HostSet;
@@ -26,6 +27,12 @@ final class Machines {
 
   /** Makes the kernel of a host, by its entry. */
   final Map<String, Function<Env<Object>, HostKernel>> kernels = new TreeMap<>();
+
+  /** The further names of entries, by these. */
+  final Map<String, List<String>> aliases = new TreeMap<>();
+
+  /** The volumes that hosts share; they need one shard. */
+  HostFiles.@Nullable Shared sharedDisk;
 
   /** What the nodes of a cluster need for its real programs, by the cluster's entry. */
   final Map<String, Object> podSetUps = new TreeMap<>();
@@ -402,5 +409,12 @@ final class Machines {
     shard.enter(null);
     actors().terminate();
     shard.drain();
+  }
+
+  HostFiles.Shared sharedDisk(Supplier<HostFiles.Shared> first) {
+    if (sharedDisk == null) {
+      sharedDisk = first.get();
+    }
+    return sharedDisk;
   }
 }

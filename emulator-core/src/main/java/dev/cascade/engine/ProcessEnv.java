@@ -9,6 +9,7 @@ import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.RunsStories;
 import dev.cascade.engine.copy.Copied;
+import dev.cascade.engine.host.HostFiles;
 import dev.cascade.engine.story.RunningStory;
 import dev.cascade.history.Invocation;
 import dev.cascade.history.RecordedOperation;
@@ -803,7 +804,23 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
 
   @Override
   public void noteBinary(String path) {
-    shard.events().add(UsedBinaries.event(shard.nowNanos(), host.name(), path));
+    shard
+        .events()
+        .add(
+            UsedBinaries.event(
+                shard.nowNanos(), host.name(), path, UsedBinaries.hashOf(path).orElse("")));
+  }
+
+  @Override
+  public void noteImage(String name, String digest) {
+    shard
+        .events()
+        .add(UsedBinaries.event(shard.nowNanos(), host.name(), UsedBinaries.IMAGE + name, digest));
+  }
+
+  @Override
+  public HostFiles.Shared sharedDisk(Supplier<HostFiles.Shared> first) {
+    return shard.machines().sharedDisk(first);
   }
 
   @Override

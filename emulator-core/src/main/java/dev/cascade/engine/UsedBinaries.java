@@ -22,6 +22,9 @@ import java.util.TreeMap;
  * as events, but are no part of a history.
  */
 public final class UsedBinaries {
+  /** Begins the name of an image, which stands in place of a path. */
+  public static final String IMAGE = "the image ";
+
   private static final String EVENT = "(binary)";
 
   /** Hashes that a JVM keeps; PostgreSQL uses some 60 files. */
@@ -34,9 +37,8 @@ public final class UsedBinaries {
 
   private final Map<String, String> hashes = new TreeMap<>();
 
-  static RecordedEvent event(long timeNanos, String host, String path) {
-    return new RecordedEvent(
-        timeNanos, host, host, EVENT, Collections.singletonMap(path, hashOf(path).orElse("")));
+  static RecordedEvent event(long timeNanos, String host, String name, String hash) {
+    return new RecordedEvent(timeNanos, host, host, EVENT, Collections.singletonMap(name, hash));
   }
 
   /** Returns the SHA-256 of a real file; empty if it cannot be read. */

@@ -4,6 +4,7 @@ import static dev.cascade.os.Errno.EAFNOSUPPORT;
 
 import dev.cascade.engine.OutputExcerpt;
 import dev.cascade.linux.kernel.Command;
+import dev.cascade.linux.kernel.Credentials;
 import dev.cascade.linux.kernel.Host;
 import dev.cascade.linux.kernel.Machine;
 import dev.cascade.linux.kernel.Wait;
@@ -143,7 +144,7 @@ public final class DiskImages {
         installSystem(host.volume, recipe.command);
       }
       recipe.files.forEach((path, text) -> write(linux.disk.tree, path, text));
-      tracer.run(() -> linux.start(machine.command));
+      tracer.run(() -> linux.launcher.start(machine.command));
       while (!machine.processes.hasEnded() && host.nowNanos < TIME_MAX.toNanos()) {
         host.nowNanos = tracer.call(linux::turn);
         progress.run();
@@ -170,13 +171,14 @@ public final class DiskImages {
   }
 
   private static FileTree treeOf(Volume volume) {
-    return new FileTree(volume, FileTree.INSTALLER, FileTree.Mounts.NONE, Machine.USER);
+    return new FileTree(volume, FileTree.INSTALLER, FileTree.Mounts.NONE, Credentials.ONLY_USER);
   }
 
   /** The user owns all, so that a program can put its files anywhere. */
   private static void installSystem(Volume volume, Command command) {
     FileTree tree = treeOf(volume);
-    tree.setAttributes(tree.find("/"), old -> old.withOwner(Machine.USER, Machine.USER));
+    tree.setAttributes(
+        tree.find("/"), old -> old.withOwner(Credentials.ONLY_USER, Credentials.ONLY_USER));
     FOLDERS.forEach(tree::makeFolders);
     command.software().forEach(tree::makeFolders);
     if (command.app() != null) {

@@ -2,6 +2,7 @@ package dev.cascade.linux;
 
 import dev.cascade.linux.file.Disk;
 import dev.cascade.linux.file.FileCalls;
+import dev.cascade.linux.file.Inotify;
 import dev.cascade.linux.file.PathCalls;
 import dev.cascade.linux.io.DescriptorCalls;
 import dev.cascade.linux.io.Polls;
@@ -20,12 +21,13 @@ import dev.cascade.random.RandomStream;
 final class Linux {
   final Machine machine;
   final Disk disk;
-  private final Binaries binaries;
+  final Launcher launcher;
 
   Linux(Host host, Tracer tracer, Command command, RandomStream seed) {
     machine = new Machine(host, tracer, command, seed);
     disk = new Disk(machine);
-    binaries = new Binaries(disk);
+    Binaries binaries = new Binaries(disk);
+    launcher = new Launcher(machine, disk, binaries);
     Transfers transfers = new Transfers(machine);
     Calls calls = machine.calls;
     binaries.register(calls);
@@ -37,16 +39,13 @@ final class Linux {
     new FileCalls(disk).register(calls);
     new Polls(machine).register(calls);
     new SocketCalls(disk, transfers).register(calls);
+    Inotify.register(calls, disk);
     calls.requireComplete();
-  }
-
-  void start(Command command) {
-    binaries.start(command);
   }
 
   /** See {@link Machine#turn}. */
   long turn() {
-    return machine.turn(disk.copies::beginTurn);
+    return Math.min(machine.turn(disk::beginTurn), disk.nextTurnNanos());
   }
 
   void killAll() {

@@ -3,6 +3,7 @@ package dev.cascade.linux;
 import dev.cascade.engine.LowLevel;
 import dev.cascade.engine.Watchdog;
 import dev.cascade.linux.kernel.Command;
+import dev.cascade.linux.kernel.GuestProcess;
 import dev.cascade.linux.kernel.Host;
 import dev.cascade.linux.kernel.Machine;
 import dev.cascade.linux.kernel.Signals;
@@ -18,11 +19,17 @@ import dev.cascade.os.net.IpSocket;
 import dev.cascade.os.net.NetworkNamespace;
 import dev.cascade.os.net.OpenSockets;
 import dev.cascade.random.RandomStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -37,7 +44,8 @@ public final class LinuxLaunch {
     /** Takes a line of the log of system calls. */
     default void called(String line) {}
 
-    void listens(int port);
+    /** Takes the arguments of the process that has opened it. */
+    void listens(int port, List<String> arguments);
 
     /** Takes the status as a shell reports it. All its processes have ended then. */
     void exited(int status);
@@ -53,7 +61,12 @@ public final class LinuxLaunch {
   private final Machine machine;
   private final Runnable cancelCleanUp;
   private final Runnable ignoreClockSteps;
-  private final List<Command> unstarted = new ArrayList<>();
+
+  /** Work for the tracer's thread in the next turn, and for the actor's after the present one. */
+  private final List<Runnable> unstarted = new ArrayList<>();
+
+  private final List<Runnable> results = new ArrayList<>();
+
   private boolean isOver;
 
   /**
@@ -66,30 +79,57 @@ public final class LinuxLaunch {
       Map<String, String> files,
       Command command,
       Observer observer) {
+    this(
+        env,
+        installing(DiskImages.of(image, () -> Watchdog.noteProgress(env)), files, env),
+        command,
+        observer);
+  }
+
+  private static Consumer<HostDisk> installing(
+      DiskImages.Made made, Map<String, String> files, Env<?> env) {
+    return disk -> {
+      if (disk.isNew()) {
+        made.files().installOn(disk.volume);
+        DiskImages.add(disk.volume, files);
+        made.binaries().forEach(((LowLevel) env)::noteBinary);
+      }
+    };
+  }
+
+  /** The same after an action that gives the host's disk its files. */
+  public LinuxLaunch(
+      Env<Object> env, Consumer<HostDisk> installation, Command command, Observer observer) {
     this.env = env;
     this.observer = observer;
-    unstarted.add(command);
-    DiskImages.Made made = DiskImages.of(image, () -> Watchdog.noteProgress(env));
     this.disk = new HostDisk(env);
     disk.advance();
-    if (disk.isNew()) {
-      made.files().installOn(disk.volume);
-      DiskImages.add(disk.volume, files);
-      made.binaries().forEach(((LowLevel) env)::noteBinary);
-    }
+    installation.accept(disk);
     disk.claimSpace();
     OnEngine host = new OnEngine();
     this.sockets = new OpenSockets(env, host);
-    sockets.onListen(observer::listens);
+    sockets.onListen(port -> observer.listens(port, argumentsOfCaller()));
     ((LowLevel) env).life().connectsBy(sockets::connections);
     disk.nameRequestsWith(sockets::requestOfCaller);
     this.linux = new Linux(host, tracer, command, RandomStream.of(env.random("linux").nextLong()));
     this.machine = linux.machine;
+    unstarted.add(() -> linux.launcher.start(command));
     this.cancelCleanUp = ((LowLevel) env).onRunEnd(this::killRealProcesses);
     this.ignoreClockSteps = ((LowLevel) env).onClockStep(machine.clocks::followStep);
     ((LowLevel) env).markProgramHost();
     this.alarm = env.alarm(new Step(this::turn));
     host.wake();
+  }
+
+  private List<String> argumentsOfCaller() {
+    return Objects.requireNonNull(machine.caller).process.arguments.stream()
+        .map(one -> new String(one, StandardCharsets.UTF_8))
+        .toList();
+  }
+
+  /** Reads a small file as the present call's thread would, whatever its rights. */
+  public Optional<String> textOf(String path) {
+    return linux.disk.textOf(path);
   }
 
   private void turn() {
@@ -99,7 +139,7 @@ public final class LinuxLaunch {
     long nextNanos =
         tracer.call(
             () -> {
-              unstarted.forEach(linux::start);
+              unstarted.forEach(Runnable::run);
               unstarted.clear();
               return linux.turn();
             });
@@ -108,6 +148,9 @@ public final class LinuxLaunch {
       observer.exited(machine.processes.exitStatus());
     } else {
       alarm.ringAt(nextNanos);
+      List<Runnable> due = List.copyOf(results);
+      results.clear();
+      due.forEach(Runnable::run);
     }
   }
 
@@ -125,14 +168,37 @@ public final class LinuxLaunch {
   public void signal(int number) {
     turn();
     if (!isOver) {
-      machine.signals.send(machine.processes.first(), Signals.info(number, Signals.SI_USER, 0, 0));
+      machine.signals.send(
+          machine.processes.first(), Signals.info(number, Signals.SI_USER, null, 0));
     }
   }
 
   /** Runs a further command beside the first, in a later turn, as {@code docker exec} does. */
   public void startBeside(Command command) {
+    inNextTurn(() -> linux.launcher.start(command));
+  }
+
+  /**
+   * Runs a health check, a probe or a hook in the same way. Its output goes to no log, and an
+   * action takes its status unless the program ends first. Returns what kills it.
+   */
+  public Runnable check(Command command, Consumer<String> lines, IntConsumer onEnd) {
+    AtomicReference<GuestProcess> started = new AtomicReference<>();
+    inNextTurn(
+        () ->
+            started.set(
+                linux.launcher.startCheck(
+                    command, lines, status -> results.add(() -> onEnd.accept(status)))));
+    return () -> {
+      if (started.get() == null || !started.get().hasEnded()) {
+        inNextTurn(() -> machine.processes.end(started.get(), Signals.SIGKILL));
+      }
+    };
+  }
+
+  private void inNextTurn(Runnable work) {
     if (!isOver) {
-      unstarted.add(command);
+      unstarted.add(work);
       alarm.ringAt(env.monotonicNanos());
     }
   }

@@ -145,6 +145,26 @@ public record Design(EngineSettings settings, List<Entry> entries) {
         .toList();
   }
 
+  /** Returns the digests of their images, by the names that {@link UsedBinaries} has for them. */
+  public static Map<String, String> images(Scenario scenario) {
+    Map<String, String> digests = new TreeMap<>();
+    scenario.topology().stream()
+        .flatMap(entry -> EntryProgram.of(entry).stream())
+        .flatMap(program -> program.image().stream())
+        .forEach(image -> digests.put(UsedBinaries.IMAGE + image.getKey(), image.getValue()));
+    return digests;
+  }
+
+  /** Returns a scenario whose programs begin without the disks of an earlier start. */
+  public static Scenario fromZero(Scenario scenario) {
+    List<TopologyEntry<?>> entries =
+        scenario.topology().stream().<TopologyEntry<?>>map(FirstStart::fromZero).toList();
+    return entries.equals(scenario.topology())
+        ? scenario
+        : scenario.staged(
+            entries, scenario.timing().duration(), scenario.method(), scenario.rollbacks());
+  }
+
   /**
    * Returns the scenario's hash and those of its binaries, in which the JVMs of a run must agree.
    */
@@ -152,6 +172,9 @@ public record Design(EngineSettings settings, List<Entry> entries) {
     return scenario.hash()
         + binaries(scenario).stream()
             .map(path -> " with %s (%.12s)".formatted(path, UsedBinaries.hashOf(path).orElse("")))
+            .collect(Collectors.joining())
+        + images(scenario).entrySet().stream()
+            .map(one -> " with %s (%.12s)".formatted(one.getKey(), one.getValue()))
             .collect(Collectors.joining());
   }
 
@@ -233,6 +256,11 @@ public record Design(EngineSettings settings, List<Entry> entries) {
     }
     if (scenario.faults() != null && runsPrograms(scenario)) {
       return "A run that checks whether programs recover";
+    }
+    if (scenario.topology().stream()
+        .flatMap(entry -> EntryProgram.of(entry).stream())
+        .anyMatch(EntryProgram::needsOneShard)) {
+      return "A run with a shared volume or a kept first start";
     }
     if (countsEffects(scenario)) {
       return "A step with afterEffects";

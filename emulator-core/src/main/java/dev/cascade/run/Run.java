@@ -211,7 +211,9 @@ public final class Run implements AutoCloseable {
   void start() {
     witness.onStart(engine);
     try {
+      FirstStart disks = FirstStart.of(scenario, stopped);
       engine.boot();
+      disks.installIn(engine, scenario.timing().seed());
     } catch (LinkageError unfit) {
       throw Design.refusal(unfit);
     }

@@ -4,6 +4,7 @@ import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.node.WorkloadConfig;
 import dev.cascade.node.internal.DeploysPrograms;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A real program that an entry runs, on its hosts or in containers. No API. */
@@ -49,5 +50,15 @@ public record EntryProgram<C>(ProgramModel<C> model, C config) {
   /** See {@link ProgramModel#binary}. */
   public Optional<String> binary() {
     return model.binary(config);
+  }
+
+  /** See {@link ProgramModel#image}. */
+  public Optional<Map.Entry<String, String>> image() {
+    return model.image(config);
+  }
+
+  /** See {@link ProgramModel#needsOneShard}. */
+  public boolean needsOneShard() {
+    return model.needsOneShard(config);
   }
 }

@@ -23,7 +23,7 @@ final class GivenValues {
   static final Pattern ALL =
       Pattern.compile(
           "^\\.spec\\.(?!stacks\\.|expect\\.)\\w+\\.(.*\\.)?"
-              + "(environment|properties|arguments|files|command|script|setUp|overrides|settings|sql|secrets"
+              + "(environment|properties|arguments|files|command|entrypoint|script|setUp|overrides|settings|sql|secrets"
               + "|manifest\\.(.*\\.)?(data|stringData|binaryData|value|args|annotations))\\.",
           Pattern.DOTALL);
 

@@ -116,9 +116,16 @@ public final class ScenarioReader {
 
   private ScenarioFile read(ScenarioSource source, Overrides overrides, boolean checksAll) {
     Problems problems = new Problems();
-    Tree tree = parse(source, problems);
+    Tree tree = ComposeReader.scenarioFor(source).orElseGet(() -> parse(source, problems));
     if (tree instanceof Mapping written) {
       Mapping document = Withholding.restored(written, source);
+      if (document.get("spec") instanceof Mapping spec) {
+        document =
+            document.with(
+                "spec",
+                document.keyLocation("spec"),
+                ComposeReader.expanded(spec, source, problems));
+      }
       Path folder = source.directory();
       Mapping respelt =
           respelt(

@@ -16,13 +16,13 @@ import dev.cascade.importer.manifest.Notes;
 import dev.cascade.importer.manifest.Program;
 import dev.cascade.importer.manifest.Quantities;
 import dev.cascade.importer.manifest.Setting;
-import dev.cascade.importer.manifest.Variables;
 import dev.cascade.importer.proxy.ProxyReader;
 import dev.cascade.importer.source.Container;
 import dev.cascade.importer.source.SourceReader;
 import dev.cascade.importer.source.SourceTree;
 import dev.cascade.importer.stack.Products;
 import dev.cascade.importer.stack.StackTable;
+import dev.cascade.models.compose.Variables;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.config.Tree;
 import java.math.BigDecimal;
@@ -238,7 +238,7 @@ public final class Compose implements Calls.Directory {
         hosts.putIfAbsent(program.service.name + " " + lower(pair[1]), pair[0]);
       }
     }
-    Variables own = new Variables();
+    Variables own = new Variables(ImportException::of);
     files
         .environment(program.service.name, node)
         .forEach(

@@ -2,10 +2,11 @@ package dev.cascade.importer.compose;
 
 import dev.cascade.importer.draft.Clues;
 import dev.cascade.importer.draft.Clues.Clue;
+import dev.cascade.importer.draft.ImportException;
 import dev.cascade.importer.manifest.Nodes;
 import dev.cascade.importer.manifest.Program;
 import dev.cascade.importer.manifest.Setting;
-import dev.cascade.importer.manifest.Variables;
+import dev.cascade.models.compose.Variables;
 import dev.cascade.models.manifest.Node;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ final class ComposeClues {
   private final ComposeFiles files;
   private final Node node;
   private final Clues clues;
-  private final Variables variables = new Variables();
+  private final Variables variables = new Variables(ImportException::of);
 
   private ComposeClues(ComposeFiles files, Program program) {
     this.files = files;

@@ -20,4 +20,9 @@ public final class ImportException extends RuntimeException {
   public ImportException followedBy(Shown advice) {
     return new ImportException(this, advice);
   }
+
+  /** Takes the reason of a reader in the models, which quotes nothing of a file. */
+  public static ImportException of(String place, String reason) {
+    return new ImportException(place, "%s", Shown.trusted(reason));
+  }
 }

@@ -1,13 +1,14 @@
 package dev.cascade.importer.kubernetes;
 
 import dev.cascade.importer.draft.Clues;
+import dev.cascade.importer.draft.ImportException;
 import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.kubernetes.KubernetesObjects.Item;
 import dev.cascade.importer.manifest.Nodes;
 import dev.cascade.importer.manifest.Notes;
 import dev.cascade.importer.manifest.Program;
 import dev.cascade.importer.manifest.Setting;
-import dev.cascade.importer.manifest.Variables;
+import dev.cascade.models.compose.Variables;
 import dev.cascade.models.manifest.DataSource;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.config.Product;
@@ -57,7 +58,7 @@ final class PodEnvironment {
 
   private void read(Node container) {
     Map<String, Setting> own = new LinkedHashMap<>();
-    Variables variables = new Variables();
+    Variables variables = new Variables(ImportException::of);
     Program program = workload.program();
     program.hasTunnel |= program.products.in(container.text("image"), Product.Kind.TUNNEL) != null;
     addServiceVariables(variables);

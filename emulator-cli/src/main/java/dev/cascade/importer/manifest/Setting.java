@@ -2,6 +2,7 @@ package dev.cascade.importer.manifest;
 
 import dev.cascade.importer.draft.Clues.Clue;
 import dev.cascade.importer.draft.Shown;
+import dev.cascade.models.compose.Variables;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.Location;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,11 @@
 package dev.cascade.importer.proxy;
 
+import dev.cascade.importer.draft.ImportException;
 import dev.cascade.importer.draft.Keys;
 import dev.cascade.importer.draft.Proxy.Match;
 import dev.cascade.importer.draft.Proxy.Route;
 import dev.cascade.importer.manifest.Nodes;
-import dev.cascade.importer.manifest.Variables;
+import dev.cascade.models.compose.Variables;
 import dev.cascade.models.manifest.Node;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ final class EnvoyRoutes {
 
   private final Gateway gateway;
   private final Map<String, Node> clusters = new LinkedHashMap<>();
-  private final Variables variables = new Variables();
+  private final Variables variables = new Variables(ImportException::of);
 
   private EnvoyRoutes(Gateway gateway) {
     this.gateway = gateway;

@@ -1,10 +1,11 @@
 package dev.cascade.importer.proxy;
 
+import dev.cascade.importer.draft.ImportException;
 import dev.cascade.importer.draft.Keys;
 import dev.cascade.importer.draft.Proxy.Match;
 import dev.cascade.importer.draft.Proxy.Route;
 import dev.cascade.importer.manifest.Nodes;
-import dev.cascade.importer.manifest.Variables;
+import dev.cascade.models.compose.Variables;
 import dev.cascade.models.manifest.Node;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ final class KongRoutes {
 
   private final Gateway gateway;
   private final Node document;
-  private final Variables variables = new Variables();
+  private final Variables variables = new Variables(ImportException::of);
 
   private KongRoutes(Gateway gateway, Node document) {
     this.gateway = gateway;

@@ -3,9 +3,11 @@ package dev.cascade.importer.repository;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.cascade.importer.compose.ComposeDefaults;
+import dev.cascade.importer.compose.ComposeInputs;
 import dev.cascade.importer.draft.FileInput;
 import dev.cascade.importer.draft.Input;
+import dev.cascade.importer.manifest.Notes;
+import dev.cascade.models.compose.ComposeDefaults;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -114,7 +116,9 @@ final class ComposeProjects {
       Input input = new FileInput(file, folder.view());
       boolean isMain = mainIn(Folder.parent(file)).equals(Optional.of(file));
       List<Path> files =
-          (isMain ? ComposeDefaults.with(input) : ComposeDefaults.listedBeside(input))
+          (isMain
+                  ? ComposeDefaults.with(new ComposeInputs(new Notes()), input)
+                  : ComposeDefaults.listedBeside(new ComposeInputs(new Notes()), input))
               .stream().map(one -> Path.of(one.name())).toList();
       if (isMain || files.indexOf(file) == 0) {
         boolean isProduction =

@@ -2,13 +2,14 @@ package dev.cascade.importer.source;
 
 import dev.cascade.importer.draft.Clues;
 import dev.cascade.importer.draft.Clues.Clue;
+import dev.cascade.importer.draft.ImportException;
 import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.manifest.Nodes;
 import dev.cascade.importer.manifest.Notes;
 import dev.cascade.importer.manifest.Program;
 import dev.cascade.importer.manifest.Setting;
-import dev.cascade.importer.manifest.Variables;
 import dev.cascade.importer.stack.Products;
+import dev.cascade.models.compose.Variables;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.config.ProjectLayout;
 import java.nio.file.Path;
@@ -64,7 +65,7 @@ record ImageFiles(SourceTree tree, Container container, Notes notes) {
   }
 
   private void addCommand(Dockerfile built, Clues clues) {
-    Variables variables = new Variables();
+    Variables variables = new Variables(ImportException::of);
     clues.variables.forEach((name, clue) -> variables.values.put(name, clue.known()));
     boolean isReplaced = container.entrypoint.exists();
     List<Clue> parts =

@@ -1,9 +1,10 @@
 package dev.cascade.importer.source;
 
+import dev.cascade.importer.draft.ImportException;
 import dev.cascade.importer.draft.Shown;
 import dev.cascade.importer.manifest.Notes;
-import dev.cascade.importer.manifest.Variables;
 import dev.cascade.importer.stack.Products;
+import dev.cascade.models.compose.Variables;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.config.Problems;
@@ -106,7 +107,7 @@ final class SourceLinks {
         && !(name + target).matches("(?i).*\\b(dev(elopment)?|test|debug)\\b.*")
         && !target.startsWith("dev")) {
       builds.putIfAbsent(
-          Products.baseName(new Variables().expand(image, options)),
+          Products.baseName(new Variables(ImportException::of).expand(image, options)),
           () -> Build.of(tree, folder, SourceTree.resolve(folder, name), target));
     }
   }

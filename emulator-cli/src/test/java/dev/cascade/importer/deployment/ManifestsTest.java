@@ -10,8 +10,8 @@ import dev.cascade.importer.infer.Address;
 import dev.cascade.importer.kubernetes.ClusterTest;
 import dev.cascade.importer.manifest.Setting;
 import dev.cascade.importer.manifest.Texts;
-import dev.cascade.importer.manifest.Variables;
 import dev.cascade.importer.stack.StackTable;
+import dev.cascade.models.compose.Variables;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.Location;
 import java.util.List;
@@ -128,7 +128,7 @@ class ManifestsTest {
     for (int i = 0; i < 3000; i++) {
       String text =
           random.ints(12, 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining());
-      String value = new Variables().expand(text, place);
+      String value = new Variables(ImportException::of).expand(text, place);
       assertThat(
               Address.in(
                   new Setting("URL", value, place, Setting.Kind.VARIABLE),

@@ -6,6 +6,7 @@ import dev.cascade.engine.dump.ProgramDump;
 import dev.cascade.engine.dump.RunningProgram;
 import dev.cascade.node.Address;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,9 @@ public final class ProgramLife {
 
   private boolean wasReady;
   private boolean hasSign;
+  private boolean isComplete;
   private boolean isInfrastructure;
+  private final Map<StoreLogin.Kind, StoreLogin> stores = new EnumMap<>(StoreLogin.Kind.class);
 
   /** Whether a fault has ended a first start that had not failed. */
   private boolean wasCutShort;
@@ -241,6 +244,7 @@ public final class ProgramLife {
     wasCutShort |= startNanos >= 0 && !isDown && isStartingUp();
     startNanos = nowNanos;
     isDown = false;
+    isComplete = false;
     staffedNanos = 0;
     endedThreads.clear();
     streak.began(nowNanos);
@@ -287,8 +291,28 @@ public final class ProgramLife {
     isInfrastructure = true;
   }
 
+  /** Notes that it has turned out to be such a server. Its first port counts, or the usual one. */
+  public void servesStore(StoreLogin login) {
+    isInfrastructure = true;
+    stores.merge(login.kind(), login, (old, _) -> login.port() == login.kind().port ? login : old);
+  }
+
+  public Optional<StoreLogin> loginFor(StoreLogin.Kind kind) {
+    return Optional.ofNullable(stores.get(kind));
+  }
+
+  public boolean hasStarted() {
+    return startNanos >= 0;
+  }
+
   public boolean isInfrastructure() {
     return isInfrastructure;
+  }
+
+  /** Notes that it is an init container, and has done its work. */
+  public void completed() {
+    isComplete = true;
+    ready();
   }
 
   /** Notes that it stays down by an order. */
@@ -317,7 +341,9 @@ public final class ProgramLife {
 
   /** Says why it does not serve now; empty if it does, or has ended without an error. */
   public Optional<String> absence() {
-    if (isHalted.getAsBoolean()) {
+    if (isComplete) {
+      return Optional.empty();
+    } else if (isHalted.getAsBoolean()) {
       return Optional.of("It is killed.");
     }
     Failure failure = last;

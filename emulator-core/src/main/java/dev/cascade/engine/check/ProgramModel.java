@@ -3,6 +3,8 @@ package dev.cascade.engine.check;
 import dev.cascade.node.Model;
 import java.io.File;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -57,6 +59,33 @@ public interface ProgramModel<C> extends Model<C>, UsersWrites {
   /** The path of the real Linux binary that an entry would run on this machine, if it has one. */
   default Optional<String> binary(C config) {
     return Optional.empty();
+  }
+
+  /** The name and the digest of the image that it would run, if it has one. */
+  default Optional<Map.Entry<String, String>> image(C config) {
+    return Optional.empty();
+  }
+
+  /**
+   * The inputs of a first start that is kept.
+   *
+   * @param needs the entries for which it waits
+   */
+  record FirstStart(List<String> needs, String fingerprint) {}
+
+  /** Empty unless its runs begin with the disk of such a start. */
+  default Optional<FirstStart> firstStart(C config) {
+    return Optional.empty();
+  }
+
+  /** Returns settings without that. */
+  default C fromZero(C config) {
+    return config;
+  }
+
+  /** Whether its hosts have disks that only a single shard can give them. */
+  default boolean needsOneShard(C config) {
+    return false;
   }
 
   /** Whether it passes the lines that its programs print to a consumer of the test. */

@@ -1,13 +1,14 @@
 package dev.cascade.engine.story;
 
 import dev.cascade.engine.check.RunsStories;
+import dev.cascade.node.HostInfo;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The HTTP/1.x requests that programs have read from other programs. */
+/** The HTTP/1.x requests that programs have read from other programs, or from the story. */
 public final class ReceivedCalls {
   /** With more, it is incomplete; a guess that leaves most of a run's heap. */
   private static final long BYTES_MAX = 32 << 20;
@@ -19,13 +20,15 @@ public final class ReceivedCalls {
 
   /** One request, or several that came at once. */
   public static final class Call {
-    public final String server;
+    public final String clientHost;
+    public final HostInfo server;
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private int unfinished;
     private boolean isAccepted;
     private int status;
 
-    private Call(String server) {
+    private Call(String clientHost, HostInfo server) {
+      this.clientHost = clientHost;
       this.server = server;
     }
 
@@ -43,17 +46,18 @@ public final class ReceivedCalls {
     isOn = true;
   }
 
-  /** Whether it wants the calls between two hosts. Those of the story itself are no effects. */
+  /** Whether it wants the calls between two hosts. */
   public boolean counts(String client, String server) {
-    return isOn && !client.equals(server) && !RunsStories.isOwnHost(client);
+    return isOn && !client.equals(server) && !RunsStories.isOwnHost(server);
   }
 
   /** Takes bytes that a server has read, with the requests that begin and end in them. */
-  public void read(Object connection, String server, byte[] part, int begun, int ended) {
+  public void read(
+      Object connection, String clientHost, HostInfo server, byte[] part, int begun, int ended) {
     bytes += part.length;
     Call call = lastOfConnection.get(connection);
     if (isComplete() && begun > 0 && (call == null || call.unfinished <= 0)) {
-      call = new Call(server);
+      call = new Call(clientHost, server);
       all.add(call);
       lastOfConnection.put(connection, call);
     }

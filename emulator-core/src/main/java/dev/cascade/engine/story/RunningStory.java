@@ -4,6 +4,7 @@ import dev.cascade.engine.check.HttpCalls;
 import dev.cascade.engine.check.ProgramFaults;
 import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.RunsStories;
+import dev.cascade.engine.check.StoreLogin;
 import dev.cascade.engine.check.TurnEffect;
 import dev.cascade.fault.Direction;
 import dev.cascade.fault.Fault;
@@ -449,6 +450,15 @@ public final class RunningStory {
           }
         });
     return all;
+  }
+
+  /**
+   * The way into a store on such a host; without one of its own, the usual port and no password.
+   */
+  public StoreLogin loginAt(String host, String entry, StoreLogin.Kind kind) {
+    return Objects.requireNonNull(programs.get(Address.of(host, entry)))
+        .loginFor(kind)
+        .orElse(new StoreLogin(kind, kind.port, "", ""));
   }
 
   public StoryPlan plan() {

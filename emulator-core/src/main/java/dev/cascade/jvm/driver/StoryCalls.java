@@ -1,6 +1,7 @@
 package dev.cascade.jvm.driver;
 
 import dev.cascade.engine.LowLevel;
+import dev.cascade.engine.check.StoreLogin;
 import dev.cascade.engine.story.Attempt;
 import dev.cascade.engine.story.Readings;
 import dev.cascade.engine.story.RunningStory;
@@ -103,6 +104,15 @@ public final class StoryCalls {
 
   public static Map<String, List<String>> hostsByEntry() {
     return ask(RunningStory::hostsByEntry);
+  }
+
+  /** Takes the name of a {@link StoreLogin.Kind}. Returns the port, the user and the password. */
+  public static List<String> loginAt(String host, String entry, String kind) {
+    return ask(
+        story -> {
+          StoreLogin login = story.loginAt(host, entry, StoreLogin.Kind.valueOf(kind));
+          return List.of(Integer.toString(login.port()), login.user(), login.password());
+        });
   }
 
   public static void beginReading() {

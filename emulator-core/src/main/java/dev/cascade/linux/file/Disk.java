@@ -21,6 +21,8 @@ import dev.cascade.os.fs.Inode;
 import dev.cascade.os.fs.OpenFile;
 import dev.cascade.os.fs.OpenFile.Flag;
 import dev.cascade.os.fs.Volume;
+import dev.cascade.os.fs.Watcher;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -70,6 +72,13 @@ public final class Disk {
           | NO_TERMINAL
           | LARGE_FILE;
 
+  /** The time after which a watch sees what another container has changed; a guess. */
+  private static final long WATCH_NANOS = 100_000_000;
+
+  // Guesses
+  private static final int TEXT_BYTES_MAX = 16 << 20;
+  private static final int LINKS_TO_DESCRIPTOR_MAX = 4;
+
   static final List<String> STREAMS = List.of("/dev/stdin", "/dev/stdout", "/dev/stderr");
   private static final Pattern DESCRIPTOR =
       Pattern.compile("/(?:dev|proc/(?:self|thread-self|(\\d{1,9})))/fd/(\\d{1,9})");
@@ -86,6 +95,8 @@ public final class Disk {
   /** The named pipes that are open. */
   final Map<Inode, Pipe> pipes = new LinkedHashMap<>();
 
+  final List<Inotify> inotifies = new ArrayList<>();
+
   /** Closed files whose locks last until their last mapping is gone. */
   private final List<DiskFile> closedHolders = new ArrayList<>();
 
@@ -98,7 +109,8 @@ public final class Disk {
     this.recordLocks = new RecordLocks(this);
     this.sharedFiles = new SharedFiles(this);
     this.mounts = new SystemMounts(machine, sharedFiles);
-    this.tree = new FileTree(machine.host.volume(), machine.host.disk(), mounts, Machine.USER);
+    this.tree = new FileTree(machine.host.volume(), machine.host.disk(), mounts);
+    tree.actAs(() -> machine.credentials().forFiles());
   }
 
   /** Ends the locks of a file that has lost its last descriptor, unless a mapping keeps them. */
@@ -174,7 +186,7 @@ public final class Disk {
         : tree.find(path);
   }
 
-  Optional<Inode> find(String path) {
+  public Optional<Inode> find(String path) {
     return find(path, true);
   }
 
@@ -200,11 +212,21 @@ public final class Disk {
     return open;
   }
 
-  /** Images link their log files to /dev/stdout. */
-  private Optional<Description> descriptorBehindLink(Task task, String path) {
-    return find(path, false)
-        .filter(node -> node.kind == Inode.Kind.LINK)
-        .flatMap(link -> descriptorAt(task, link.target()));
+  /** The same, also through links, as images have them from their log files to /dev/stdout. */
+  Optional<Description> descriptorBehind(Task task, String path) {
+    String next = path;
+    for (int links = 0; links < LINKS_TO_DESCRIPTOR_MAX; links++) {
+      Optional<Description> open = descriptorAt(task, next);
+      Inode link = open.isPresent() ? null : find(next, false).orElse(null);
+      if (link == null || link.kind != Inode.Kind.LINK) {
+        return open;
+      }
+      next =
+          link.target().startsWith("/")
+              ? link.target()
+              : FileTree.normal(link.path() + "/../" + link.target());
+    }
+    return Optional.empty();
   }
 
   /** Takes an absolute path. */
@@ -227,8 +249,7 @@ public final class Disk {
     boolean followsLink =
         (flags & NO_FOLLOW) == 0 && !(creates && flagsOf(flags).contains(Flag.EXCL));
     Optional<Description> behind =
-        descriptorAt(task, path)
-            .or(() -> followsLink ? descriptorBehindLink(task, path) : Optional.empty());
+        followsLink ? descriptorBehind(task, path) : descriptorAt(task, path);
     if (behind.isPresent()) {
       return reopen(task, behind.get(), flags);
     }
@@ -247,6 +268,7 @@ public final class Disk {
     } else if (named.contains(Flag.TRUNC)) {
       copies.changed(open.node);
     }
+    open.node.notice(Watcher.IN_OPEN);
     return new DiskFile(this, open, named, (flags & ~NO_TERMINAL) | LARGE_FILE);
   }
 
@@ -285,7 +307,8 @@ public final class Disk {
     EISDIR.failIf(
         (flags & (Description.CREATE | Description.TRUNCATE)) != 0
             && node.kind == Inode.Kind.FOLDER);
-    Errno.EPERM.failIf((flags & NO_ACCESS_TIME) != 0 && node.attributes().user() != Machine.USER);
+    Errno.EPERM.failIf(
+        (flags & NO_ACCESS_TIME) != 0 && !machine.credentials().forFiles().owns(node));
     ENXIO.failIf(node.kind == Inode.Kind.SOCKET || SystemMounts.isTerminal(node));
 
     if ((flags & Description.TRUNCATE) != 0 && node.kind == Inode.Kind.FILE) {
@@ -349,7 +372,7 @@ public final class Disk {
 
   /** Sends the signal for a file that would exceed RLIMIT_FSIZE, and returns the error. */
   Errno.Failure exceedFileLimit(Task task) {
-    machine.signals.send(task, Signals.info(Signals.SIGXFSZ, Signals.SI_USER, task.process.id, 0));
+    machine.signals.send(task, Signals.info(Signals.SIGXFSZ, Signals.SI_USER, task.process, 0));
     return Errno.EFBIG.failure();
   }
 
@@ -372,5 +395,33 @@ public final class Disk {
   public void close() {
     sharedFiles.close();
     copies.close();
+  }
+
+  /** Precedes each turn. */
+  public void beginTurn() {
+    copies.beginTurn();
+    inotifies.forEach(Inotify::report);
+  }
+
+  /** The latest time for the next turn. */
+  public long nextTurnNanos() {
+    return inotifies.stream().anyMatch(Inotify::awaitsOthers)
+        ? machine.nowNanos + WATCH_NANOS
+        : Wait.NEVER;
+  }
+
+  /** Reads a small file of settings, whatever its rights; empty if there is none. */
+  public Optional<String> textOf(String path) {
+    return find(path)
+        .filter(node -> node.kind == Inode.Kind.FILE && node.size() <= TEXT_BYTES_MAX)
+        .map(
+            node -> {
+              OpenFile file = tree.hold(node);
+              try {
+                return new String(file.read(0, (int) node.size()), StandardCharsets.UTF_8);
+              } finally {
+                file.close();
+              }
+            });
   }
 }

@@ -9,6 +9,7 @@ import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Inode;
 import dev.cascade.os.fs.OpenFile;
 import dev.cascade.os.fs.OpenFile.Flag;
+import dev.cascade.os.fs.Watcher;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +51,11 @@ public final class DiskFile extends Description {
   public long readAt(long at, Buffers buffers) {
     long before = open.position();
     try {
-      return machine.host.withDisk(() -> buffers.fill(open.read(at, buffers.size())));
+      long count = machine.host.withDisk(() -> buffers.fill(open.read(at, buffers.size())));
+      if (count > 0) {
+        node().notice(Watcher.IN_ACCESS);
+      }
+      return count;
     } catch (Errno.Failure failure) {
       open.seek(before);
       throw failure;
@@ -110,6 +115,9 @@ public final class DiskFile extends Description {
     var unused =
         machine.host.withDisk(
             () -> {
+              if (!has(O_PATH)) {
+                node().notice(mayWrite() ? Watcher.IN_CLOSE_WRITE : Watcher.IN_CLOSE_NOWRITE);
+              }
               open.close();
               return 0;
             });

@@ -21,6 +21,7 @@ import dev.cascade.linux.ptrace.Struct;
 import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Inode;
 import dev.cascade.os.fs.Volume;
+import dev.cascade.os.fs.Watcher;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -191,6 +192,7 @@ public final class FileCalls {
       folder.listing = names;
     }
     folder.accessed();
+    folder.node().notice(Watcher.IN_ACCESS);
     ByteBuffer entries =
         Struct.ofSize(
             (int) Math.min(Integer.toUnsignedLong(task.intArgument(2)), LISTING_BYTES_MAX));

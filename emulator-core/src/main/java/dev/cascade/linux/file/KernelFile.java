@@ -2,7 +2,7 @@ package dev.cascade.linux.file;
 
 import static dev.cascade.os.Errno.EISDIR;
 
-import dev.cascade.linux.kernel.Machine;
+import dev.cascade.os.fs.FileUser;
 import dev.cascade.os.fs.HostDisk;
 import dev.cascade.os.fs.Inode;
 import dev.cascade.random.Hash64;
@@ -24,9 +24,6 @@ public final class KernelFile extends Inode {
 
   private KernelFile(Kind kind, String path, int mode) {
     super(kind, path, Hash64.of(path) >>> 2, mode, HostDisk.START_NANOS);
-    if (ProcessFiles.isOfProcess(path)) {
-      giveTo(Machine.USER);
-    }
   }
 
   static KernelFile ofBytes(String path, Supplier<byte[]> content) {
@@ -99,5 +96,10 @@ public final class KernelFile extends Inode {
   @Override
   public List<String> names() {
     return kind == Kind.FOLDER ? names.get() : super.names();
+  }
+
+  KernelFile ownedBy(FileUser user) {
+    giveTo(user);
+    return this;
   }
 }

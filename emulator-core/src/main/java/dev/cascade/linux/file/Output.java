@@ -8,6 +8,7 @@ import dev.cascade.os.fs.Inode;
 import dev.cascade.os.net.IpSocket;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
 
 /** The standard output or error of a program, which goes to the log by lines. */
 public final class Output extends Description {
@@ -15,11 +16,11 @@ public final class Output extends Description {
   private static final int LINE_BYTES_MAX = 16 << 10;
 
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-  private final boolean isError;
+  private final Consumer<String> lines;
 
-  public Output(Machine machine, boolean isError) {
+  public Output(Machine machine, Consumer<String> lines) {
     super(machine, WRITE_ONLY);
-    this.isError = isError;
+    this.lines = lines;
   }
 
   @Override
@@ -41,7 +42,7 @@ public final class Output extends Description {
   }
 
   private void endLine() {
-    machine.host.printed(line.toString(StandardCharsets.UTF_8), isError);
+    lines.accept(line.toString(StandardCharsets.UTF_8));
     line.reset();
   }
 
@@ -52,7 +53,7 @@ public final class Output extends Description {
 
   @Override
   public byte[] status() {
-    return Status.ofNameless(Inode.Kind.PIPE.bits, number);
+    return Status.ofNameless(Inode.Kind.PIPE.bits, this);
   }
 
   @Override

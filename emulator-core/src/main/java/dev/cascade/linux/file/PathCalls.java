@@ -10,6 +10,8 @@ import static dev.cascade.os.Errno.EPERM;
 import static dev.cascade.os.Errno.ERANGE;
 
 import dev.cascade.linux.kernel.Calls;
+import dev.cascade.linux.kernel.Capabilities;
+import dev.cascade.linux.kernel.Credentials;
 import dev.cascade.linux.kernel.Description;
 import dev.cascade.linux.kernel.Machine;
 import dev.cascade.linux.kernel.Status;
@@ -27,11 +29,9 @@ import dev.cascade.os.fs.Volume;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 
 /** The calls that take a path. */
 public final class PathCalls {
@@ -77,8 +77,8 @@ public final class PathCalls {
     onDone(Call.NEWFSTATAT, this::putStatus);
     onDone(Call.MKDIR, task -> tree.makeFolder(path(task, 0), task.intArgument(1) & 01777));
     onDone(Call.MKDIRAT, task -> tree.makeFolder(pathAt(task, 0), task.intArgument(2) & 01777));
-    onDone(Call.MKNOD, task -> makeNode(path(task, 0), task.intArgument(1)));
-    onDone(Call.MKNODAT, task -> makeNode(pathAt(task, 0), task.intArgument(2)));
+    onDone(Call.MKNOD, task -> makeNode(task, path(task, 0), task.intArgument(1)));
+    onDone(Call.MKNODAT, task -> makeNode(task, pathAt(task, 0), task.intArgument(2)));
     onDone(Call.RMDIR, task -> remove(path(task, 0), true));
     onDone(Call.UNLINK, task -> remove(path(task, 0), false));
     onDone(
@@ -117,6 +117,13 @@ public final class PathCalls {
           }
           throw ENOENT.failure();
         });
+    onDone(
+        Call.CHROOT,
+        task -> {
+          EPERM.failIf(!task.credentials.can(Capabilities.CAP_SYS_CHROOT));
+          UnsupportedCall.refuseIf(
+              !tree.realPath(path(task, 0)).equals("/"), "another root than /");
+        });
     onDone(Call.CHDIR, task -> enter(task, tree.find(path(task, 0))));
     onDone(Call.FCHDIR, task -> enter(task, Disk.folderOf(task, task.intArgument(0))));
     on(Call.GETCWD, PathCalls::putFolder);
@@ -148,13 +155,14 @@ public final class PathCalls {
           task.process.umask = task.intArgument(0) & 0777;
           return old;
         });
-    onDone(Call.CHMOD, task -> setMode(disk.target(task, path(task, 0)), task.intArgument(1)));
-    onDone(Call.FCHMOD, task -> setMode(opened(task), task.intArgument(1)));
-    onDone(Call.FCHMODAT, task -> setMode(nodeAt(task, 0), task.intArgument(2)));
-    onDone(Call.CHOWN, task -> setOwner(task, disk.target(task, path(task, 0)), 1));
-    onDone(Call.LCHOWN, task -> setOwner(task, itself(path(task, 0)), 1));
-    onDone(Call.FCHOWN, task -> setOwner(task, opened(task), 1));
-    onDone(Call.FCHOWNAT, task -> setOwner(task, nodeAt(task, task.intArgument(4)), 2));
+    Owners owners = new Owners(tree);
+    onDone(Call.CHMOD, task -> owners.setMode(task, subject(task, path(task, 0)), 1));
+    onDone(Call.FCHMOD, task -> owners.setMode(task, Owners.subjectOf(first(task)), 1));
+    onDone(Call.FCHMODAT, task -> owners.setMode(task, subjectAt(task, 0), 2));
+    onDone(Call.CHOWN, task -> owners.setOwner(task, subject(task, path(task, 0)), 1));
+    onDone(Call.LCHOWN, task -> owners.setOwner(task, new Owners.Named(itself(path(task, 0))), 1));
+    onDone(Call.FCHOWN, task -> owners.setOwner(task, Owners.subjectOf(first(task)), 1));
+    onDone(Call.FCHOWNAT, task -> owners.setOwner(task, subjectAt(task, task.intArgument(4)), 2));
     onDone(Call.UTIMENSAT, this::setTimes);
     calls.on(
         task -> -EOPNOTSUPP.number, // as on a file system without them
@@ -207,18 +215,34 @@ public final class PathCalls {
 
   private void access(Task task, String path, int rights) {
     EINVAL.failIf((rights & ~7) != 0);
-    Optional<Description> behind = disk.descriptorAt(task, path);
+    Optional<Description> behind = disk.descriptorBehind(task, path);
     if (behind.isPresent()) {
       UnsupportedCall.refuseIf(
           rights != 0 && behind.get() instanceof DiskFile, "the rights of a descriptor as a path");
       EACCES.failIf((rights & 1) != 0);
     } else {
-      tree.access(path, rights);
+      Credentials own = task.credentials;
+      task.credentials = own.forAccess();
+      try {
+        tree.access(path, rights);
+      } finally {
+        task.credentials = own;
+      }
     }
   }
 
-  private static Inode opened(Task task) {
-    return nodeOf(task.process.descriptors.get(task.intArgument(0)));
+  private static Description first(Task task) {
+    return task.process.descriptors.get(task.intArgument(0));
+  }
+
+  private Owners.Subject subject(Task task, String path) {
+    return disk.descriptorBehind(task, path)
+        .map(Owners::subjectOf)
+        .orElseGet(() -> new Owners.Named(tree.find(path)));
+  }
+
+  private Owners.Subject subjectAt(Task task, int flags) {
+    return flags == 0 ? subject(task, pathAt(task, 0)) : new Owners.Named(nodeAt(task, flags));
   }
 
   private static Inode nodeOf(Description open) {
@@ -258,15 +282,17 @@ public final class PathCalls {
             () -> machine.signals.interrupt(task)));
   }
 
-  private void makeNode(String path, int mode) {
+  private void makeNode(Task task, String path, int mode) {
     int kind = mode & KIND_BITS;
-    EPERM.failIf(kind == Inode.Kind.DEVICE.bits || kind == BLOCK_DEVICE);
+    EPERM.failIf(
+        (kind == Inode.Kind.DEVICE.bits || kind == BLOCK_DEVICE)
+            && !task.credentials.can(Capabilities.CAP_MKNOD));
     UnsupportedCall.refuseIf(kind != Inode.Kind.PIPE.bits, "a node that is no pipe");
     tree.makePipe(ofLink(path), mode & 07777);
   }
 
   private byte[] statusOf(Task task, String path) {
-    return disk.descriptorAt(task, path)
+    return disk.descriptorBehind(task, path)
         .map(Description::status)
         .orElseGet(() -> Status.of(tree.find(path)));
   }
@@ -369,26 +395,8 @@ public final class PathCalls {
             0));
   }
 
-  private void setAttributes(Inode node, UnaryOperator<Inode.Attributes> change) {
-    EPERM.failIf(node.attributes().user() != Machine.USER);
-    tree.setAttributes(node, change);
-  }
-
-  private void setMode(Inode node, int mode) {
-    setAttributes(node, old -> old.withMode(mode));
-  }
-
-  private void setOwner(Task task, Inode node, int index) {
-    int group = task.intArgument(index + 1);
-    EPERM.failIf(!List.of(-1, Machine.USER).contains(task.intArgument(index)));
-    EPERM.failIf(
-        !List.of(-1, Machine.USER, node.attributes().group()).contains(group)
-            && !machine.host.volume().groups().contains(group));
-    setAttributes(node, old -> old.withOwner(-1, group));
-  }
-
   private void setTimes(Task task) {
-    Inode node = task.argument(1) == 0 ? opened(task) : nodeAt(task, task.intArgument(3));
+    Inode node = task.argument(1) == 0 ? nodeOf(first(task)) : nodeAt(task, task.intArgument(3));
     long at = task.argument(2);
     long first = at == 0 ? NOW : task.memory.getLong(at + Long.BYTES);
     long second = at == 0 ? NOW : task.memory.getLong(at + 3 * Long.BYTES);
@@ -397,14 +405,15 @@ public final class PathCalls {
     } else if (first == NOW
         && second == NOW
         && !node.isMounted()
-        && node.attributes().user() != Machine.USER) {
+        && !task.credentials.forFiles().owns(node)) {
       tree.touch(node);
       return;
     }
     long accessed = timeAt(task, at, node.attributes().accessedNanos());
     long modified =
         timeAt(task, at == 0 ? 0 : at + 2 * Long.BYTES, node.attributes().modifiedNanos());
-    setAttributes(node, old -> old.withTimes(accessed, modified));
+    EPERM.failIf(!task.credentials.forFiles().owns(node));
+    tree.setAttributes(node, old -> old.withTimes(accessed, modified));
   }
 
   private long timeAt(Task task, long at, long oldNanos) {

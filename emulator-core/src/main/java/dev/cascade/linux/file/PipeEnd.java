@@ -87,7 +87,7 @@ public final class PipeEnd extends Description {
 
   @Override
   public byte[] status() {
-    return name == null ? Status.ofNameless(Inode.Kind.PIPE.bits, number) : Status.of(name);
+    return name == null ? Status.ofNameless(Inode.Kind.PIPE.bits, this) : Status.of(name);
   }
 
   @Override

@@ -3,7 +3,9 @@ package dev.cascade.linux.file;
 import static dev.cascade.os.Errno.EINVAL;
 import static dev.cascade.os.Errno.ESRCH;
 
+import dev.cascade.linux.kernel.Capabilities;
 import dev.cascade.linux.kernel.Clocks;
+import dev.cascade.linux.kernel.Credentials;
 import dev.cascade.linux.kernel.Description;
 import dev.cascade.linux.kernel.GuestProcess;
 import dev.cascade.linux.kernel.Limits;
@@ -99,11 +101,15 @@ final class ProcessFiles {
                         .processes
                         .threadWith(Integer.parseInt(own))
                         .filter(one -> one.process.equals(first.process)))
-        .map(thread -> new ProcessFiles(thread, own != null, machine).find(path, name, mounts))
+        .flatMap(
+            thread ->
+                Optional.ofNullable(
+                        new ProcessFiles(thread, own != null, machine).find(path, name, mounts))
+                    .map(file -> file.ownedBy(thread.credentials.forFiles())))
         .orElse(null);
   }
 
-  private @Nullable Inode find(String path, String name, Supplier<String> mounts) {
+  private @Nullable KernelFile find(String path, String name, Supplier<String> mounts) {
     return switch (name) {
       case "" ->
           KernelFile.folder(
@@ -144,16 +150,16 @@ final class ProcessFiles {
     };
   }
 
-  private static Inode numbers(String path, Supplier<List<Integer>> all) {
+  private static KernelFile numbers(String path, Supplier<List<Integer>> all) {
     return KernelFile.folder(path, () -> all.get().stream().map(String::valueOf).toList());
   }
 
-  private @Nullable Inode link(String path, String target) {
+  private @Nullable KernelFile link(String path, String target) {
     return process.hasEnded() ? null : KernelFile.link(path, target);
   }
 
   /** A file can stay open after its process is gone. */
-  private Inode text(String path, Supplier<String> text) {
+  private KernelFile text(String path, Supplier<String> text) {
     return KernelFile.ofText(
         path,
         () -> {
@@ -260,6 +266,7 @@ final class ProcessFiles {
   }
 
   private String status() {
+    Capabilities capabilities = thread.credentials.capabilities();
     String memory =
         format(
             """
@@ -280,7 +287,7 @@ final class ProcessFiles {
         PPid:\t%d
         TracerPid:\t0
         Uid:%s
-        Gid:%<s
+        Gid:%s
         Groups:\t%s
         %sThreads:\t%d
         SigPnd:\t%016x
@@ -288,17 +295,18 @@ final class ProcessFiles {
         SigBlk:\t%016x
         SigIgn:\t%016x
         SigCgt:\t%016x
-        CapInh:\t0000000000000000
-        CapPrm:\t0000000000000000
-        CapEff:\t0000000000000000
+        CapInh:\t%016x
+        CapPrm:\t%016x
+        CapEff:\t%016x
         """,
         thread.name,
         state(),
         process.id,
         thread.id,
         process.parentId(),
-        ("\t" + Machine.USER).repeat(4),
-        machine.host.volume().groups().stream()
+        idsOf(thread.credentials.user()),
+        idsOf(thread.credentials.group()),
+        thread.credentials.groups().stream()
             .map(group -> group + " ")
             .collect(Collectors.joining()),
         thread.hasEnded ? "" : memory,
@@ -307,7 +315,14 @@ final class ProcessFiles {
         signals(process.pending::containsKey),
         thread.mask,
         ignored(),
-        caught());
+        caught(),
+        capabilities.inheritable(),
+        capabilities.permitted(),
+        capabilities.effective());
+  }
+
+  private static String idsOf(Credentials.Ids ids) {
+    return format("\t%d\t%d\t%d\t%d", ids.real(), ids.effective(), ids.saved(), ids.forFiles());
   }
 
   private String limits() {

@@ -16,6 +16,7 @@ import dev.cascade.linux.ptrace.Call;
 import dev.cascade.linux.ptrace.Exec;
 import dev.cascade.linux.ptrace.RealMemory;
 import dev.cascade.linux.ptrace.Struct;
+import dev.cascade.os.fs.FileUser;
 import dev.cascade.os.fs.Inode;
 import dev.cascade.os.fs.Tmpfs;
 import java.nio.ByteBuffer;
@@ -26,7 +27,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * The files of /dev/shm and the segments of System V. As in a container, they end with the program.
@@ -78,6 +78,7 @@ public final class SharedFiles {
 
     private Content(int mode) {
       tmpfs.super(mode);
+      giveTo(machine.credentials().forFiles());
     }
 
     @Override
@@ -197,7 +198,10 @@ public final class SharedFiles {
     boolean writes = task.intArgument(2) == 0;
     Content content = segment(task.intArgument(0)).content;
     int rights = writes ? READ | Disk.WRITE : READ;
-    EACCES.failIf(((content.attributes().mode() >> 6) & rights) != rights);
+    FileUser user = task.credentials.forFiles();
+    Inode.Attributes its = content.attributes();
+    int shift = its.user() == user.id() ? 6 : user.isIn(its.group()) ? 3 : 0;
+    EACCES.failIf(((its.mode() >> shift) & rights) != rights); // Docker gives no CAP_IPC_OWNER
     long at = task.process.space.share(content.size, new AddressSpace.Place(content, 0));
     task.process.space.segments.put(at, task.intArgument(0));
     return new MapRequest(
@@ -226,7 +230,12 @@ public final class SharedFiles {
       }
       case STATUS -> {
         ByteBuffer status = Struct.ofSize(STATUS_BYTES).putInt(segment.key);
-        IntStream.range(0, 4).forEach(owner -> status.putInt(Machine.USER));
+        Inode.Attributes owner = segment.content.attributes();
+        status
+            .putInt(owner.user())
+            .putInt(owner.group())
+            .putInt(owner.user())
+            .putInt(owner.group());
         long attached = attachmentsOf(id);
         status.putInt(segment.rights).putLong(48, segment.content.size).putLong(88, attached);
         task.memory.put(task.argument(2), Struct.bytesOf(status));

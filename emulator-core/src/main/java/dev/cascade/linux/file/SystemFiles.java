@@ -1,5 +1,6 @@
 package dev.cascade.linux.file;
 
+import dev.cascade.linux.kernel.Capabilities;
 import dev.cascade.linux.kernel.Clocks;
 import dev.cascade.linux.kernel.Machine;
 import dev.cascade.linux.kernel.MachineCalls;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -49,6 +51,8 @@ final class SystemFiles {
     this.mounts = mounts;
     int cores = machine.command.cores();
     texts.put(PROC + "/mounts", mounts);
+    texts.put(PROC + "/sys/kernel/cap_last_cap", () -> Capabilities.CAP_LAST_CAP + "\n");
+    texts.put(PROC + "/sys/kernel/random/uuid", () -> randomUuid() + "\n");
     texts.put(PROC + "/meminfo", () -> MEMORY);
     texts.put(
         PROC + "/cpuinfo",
@@ -156,6 +160,13 @@ final class SystemFiles {
             machine.clocks.bootSeconds(),
             machine.processes.lastId(),
             running());
+  }
+
+  /** The version 4 of RFC 9562. */
+  private UUID randomUuid() {
+    return new UUID(
+        (machine.random.nextLong() & ~0xf000L) | 0x4000,
+        machine.random.nextLong() >>> 2 | Long.MIN_VALUE);
   }
 
   private static String seconds(long ticks) {

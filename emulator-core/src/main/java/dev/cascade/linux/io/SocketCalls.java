@@ -90,8 +90,8 @@ public final class SocketCalls {
           EOPNOTSUPP.failIf(task.intArgument(0) != Socket.UNIX);
           UnixSocket first = (UnixSocket) open(task);
           UnixSocket second = first.pair();
-          first.peerId = task.process.id;
-          second.peerId = task.process.id;
+          first.peerIdentity = UnixSocket.Identity.of(task);
+          second.peerIdentity = UnixSocket.Identity.of(task);
           DescriptorCalls.addPair(
               task, task.argument(3), List.of(first, second), task.intArgument(1));
         });

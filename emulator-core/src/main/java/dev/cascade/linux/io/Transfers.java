@@ -137,7 +137,7 @@ public final class Transfers {
   static void signalIfBroken(Description target, Task task, Errno.Failure ofWrite, int flags) {
     if (ofWrite.errno == Errno.EPIPE && (flags & NO_SIGNAL) == 0) {
       target.machine.signals.send(
-          task, Signals.info(Signals.SIGPIPE, Signals.SI_USER, task.process.id, 0));
+          task, Signals.info(Signals.SIGPIPE, Signals.SI_USER, task.process, 0));
     }
   }
 }

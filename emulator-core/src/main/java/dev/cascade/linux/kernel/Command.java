@@ -14,13 +14,23 @@ import org.jspecify.annotations.Nullable;
  * @param software real folders that it may read, beside those of the system
  * @param cores the number that it is told
  * @param app the real folder that it sees as {@link #APP}; null if there is none
+ * @param image null if it runs on the machine's installed software
  */
 public record Command(
     List<String> arguments,
     Map<String, String> environment,
     List<String> software,
     int cores,
-    @Nullable String app) {
+    @Nullable String app,
+    @Nullable InImage image) {
+  /**
+   * The start of a process whose root is an image, and which sees no real folder.
+   *
+   * @param user a name or number, and any group after a colon; empty for root
+   * @param groups further names or numbers
+   */
+  public record InImage(String user, List<String> groups, String folder, String hostname) {}
+
   /** The folder in which a program starts. */
   public static final String HOME = "/data";
 
@@ -37,7 +47,17 @@ public record Command(
   /** Creates one without an app. */
   public Command(
       List<String> arguments, Map<String, String> environment, List<String> software, int cores) {
-    this(arguments, environment, software, cores, null);
+    this(arguments, environment, software, cores, null, null);
+  }
+
+  /** Creates one without an image. */
+  public Command(
+      List<String> arguments,
+      Map<String, String> environment,
+      List<String> software,
+      int cores,
+      @Nullable String app) {
+    this(arguments, environment, software, cores, app, null);
   }
 
   public Command {
@@ -48,9 +68,11 @@ public record Command(
 
   /** The paths at which it sees real files. */
   public List<String> realRoots() {
-    return Stream.of(SYSTEM_SOFTWARE, software, app == null ? List.<String>of() : List.of(APP))
-        .flatMap(List::stream)
-        .toList();
+    return image != null
+        ? List.of()
+        : Stream.of(SYSTEM_SOFTWARE, software, app == null ? List.<String>of() : List.of(APP))
+            .flatMap(List::stream)
+            .toList();
   }
 
   /** Returns the real path behind one that lies below those. */

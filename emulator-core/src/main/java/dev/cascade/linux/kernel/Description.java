@@ -35,6 +35,9 @@ public abstract class Description {
 
   public int flags;
 
+  /** The mode and the owner that it shows, if it has no name. */
+  public Inode.Attributes attributes;
+
   /** The descriptors that refer to it, in all processes, and the calls that wait on it. */
   public int references;
 
@@ -52,6 +55,9 @@ public abstract class Description {
   public Description(Machine machine, int flags) {
     this.machine = machine;
     this.number = ++machine.descriptions;
+    Credentials maker = machine.credentials();
+    this.attributes =
+        new Inode.Attributes(0600, maker.user().forFiles(), maker.group().forFiles(), 0, 0);
     this.flags = flags & ~(CREATE | EXCLUSIVE | TRUNCATE | CLOSE_ON_EXEC);
   }
 
@@ -90,7 +96,8 @@ public abstract class Description {
                     && !one.hasEnded()
                     && (events(one.threads.get(0)) & IpSocket.IN) != 0)
         .forEach(
-            one -> machine.signals.send(one, Signals.info(Signals.SIGIO, Signals.SI_KERNEL, 0, 0)));
+            one ->
+                machine.signals.send(one, Signals.info(Signals.SIGIO, Signals.SI_KERNEL, null, 0)));
   }
 
   /** Sets O_ASYNC, as nginx does for the channels to its workers. */
@@ -149,7 +156,7 @@ public abstract class Description {
 
   /** The answer to fstat(2). */
   public byte[] status() {
-    return Status.ofNameless(0, number);
+    return Status.ofNameless(0, this);
   }
 
   /** Follows the close of its last descriptor. */

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** A process, which Linux calls a thread group. The real one is a child of the JVM. */
@@ -57,6 +58,9 @@ public final class GuestProcess {
   /** The real path of its binary. */
   public String binary = "";
 
+  /** Those of its last exec. */
+  public List<byte[]> arguments = List.of();
+
   public Stack stack = new Stack(0, 0, 0, 0);
 
   public AddressSpace space = new AddressSpace();
@@ -79,8 +83,11 @@ public final class GuestProcess {
 
   public boolean hasExecuted;
 
-  /** PR_SET_NO_NEW_PRIVS, which has no effect, as no id changes. */
-  boolean refusesPrivileges;
+  /** Takes its status as a shell reports it. */
+  public IntConsumer onEnd = _ -> {};
+
+  /** Whether it was started in a container, so that it sees no parent. */
+  boolean isFromOutside;
 
   /** PR_SET_THP_DISABLE, which is harmless, as the size of pages changes no content. */
   boolean declinesHugePages;
@@ -107,10 +114,10 @@ public final class GuestProcess {
     this.group = parent.group;
     this.session = parent.session;
     this.umask = parent.umask;
-    this.refusesPrivileges = parent.refusesPrivileges;
     this.declinesHugePages = parent.declinesHugePages;
     this.folder = parent.folder;
     this.binary = parent.binary;
+    this.arguments = parent.arguments;
     this.stack = parent.stack;
     this.latestLibrary = parent.latestLibrary;
     this.space = sharesMemory ? parent.space : parent.space.copy();
@@ -120,7 +127,7 @@ public final class GuestProcess {
   }
 
   public int parentId() {
-    return parent != null ? parent.id : isInit ? 0 : 1;
+    return parent != null ? parent.id : isFromOutside ? 0 : 1;
   }
 
   public boolean hasEnded() {
@@ -141,5 +148,10 @@ public final class GuestProcess {
   /** Only the first one of a zombie. */
   public List<Task> shownThreads() {
     return hasEnded() ? threads.subList(0, 1) : threads;
+  }
+
+  /** Those of its first thread. */
+  public Credentials credentials() {
+    return threads.getFirst().credentials;
   }
 }

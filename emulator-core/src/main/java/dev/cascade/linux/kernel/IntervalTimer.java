@@ -45,7 +45,7 @@ final class IntervalTimer {
     if (dueNanos <= now) {
       dueNanos =
           intervalNanos == 0 ? Wait.NEVER : now + intervalNanos - (now - dueNanos) % intervalNanos;
-      machine.signals.send(process, Signals.info(signal, Signals.SI_KERNEL, 0, 0));
+      machine.signals.send(process, Signals.info(signal, Signals.SI_KERNEL, null, 0));
     }
     return signal == Signals.SIGALRM ? dueNanos : Wait.NEVER;
   }

@@ -20,11 +20,18 @@ public final class Limits {
   private static final int RLIMIT_RSS = 5;
   private static final int RLIMIT_NPROC = 6;
   private static final int RLIMIT_NOFILE = 7;
+  private static final int RLIMIT_MEMLOCK = 8;
   private static final int RLIMIT_LOCKS = 10;
+  private static final int RLIMIT_MSGQUEUE = 12;
+  private static final int RLIMIT_NICE = 13;
+  private static final int RLIMIT_RTPRIO = 14;
   private static final int RLIM_NLIMITS = 16;
   private static final long RLIM_INFINITY = -1;
 
-  /** These have their effect. No core is written, and Linux ignores the last two. */
+  /**
+   * The first four have their effect. The others limit what no program can do here, or what Linux
+   * ignores.
+   */
   private static final List<Integer> SETTABLE =
       List.of(
           RLIMIT_FSIZE,
@@ -33,7 +40,11 @@ public final class Limits {
           RLIMIT_NOFILE,
           RLIMIT_CORE,
           RLIMIT_RSS,
-          RLIMIT_LOCKS);
+          RLIMIT_LOCKS,
+          RLIMIT_MEMLOCK,
+          RLIMIT_MSGQUEUE,
+          RLIMIT_NICE,
+          RLIMIT_RTPRIO);
 
   /** What an exec adds to a stack beyond its content; stack_expand in Linux's fs/exec.c. */
   private static final long STACK_RESERVE_BYTES = 128 << 10;

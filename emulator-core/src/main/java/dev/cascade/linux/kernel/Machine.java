@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * system calls, as the seed decides. Call all methods on the tracer's thread.
  */
 public final class Machine {
-  /** The user and group of all processes. PostgreSQL refuses to run as root. */
-  public static final int USER = 1000;
-
   /** At its end its host closes the sockets of the network, if it still has power. */
   public boolean isEnding;
 
@@ -328,5 +325,15 @@ public final class Machine {
       task.holdDuringWait(task.process.descriptors.get(task.intArgument(0)));
     }
     return result;
+  }
+
+  /** Those of the thread whose call is handled. */
+  public Credentials credentials() {
+    return caller == null ? Credentials.ofOnlyUser(List.of()) : caller.credentials;
+  }
+
+  /** Whether its own program has caused what happens now. */
+  public boolean isInTurn() {
+    return isInTurn;
   }
 }

@@ -2,36 +2,30 @@ package dev.cascade.linux.kernel;
 
 import static dev.cascade.os.Errno.EFAULT;
 import static dev.cascade.os.Errno.EINVAL;
-import static dev.cascade.os.Errno.EPERM;
 
 import dev.cascade.linux.ptrace.Call;
 import dev.cascade.linux.ptrace.Register;
 import dev.cascade.linux.ptrace.Struct;
-import dev.cascade.os.Errno;
 import dev.cascade.os.fs.Tmpfs;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
-/** The calls that describe the machine, the user and the limits. Nothing real shows through. */
+/** The calls that describe the machine and a process. Nothing real shows through. */
 public final class MachineCalls {
   public static final long MEMORY_BYTES = Tmpfs.BYTES_MAX;
 
   // Options of prctl(2) and arch_prctl(2)
   private static final int SET_PARENT_DEATH_SIGNAL = 1;
+  private static final int PR_GET_PDEATHSIG = 2;
+  private static final int PR_GET_SECCOMP = 21;
   private static final int SET_NAME = 15;
   private static final int GET_NAME = 16;
-  private static final int READ_CAPABILITY = 23;
-  private static final int GET_SECURE_BITS = 27;
   private static final int SET_CHILD_SUBREAPER = 36;
   private static final int GET_CHILD_SUBREAPER = 37;
-  private static final int SET_NO_NEW_PRIVILEGES = 38;
-  private static final int GET_NO_NEW_PRIVILEGES = 39;
   private static final int SET_NO_HUGE_PAGES = 41;
   private static final int GET_NO_HUGE_PAGES = 42;
-  private static final int AMBIENT_CAPABILITY = 47;
   private static final int SET_FS = 0x1002;
   private static final int GET_FS = 0x1003;
 
@@ -41,17 +35,8 @@ public final class MachineCalls {
   /** PR_SET_DUMPABLE is harmless, as no core is written. */
   private static final int SET_DUMPABLE = 4;
 
-  /** PR_CAP_AMBIENT_RAISE. */
-  private static final int RAISE = 2;
-
   /** Linux 4.4 has neither PR_SET_VMA nor PR_GET_AUXV. */
   private static final List<Integer> LATER = List.of(0x53564d41, 0x41555856);
-
-  /** CAP_LAST_CAP of Linux 4.4. */
-  private static final int CAPABILITY_MAX = 37;
-
-  private static final List<Integer> CAPABILITY_VERSIONS =
-      List.of(0x19980330, 0x20071026, 0x20080522);
 
   private static final int UNAME_FIELD_BYTES = 65;
   private static final int RANDOM_BYTES_MAX = (32 << 20) - 1;
@@ -66,17 +51,7 @@ public final class MachineCalls {
   }
 
   void register(Calls calls) {
-    calls.on(task -> Machine.USER, Call.GETUID, Call.GETEUID, Call.GETGID, Call.GETEGID);
-    calls.onDone(Call.GETRESUID, MachineCalls::putIds);
-    calls.onDone(Call.GETRESGID, MachineCalls::putIds);
-    calls.on(Call.GETGROUPS, this::putGroups);
-    calls.on(task -> setIds(task, 1), Call.SETUID, Call.SETGID);
-    calls.on(task -> setIds(task, 2), Call.SETREUID, Call.SETREGID);
-    calls.on(task -> setIds(task, 3), Call.SETRESUID, Call.SETRESGID);
-    calls.on(Call.SETGROUPS, task -> -EPERM.number);
-    calls.on(task -> Machine.USER, Call.SETFSUID, Call.SETFSGID);
-    calls.onDone(Call.CAPSET, MachineCalls::setCapabilities);
-    calls.onDone(Call.CAPGET, MachineCalls::putCapabilities);
+    CredentialCalls.register(calls);
     calls.onDone(Call.UNAME, this::putNames);
     calls.onDone(
         Call.SYSINFO,
@@ -111,46 +86,10 @@ public final class MachineCalls {
     calls.onDone(Call.ARCH_PRCTL, MachineCalls::controlCpu);
   }
 
-  private static void putIds(Task task) {
-    IntStream.range(0, 3).forEach(i -> task.memory.putInt(task.argument(i), Machine.USER));
-  }
-
-  /** A size of 0 only asks for their number. */
-  private long putGroups(Task task) {
-    List<Integer> groups = machine.host.volume().groups();
-    int size = task.intArgument(0);
-    Errno.EINVAL.failIf(size != 0 && size < groups.size());
-    for (int i = 0; i < Math.min(size, groups.size()); i++) {
-      task.memory.putInt(task.argument(1) + (long) i * Integer.BYTES, groups.get(i));
-    }
-    return groups.size();
-  }
-
-  private static long setIds(Task task, int count) {
-    return IntStream.range(0, count)
-            .map(task::intArgument)
-            .allMatch(id -> id == -1 || id == Machine.USER)
-        ? 0
-        : -EPERM.number;
-  }
-
-  /** It has none. A caller with an unknown version is told the newest. */
-  private static void putCapabilities(Task task) {
-    int version = CAPABILITY_VERSIONS.indexOf(task.memory.getInt(task.argument(0)));
-    if (version < 0) {
-      task.memory.putInt(task.argument(0), CAPABILITY_VERSIONS.get(2));
-    }
-    if (task.argument(1) != 0) {
-      EINVAL.failIf(version < 0);
-      int id = task.memory.getInt(task.argument(0) + Integer.BYTES);
-      UnsupportedCall.refuseIf(
-          id != 0 && id != task.id && id != task.process.id, "the capabilities of another process");
-      task.memory.put(task.argument(1), new byte[(version == 0 ? 3 : 6) * Integer.BYTES]);
-    }
-  }
-
   private void putNames(Task task) {
-    List<String> names = List.of("Linux", machine.host.name(), "4.4.0", "#1", "x86_64", "(none)");
+    Command.InImage image = machine.command.image();
+    String host = image == null ? machine.host.name() : image.hostname();
+    List<String> names = List.of("Linux", host, "4.4.0", "#1", "x86_64", "(none)");
     ByteBuffer all = Struct.ofSize(names.size() * UNAME_FIELD_BYTES);
     for (String name : names) {
       all.put(Arrays.copyOf(Struct.ofText(name), UNAME_FIELD_BYTES - 1)).put((byte) 0);
@@ -178,12 +117,6 @@ public final class MachineCalls {
         task.name = name.substring(0, Math.min(name.length(), Task.NAME_LENGTH_MAX));
       }
       case GET_NAME -> task.memory.put(task.argument(1), Struct.ofText(task.name));
-      case READ_CAPABILITY -> EINVAL.failIf(task.argument(1) > CAPABILITY_MAX);
-      case SET_NO_NEW_PRIVILEGES -> task.process.refusesPrivileges = true;
-      case GET_NO_NEW_PRIVILEGES -> {
-        return task.process.refusesPrivileges ? 1 : 0;
-      }
-      case AMBIENT_CAPABILITY -> EPERM.failIf(task.argument(1) == RAISE);
       case SET_NO_HUGE_PAGES -> task.process.declinesHugePages = task.argument(1) != 0;
       case GET_NO_HUGE_PAGES -> {
         return task.process.declinesHugePages ? 1 : 0;
@@ -192,10 +125,11 @@ public final class MachineCalls {
       case GET_CHILD_SUBREAPER ->
           task.memory.put(
               task.argument(1), new byte[] {(byte) (task.process.adoptsOrphans ? 1 : 0), 0, 0, 0});
-      case GET_SECURE_BITS, SET_DUMPABLE -> {}
+      case PR_GET_PDEATHSIG -> task.memory.putInt(task.argument(1), task.process.parentDeathSignal);
+      case SET_DUMPABLE, PR_GET_SECCOMP -> {}
       default -> {
         EINVAL.failIf(LATER.contains(option));
-        throw new UnsupportedCall("the option " + option);
+        return CredentialCalls.control(task);
       }
     }
     return 0;
@@ -209,14 +143,6 @@ public final class MachineCalls {
       case GET_FS ->
           task.memory.put(task.argument(1), Struct.ofLongs(task.real.get(Register.FS_BASE)));
       default -> throw new UnsupportedCall("the option " + option);
-    }
-  }
-
-  /** A process has none, and can only keep it so. */
-  private static void setCapabilities(Task task) {
-    EINVAL.failIf(task.argument(1) == 0);
-    for (byte bits : task.memory.get(task.argument(1), 12)) {
-      EPERM.failIf(bits != 0);
     }
   }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongBiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The starts and ends of processes and threads, and their family tree. */
@@ -124,7 +125,10 @@ public final class Processes {
 
   /** The status of the first process, as a shell reports it. */
   public int exitStatus() {
-    int status = first().status;
+    return statusInShell(first().status);
+  }
+
+  private static int statusInShell(int status) {
     return isKilled(status) ? 128 + status : status >> Byte.SIZE;
   }
 
@@ -141,6 +145,8 @@ public final class Processes {
     process.session = 1;
     Task task = add(process, Spawn.process(machine.tracer, CallTable.MISSING));
     process.isInit = isInit;
+    process.isFromOutside = startsInit;
+    machine.caller = task;
     first = first == null ? process : first;
     return task;
   }
@@ -159,9 +165,7 @@ public final class Processes {
     if (isThread ? (kind & ~SHARES_SEMAPHORES) != OF_THREAD : !isOfProcess(kind)) {
       throw new UnsupportedCall("the flags 0x%x".formatted(flags));
     }
-    EAGAIN.failIf(
-        machine.tasks.size() + all().stream().filter(GuestProcess::hasEnded).count()
-            >= task.process.limits.threads());
+    EAGAIN.failIf(exceedsThreadLimit(task));
     UnsupportedCall.refuseIf(machine.tasks.size() == TASKS_MAX, "over " + TASKS_MAX + " threads");
     UnsupportedCall.refuseIf(
         byId.size() == PROCESSES_MAX, "over " + PROCESSES_MAX + " processes and zombies");
@@ -171,6 +175,7 @@ public final class Processes {
             isThread ? parent : new GuestProcess(nextId, parent, (flags & VM) != 0),
             task.real.copy(isThread ? OF_THREAD : (flags & (VM | EXIT_SIGNAL)) | PARENT, isThread));
     child.name = task.name;
+    child.credentials = task.credentials;
     child.mask = task.mask;
     child.avoidedCores = task.avoidedCores;
     child.niceness = task.niceness;
@@ -197,6 +202,18 @@ public final class Processes {
                 (flags & VFORK) != 0 && !child.hasEnded && child.process.space.equals(parent.space)
                     ? Wait.GOES_ON
                     : child.id));
+  }
+
+  /** RLIMIT_NPROC counts the threads and zombies of one user, and does not bind root. */
+  private boolean exceedsThreadLimit(Task task) {
+    int user = task.credentials.user().real();
+    return user != 0
+        && Stream.concat(
+                    machine.tasks.stream().map(one -> one.credentials),
+                    all().stream().filter(GuestProcess::hasEnded).map(GuestProcess::credentials))
+                .filter(one -> one.user().real() == user)
+                .count()
+            >= task.process.limits.threads();
   }
 
   private static boolean isOfProcess(long flags) {
@@ -248,7 +265,7 @@ public final class Processes {
   }
 
   /** Ends a process, with a status as wait(2) reports it. */
-  void end(GuestProcess process, int status) {
+  public void end(GuestProcess process, int status) {
     if (!process.hasEnded()) {
       machine.stops.aroundEnd(() -> finish(process, status));
     }
@@ -263,6 +280,10 @@ public final class Processes {
     while (reaper != null && !reaper.adoptsOrphans && !reaper.isInit) {
       reaper = reaper.parent;
     }
+    if (reaper == null && first().isInit && !first().hasEnded()) {
+      reaper = first();
+    }
+    process.onEnd.accept(statusInShell(status));
     for (GuestProcess child : all()) {
       if (process.equals(child.parent)) {
         child.parent = reaper;
@@ -270,7 +291,7 @@ public final class Processes {
           tellParent(child);
         }
         machine.signals.send(
-            child, Signals.info(child.parentDeathSignal, Signals.SI_USER, process.id, 0));
+            child, Signals.info(child.parentDeathSignal, Signals.SI_USER, process, 0));
       }
     }
     byId.values().removeIf(one -> one.hasEnded() && one.parent == null);
@@ -306,13 +327,12 @@ public final class Processes {
   /** Returns the siginfo for a status of wait(2). */
   static byte[] infoOf(GuestProcess child, int status) {
     if (status == Stops.CONTINUED) {
-      return Signals.info(Signals.SIGCHLD, CLD_CONTINUED, child.id, Signals.SIGCONT);
+      return Signals.info(Signals.SIGCHLD, CLD_CONTINUED, child, Signals.SIGCONT);
     }
     return switch (status & 0x7f) {
-      case 0 -> Signals.info(Signals.SIGCHLD, CLD_EXITED, child.id, status >> Byte.SIZE);
-      case Stops.STOPPED ->
-          Signals.info(Signals.SIGCHLD, CLD_STOPPED, child.id, status >> Byte.SIZE);
-      default -> Signals.info(Signals.SIGCHLD, CLD_KILLED, child.id, status);
+      case 0 -> Signals.info(Signals.SIGCHLD, CLD_EXITED, child, status >> Byte.SIZE);
+      case Stops.STOPPED -> Signals.info(Signals.SIGCHLD, CLD_STOPPED, child, status >> Byte.SIZE);
+      default -> Signals.info(Signals.SIGCHLD, CLD_KILLED, child, status);
     };
   }
 

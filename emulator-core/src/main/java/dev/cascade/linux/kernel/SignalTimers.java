@@ -103,7 +103,7 @@ public final class SignalTimers {
         kind != TO_NOBODY
             && (signal < 1 || signal > Signals.COUNT || (kind != TO_PROCESS && thread == null)));
     ByteBuffer info =
-        Struct.of(Signals.info(signal, SI_TIMER, 0, 0))
+        Struct.of(Signals.info(signal, SI_TIMER, null, 0))
             .putInt(16, nextId)
             .putLong(24, event.getLong(0));
     task.memory.putInt(task.argument(2), nextId);

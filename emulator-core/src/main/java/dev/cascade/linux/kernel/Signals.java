@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /** Masks, handlers and pending signals. A thread takes its signals when it is about to run. */
 public final class Signals {
   public static final int COUNT = 64;
-  static final int SIGKILL = 9;
+  public static final int SIGKILL = 9;
   static final int SIGSEGV = 11;
   public static final int SIGPIPE = 13;
   static final int SIGALRM = 14;
@@ -120,12 +120,12 @@ public final class Signals {
     return 1L << (signal - 1);
   }
 
-  public static byte[] info(int signal, int code, int sender, int status) {
+  public static byte[] info(int signal, int code, @Nullable GuestProcess sender, int status) {
     return Struct.ofSize(INFO_BYTES)
         .putInt(0, signal)
         .putInt(8, code)
-        .putInt(16, sender)
-        .putInt(20, sender == 0 ? 0 : Machine.USER)
+        .putInt(16, sender == null ? 0 : sender.id)
+        .putInt(20, sender == null ? 0 : sender.credentials().user().real())
         .putInt(24, status)
         .array();
   }
@@ -184,22 +184,32 @@ public final class Signals {
             .toList();
     EPERM.failIf(pid == 1 && named.isEmpty()); // outside a container it belongs to root
     ESRCH.failIf(named.isEmpty());
-    named.forEach(one -> send(one, info));
+    List<GuestProcess> allowed = named.stream().filter(one -> maySignal(task, one, info)).toList();
+    EPERM.failIf(allowed.isEmpty());
+    allowed.forEach(one -> send(one, info));
+  }
+
+  /** check_kill_permission in kernel/signal.c. */
+  private static boolean maySignal(Task sender, GuestProcess target, byte[] info) {
+    return target.equals(sender.process)
+        || sender.credentials.maySignal(target.credentials())
+        || (info[0] == SIGCONT && target.session == sender.process.session);
   }
 
   private void killThread(Task task, int first, byte[] info) {
-    send(
+    Task named =
         machine.tasks.stream()
             .filter(one -> one.id == task.intArgument(first))
             .filter(one -> first == 0 || one.process.id == task.intArgument(0))
             .findFirst()
-            .orElseThrow(() -> ESRCH.failure()),
-        info);
+            .orElseThrow(() -> ESRCH.failure());
+    EPERM.failIf(!maySignal(task, named.process, info));
+    send(named, info);
   }
 
   private static byte[] infoFrom(Task sender, int signal, int code) {
     EINVAL.failIf(signal < 0 || signal > COUNT);
-    return info(signal, code, sender.process.id, 0);
+    return info(signal, code, sender.process, 0);
   }
 
   /** Takes the index of the signal, which follows its receiver and precedes its siginfo. */

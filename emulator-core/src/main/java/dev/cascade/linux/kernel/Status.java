@@ -38,14 +38,14 @@ public final class Status {
   }
 
   /** Takes the bits of its kind. */
-  public static byte[] ofNameless(int kind, long number) {
+  public static byte[] ofNameless(int kind, Description open) {
     return Struct.ofSize(BYTES)
         .putLong(3)
-        .putLong(number)
+        .putLong(open.number)
         .putLong(1)
-        .putInt(kind | 0600)
-        .putInt(Machine.USER)
-        .putInt(Machine.USER)
+        .putInt(kind | open.attributes.mode())
+        .putInt(open.attributes.user())
+        .putInt(open.attributes.group())
         .putLong(56, Volume.BLOCK_BYTES)
         .array();
   }

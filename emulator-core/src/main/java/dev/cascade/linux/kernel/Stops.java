@@ -91,8 +91,8 @@ final class Stops {
     for (GuestProcess stopped : attended) {
       if (stopped.isStopped && !stopped.hasEnded() && isOrphaned(stopped)) {
         for (GuestProcess member : membersOf(stopped.group)) {
-          machine.signals.send(member, Signals.info(SIGHUP, Signals.SI_KERNEL, 0, 0));
-          machine.signals.send(member, Signals.info(Signals.SIGCONT, Signals.SI_KERNEL, 0, 0));
+          machine.signals.send(member, Signals.info(SIGHUP, Signals.SI_KERNEL, null, 0));
+          machine.signals.send(member, Signals.info(Signals.SIGCONT, Signals.SI_KERNEL, null, 0));
         }
       }
     }

@@ -35,6 +35,7 @@ public final class Task {
   public final long startNanos;
 
   public String name = "";
+  public Credentials credentials = Credentials.ofOnlyUser(List.of());
 
   /** Its present call with the arguments, if calls are logged. */
   String loggedCall = "";
@@ -130,6 +131,7 @@ public final class Task {
   /** Lives on in place of another thread, which makes an exec. */
   void takeOver(Task caller) {
     hasEnded = false;
+    credentials = caller.credentials;
     mask = caller.mask;
     ownMask = null;
     niceness = caller.niceness;

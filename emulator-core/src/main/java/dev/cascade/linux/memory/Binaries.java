@@ -5,11 +5,11 @@ import static dev.cascade.os.Errno.ELOOP;
 import static dev.cascade.os.Errno.ENOEXEC;
 
 import dev.cascade.linux.file.Disk;
-import dev.cascade.linux.file.Output;
+import dev.cascade.linux.file.SharedFiles;
 import dev.cascade.linux.kernel.AddressSpace;
 import dev.cascade.linux.kernel.Calls;
 import dev.cascade.linux.kernel.Closing;
-import dev.cascade.linux.kernel.Command;
+import dev.cascade.linux.kernel.Credentials;
 import dev.cascade.linux.kernel.GuestProcess;
 import dev.cascade.linux.kernel.Limits;
 import dev.cascade.linux.kernel.Machine;
@@ -17,6 +17,7 @@ import dev.cascade.linux.kernel.Signals;
 import dev.cascade.linux.kernel.Task;
 import dev.cascade.linux.kernel.UnsupportedCall;
 import dev.cascade.linux.ptrace.Call;
+import dev.cascade.linux.ptrace.Elf;
 import dev.cascade.linux.ptrace.Exec;
 import dev.cascade.linux.ptrace.Register;
 import dev.cascade.os.Errno;
@@ -26,10 +27,7 @@ import dev.cascade.os.fs.RealFile;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -61,33 +59,12 @@ public final class Binaries {
   }
 
   public void register(Calls calls) {
-    calls.on(Call.EXECVE, this::replace);
+    calls.on(Call.EXECVE, task -> machine.host.withDisk(() -> replace(task)));
   }
 
-  /** Starts a command, with no input and with its output in the log. */
-  public void start(Command command) {
-    Task task = machine.processes.begin(disk.tree.find(Command.HOME));
-    task.process.descriptors.add(disk.open(task, "/dev/null", 0, 0), 0);
-    task.process.descriptors.add(new Output(machine, false), 0);
-    task.process.descriptors.add(new Output(machine, true), 0);
-    Map<String, String> variables = new TreeMap<>();
-    variables.put("HOME", Command.HOME);
-    variables.put("PATH", "/usr/bin:/bin");
-    variables.putAll(command.environment());
-    String path = command.arguments().get(0);
-    try {
-      var unused =
-          run(
-              task,
-              path,
-              bytesOf(command.arguments().stream()),
-              bytesOf(
-                  variables.entrySet().stream().map(one -> one.getKey() + "=" + one.getValue())));
-    } catch (Errno.Failure | UnsupportedCall failure) {
-      throw Machine.refusal(
-          "The program (%s) cannot start: %s. Maybe it is not installed?"
-              .formatted(path, failure.getMessage()));
-    }
+  /** Gives a new process its program. */
+  public void start(Task task, String path, List<String> arguments, List<String> variables) {
+    var _ = run(task, path, bytesOf(arguments.stream()), bytesOf(variables.stream()));
   }
 
   private static List<byte[]> bytesOf(Stream<String> texts) {
@@ -138,23 +115,45 @@ public final class Binaries {
       path = line.group(1);
       file = executable(caller, path);
     }
-    if (!(file instanceof RealFile binary)) {
-      throw new UnsupportedCall("a binary on its host's own disk");
+    String real = realPathOf(file);
+    Exec.Mapped mapped = null;
+    if (!(file instanceof RealFile)) {
+      Elf elf = elfOf(file);
+      if (elf.loader().isPresent()) {
+        Inode loader = executable(caller, elf.loader().orElseThrow());
+        ENOEXEC.failIf(elfOf(loader).loader().isPresent());
+        mapped = new Exec.Mapped(elf, real);
+        real = realPathOf(loader);
+      }
     }
     List<byte[]> variables = masked(environment);
     Task task = machine.processes.keepOnly(caller);
+    Credentials ids = task.credentials.afterExec(file.attributes());
+    task.credentials = ids;
     long result =
         Exec.run(
             task.real,
             new Exec.Start(
-                binary.realPath(), given, all, variables, Machine.USER, machine.randomBytes(16)));
+                real,
+                mapped,
+                given,
+                all,
+                variables,
+                List.of(
+                    ids.user().real(),
+                    ids.user().effective(),
+                    ids.group().real(),
+                    ids.group().effective()),
+                machine.randomBytes(16)));
     if (result < 0) {
       throw new UnsupportedCall(
           "a binary (%s) that the real Linux refuses with errno %d".formatted(path, -result));
     }
     String name = given.substring(given.lastIndexOf('/') + 1);
     task.name = name.substring(0, Math.min(name.length(), Task.NAME_LENGTH_MAX));
-    task.process.binary = disk.mounts.installed.withoutLinks(file.path());
+    task.process.binary =
+        file.isMounted() ? disk.mounts.installed.withoutLinks(file.path()) : file.path();
+    task.process.arguments = all;
     task.process.stack = stackOf(task, all, variables);
     if (task.process.limits.stackBytes() != Exec.STACK_BYTES) {
       Limits.resizeStack(task.process);
@@ -203,10 +202,25 @@ public final class Binaries {
     return file;
   }
 
+  private String realPathOf(Inode file) {
+    String real = file.realPath();
+    UnsupportedCall.refuseIf(file instanceof SharedFiles.Content, "a binary in /dev/shm");
+    return real != null ? real : disk.copies.pathOf(file, false, false);
+  }
+
+  private Elf elfOf(Inode file) {
+    return new Elf((at, length) -> read(file, at, length));
+  }
+
   private String headOf(Inode file) {
-    OpenFile open = disk.tree.open(file.path(), EnumSet.noneOf(OpenFile.Flag.class), 0);
+    return new String(read(file, 0, HEAD_BYTES), StandardCharsets.UTF_8) + "\n";
+  }
+
+  /** An exec needs no right to read. */
+  private byte[] read(Inode file, long at, int length) {
+    OpenFile open = disk.tree.hold(file);
     try {
-      return new String(open.read(0, HEAD_BYTES), StandardCharsets.UTF_8) + "\n";
+      return open.read(at, length);
     } finally {
       open.close();
     }

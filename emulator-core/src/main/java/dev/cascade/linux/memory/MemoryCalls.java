@@ -233,12 +233,19 @@ public final class MemoryCalls {
     Errno.ENODEV.failIf(file.node() instanceof KernelFile);
     file.accessed();
     MapRequest request = new MapRequest(task.argument(0), bytes, task.argument(2), flags, offset);
-    if (file.node() instanceof RealFile real) {
-      long at = request.map(task, descriptorOfSoftware(task, real.realPath()));
+    Inode node = file.node();
+    String real = node.realPath();
+    if (real != null) {
+      long at = request.map(task, descriptorOfSoftware(task, real));
+      if (isShared) {
+        node.shareRealContent();
+      }
       if ((task.argument(2) & PROTECTION_EXECUTE) != 0) {
-        machine.host.uses(real.realPath());
-        if (at >= 0 && !isShared && offset < real.size() && CppLibrary.isAt(real.realPath())) {
-          CppLibrary.hideVendors(task, at, (int) Math.min(bytes, real.size() - offset));
+        if (node instanceof RealFile) {
+          machine.host.uses(real);
+        }
+        if (at >= 0 && !isShared && offset < node.size() && CppLibrary.isAt(node.path())) {
+          CppLibrary.hideVendors(task, at, (int) Math.min(bytes, node.size() - offset));
         }
       }
       return at;

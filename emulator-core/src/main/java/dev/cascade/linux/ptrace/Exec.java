@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts a binary in a real process, at fixed addresses. Docker forbids turning Linux's random
@@ -54,6 +55,7 @@ public final class Exec {
 
   // Entries of the auxiliary vector; see getauxval(3)
   private static final long AT_PHDR = 3;
+  private static final long AT_PHNUM = 5;
   private static final long AT_BASE = 7;
   private static final long AT_ENTRY = 9;
   private static final long AT_PLATFORM = 15;
@@ -69,17 +71,28 @@ public final class Exec {
   /**
    * What a program finds on its stack; texts have no closing zero.
    *
+   * @param path the real file that the real Linux starts
+   * @param binary null unless that is only a loader
+   * @param ids the real and the effective user, and the same for the group
    * @param name the path that the caller has given, with its links
    * @param random 16 bytes
    */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   public record Start(
       String path,
+      @Nullable Mapped binary,
       String name,
       List<byte[]> arguments,
       List<byte[]> environment,
-      int user,
+      List<Integer> ids,
       byte[] random) {}
+
+  /** A binary that the real Linux does not map, with its real path. */
+  public record Mapped(Elf elf, String path) {
+    long base() {
+      return elf.isMovable ? BINARY : 0;
+    }
+  }
 
   private final Tracee thread;
   private final List<Mapping> mappings;
@@ -136,8 +149,11 @@ public final class Exec {
   private void place(Start start) {
     findInstruction();
     readAuxiliaryVector();
-    moveFiles();
+    moveFiles(start.binary != null);
     mapScratch(thread);
+    if (start.binary != null) {
+      start.binary.elf.map(thread, start.binary.path, start.binary.base());
+    }
     thread.tracer.vdso().mapIn(thread);
     map(thread, TOP - STACK_BYTES_MAX - GUARD_BYTES, STACK_BYTES_MAX + GUARD_BYTES, 0);
     map(thread, TOP - STACK_BYTES, STACK_BYTES, READ_WRITE);
@@ -181,7 +197,7 @@ public final class Exec {
   }
 
   /** A mapping without a name holds the zeroed variables of the file before it. */
-  private void moveFiles() {
+  private void moveFiles(boolean isOnlyLoader) {
     long loader = given.getOrDefault(AT_BASE, 0L);
     String file = "";
     long shift = 0;
@@ -190,7 +206,7 @@ public final class Exec {
         continue;
       } else if (!one.name().isEmpty() && !one.name().equals(file)) {
         file = one.name();
-        shift = (one.contains(loader) ? LOADER : BINARY) - one.from();
+        shift = (isOnlyLoader || one.contains(loader) ? LOADER : BINARY) - one.from();
       }
       int fixed = 3; // MREMAP_MAYMOVE and MREMAP_FIXED
       thread.require(Call.MREMAP, one.from(), one.bytes(), one.bytes(), fixed, one.from() + shift);
@@ -213,8 +229,18 @@ public final class Exec {
     for (long type : List.of(AT_PHDR, AT_BASE, AT_ENTRY)) {
       vector.put(type, moved(Objects.requireNonNull(given.get(type))));
     }
-    AT_IDS.forEach(type -> vector.put(type, (long) start.user));
-    vector.put(AT_SECURE, 0L);
+    Mapped binary = start.binary;
+    if (binary != null) {
+      vector.put(AT_PHDR, binary.base() + binary.elf.headers);
+      vector.put(AT_PHNUM, (long) binary.elf.headerCount);
+      vector.put(AT_ENTRY, binary.base() + binary.elf.entry);
+      vector.put(AT_BASE, LOADER);
+    }
+    List<Integer> ids = start.ids;
+    for (int i = 0; i < AT_IDS.size(); i++) {
+      vector.put(AT_IDS.get(i), Integer.toUnsignedLong(ids.get(i)));
+    }
+    vector.put(AT_SECURE, ids.get(0).equals(ids.get(1)) && ids.get(2).equals(ids.get(3)) ? 0L : 1L);
     vector.put(AT_SYSINFO_EHDR, Vdso.ADDRESS);
     vector.put(AT_EXECFN, push(Struct.ofText(start.name)));
     List<Long> variables = pushAll(start.environment);

@@ -146,7 +146,7 @@ public abstract class Socket extends Description {
 
   @Override
   public final byte[] status() {
-    return Status.ofNameless(Inode.Kind.SOCKET.bits, number);
+    return Status.ofNameless(Inode.Kind.SOCKET.bits, this);
   }
 
   @Override

@@ -6,7 +6,6 @@ import static dev.cascade.os.Errno.EOPNOTSUPP;
 import static dev.cascade.os.tcp.Socket.OPTION_BYTES_MAX;
 
 import dev.cascade.linux.kernel.Clocks;
-import dev.cascade.linux.kernel.Machine;
 import dev.cascade.linux.kernel.Task;
 import dev.cascade.linux.kernel.UnsupportedCall;
 import dev.cascade.linux.ptrace.Struct;
@@ -271,8 +270,10 @@ public final class SocketOption {
       int seconds = socket.ownOptions.getOrDefault(key, -1);
       return bytesOf(seconds < 0 ? 0 : 1, Math.max(0, seconds));
     } else if (key.equals(PEER)) {
-      int id = socket instanceof UnixSocket unix ? unix.peerId : 0;
-      return id == 0 ? bytesOf(0, -1, -1) : bytesOf(id, Machine.USER, Machine.USER);
+      return socket instanceof UnixSocket unix
+          ? bytesOf(
+              unix.peerIdentity.process(), unix.peerIdentity.user(), unix.peerIdentity.group())
+          : bytesOf(0, -1, -1);
     } else if (key.equals(TCP_INFO)) {
       return TcpInfoStruct.of(tcp(), segmentBytes());
     }

@@ -24,14 +24,24 @@ public abstract class UnixSocket extends Socket {
 
   private static final byte[] UNNAMED = {UNIX, 0};
 
+  /** A struct ucred. */
+  public record Identity(int process, int user, int group) {
+    public static Identity of(Task task) {
+      return new Identity(
+          task.process.id,
+          task.credentials.user().effective(),
+          task.credentials.group().effective());
+    }
+  }
+
   /** The bound sockets, by their files or by their types and abstract names. */
   final Map<Object, UnixSocket> names;
 
   final Disk disk;
   byte[] address = UNNAMED;
 
-  /** The process that SO_PEERCRED names; 0 for none. */
-  public int peerId;
+  /** The answer to SO_PEERCRED. */
+  public Identity peerIdentity = new Identity(0, -1, -1);
 
   /** The descriptors that the present call sends, until a write has taken them. */
   public Rights outgoing = Rights.NONE;

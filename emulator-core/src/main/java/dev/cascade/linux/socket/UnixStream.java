@@ -53,7 +53,7 @@ public final class UnixStream extends UnixSocket {
     EINVAL.failIf(peer != null || !isBound());
     backlog = backlog == null ? new ArrayDeque<>() : backlog;
     backlogLength = length;
-    peerId = task.process.id;
+    peerIdentity = Identity.of(task);
   }
 
   @Override
@@ -97,8 +97,8 @@ public final class UnixStream extends UnixSocket {
     }
     UnixStream accepted = pair();
     accepted.address = listener.address;
-    accepted.peerId = task.process.id;
-    peerId = listener.peerId;
+    accepted.peerIdentity = Identity.of(task);
+    peerIdentity = listener.peerIdentity;
     listener.backlog.add(accepted);
     listener.changed(IpSocket.IN);
     return 0;

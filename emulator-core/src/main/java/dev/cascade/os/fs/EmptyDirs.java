@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The emptyDir volumes of a pod: a file system that its containers share, and that outlasts them
  * and a reboot of their node. Their kernels are apart, so only one of them can lock or map a file,
- * or use a socket or a pipe.
+ * or use a socket or a pipe. The volumes that hosts share are one too.
  */
 public final class EmptyDirs implements HostFiles.Shared {
   /** Keeps the numbers of its files apart from those of a container's own. */
@@ -63,6 +63,19 @@ public final class EmptyDirs implements HostFiles.Shared {
   private long roomBytes;
 
   private long checkedBytes;
+
+  /** Returns one that begins with some files. */
+  public static EmptyDirs over(LowerFile files) {
+    EmptyDirs made = new EmptyDirs();
+    ImageFiles.setRoot(made.volume, files);
+    return made;
+  }
+
+  /** Nobody may use it afterwards. */
+  public Image image() {
+    sync();
+    return new Image(volume);
+  }
 
   /**
    * Makes a container's missing volumes, and returns the mounts of those that it has yet to fill.
@@ -199,7 +212,7 @@ public final class EmptyDirs implements HostFiles.Shared {
     for (Deque<Inode> left = new ArrayDeque<>(List.of(root)); !left.isEmpty(); ) {
       Inode next = left.remove();
       if (seen.add(next) && next instanceof Folder folder) {
-        left.addAll(folder.entries.values());
+        left.addAll(folder.entries().values());
       }
     }
     return seen.stream().mapToLong(Inode::usedBytes).sum();
@@ -225,13 +238,13 @@ public final class EmptyDirs implements HostFiles.Shared {
     for (String name : FileTree.namesIn(Objects.requireNonNull(mount.emptyDir()))) {
       if (!(node instanceof Folder folder)) {
         throw Errno.ENOTDIR.failure();
-      } else if (!folder.entries.containsKey(name)) {
+      } else if (!folder.entries().containsKey(name)) {
         Folder made = new Folder(volume, whole.root.attributes.mode());
         made.inherit(folder);
         whole.made.add(made);
         volume.withoutCharge(() -> folder.put(name, made, volume));
       }
-      node = Objects.requireNonNull(folder.entries.get(name));
+      node = Objects.requireNonNull(folder.entries().get(name));
     }
     return node;
   }

@@ -42,6 +42,7 @@ public final class FileTree {
 
   private static final int PATH_BYTES_MAX = 4095;
   private static final int LINKS_MAX = 40;
+  private static final int S_ISVTX = 01000;
   // The rights of access(2)
   private static final int READ = 4;
   private static final int WRITE = 2;
@@ -132,6 +133,10 @@ public final class FileTree {
       return folder == null ? null : folder.tmpfs;
     }
 
+    void tell(int event, Inode subject, int cookie) {
+      writable().tell(event, subject, name, cookie);
+    }
+
     boolean isDots() {
       return name.equals(".") || name.equals("..");
     }
@@ -145,7 +150,7 @@ public final class FileTree {
   final Host host;
   private final Mounts mounts;
   private final MountTable points;
-  private final int user;
+  private Supplier<FileUser> user;
 
   /** The deleted folders that {@link #pathTo} has named last, by their stand-ins for a name. */
   private final Map<String, Inode> deleted = new LinkedHashMap<>();
@@ -161,11 +166,17 @@ public final class FileTree {
 
   /** Creates one for a user, whose group has the same number. */
   public FileTree(Volume volume, Host host, Mounts mounts, int user) {
-    this.user = user;
+    FileUser only = FileUser.of(user);
+    this.user = () -> only;
     this.volume = volume;
     this.host = host;
     this.mounts = mounts;
     this.points = volume.mountTable;
+  }
+
+  /** Sets who tells the user of each call. */
+  public void actAs(Supplier<FileUser> caller) {
+    user = caller;
   }
 
   /** Sets who learns of each path that a call names, and whether it exists by then. */
@@ -179,11 +190,22 @@ public final class FileTree {
   }
 
   private void requireRights(Inode node, int rights) {
-    // The images of a pod are taken to have one user.
-    boolean isOwner = node.attributes.user() == user || !volume.equals(volume.of(node));
-    Rights part = Objects.requireNonNullElse(node.rights, isOwner ? Rights.OWNER : Rights.OTHERS);
-    EACCES.failIf(
-        (user != 0 || node.rights != null) && (part.in(node.attributes.mode()) & rights) != rights);
+    FileUser caller = user.get();
+    Rights part = node.rights;
+    if (part == null && caller.overrides()) {
+      return;
+    } else if (part == null) {
+      part =
+          isOwner(node)
+              ? Rights.OWNER
+              : caller.isIn(node.attributes.group()) ? Rights.GROUP : Rights.OTHERS;
+    }
+    EACCES.failIf((part.in(node.attributes.mode()) & rights) != rights);
+  }
+
+  private boolean isOwner(Inode node) {
+    return node.attributes.user() == user.get().id()
+        || (user.get().isOnlyUser() && node.isSharedBeyond(volume));
   }
 
   /** Makes a path absolute and removes its dots, without a look at any file. */
@@ -218,7 +240,7 @@ public final class FileTree {
     return "/" + name;
   }
 
-  static List<String> namesIn(String path) {
+  public static List<String> namesIn(String path) {
     return Stream.of(path.split("/", -1)).filter(name -> !name.isEmpty()).toList();
   }
 
@@ -289,14 +311,14 @@ public final class FileTree {
         if (point != null) {
           point.parent = folder;
         } else if (!volume.equals(volume.of(folder))
-            && folder.entries.get(name) instanceof Folder inner) {
+            && folder.entries().get(name) instanceof Folder inner) {
           inner.parent = folder; // it may also be mounted as a subPath
           inner.name = name;
         }
         yield point != null
                 || (mounts.isWalked() && folder.isOnDisk() && isOutside(folder.pathOf(name)))
             ? mounted(folder.pathOf(name))
-            : new Place(folder, name, folder.entries.getOrDefault(name, deleted.get(name)));
+            : new Place(folder, name, folder.entries().getOrDefault(name, deleted.get(name)));
       }
     };
   }
@@ -322,7 +344,10 @@ public final class FileTree {
 
   private void requireWritable(@Nullable Inode node) {
     MountTable.Point point = pointOf(node);
-    EROFS.failIf(point != null && point.isReadOnly);
+    EROFS.failIf(
+        point == null
+            ? points.isRootReadOnly && node != null && node.isOnDisk()
+            : point.isReadOnly);
   }
 
   private boolean isMountPoint(Place place) {
@@ -414,6 +439,7 @@ public final class FileTree {
       case Tmpfs.File file -> file.resize(size);
       default -> {}
     }
+    node.notice(Watcher.IN_MODIFY);
   }
 
   /** Keeps a file of any kind, as O_PATH does. That needs no rights. */
@@ -430,7 +456,7 @@ public final class FileTree {
     requireWritable(folder);
     requireRights(folder, WRITE | EXECUTE);
     Inode made = newFile(folder, mode);
-    made.giveTo(user);
+    made.giveTo(user.get());
     made.inherit(folder);
     made.parent = folder;
     made.name = "#" + made.serial;
@@ -489,9 +515,10 @@ public final class FileTree {
     requireWritable(place.folder);
     requireRights(place.writable(), WRITE);
     Inode made = maker.apply(place.writable());
-    made.giveTo(user);
+    made.giveTo(user.get());
     made.inherit(place.writable());
     change(place.path(), made, () -> bind(place, made));
+    place.tell(Watcher.IN_CREATE, made, 0);
     if (made instanceof Inode.Endpoint) {
       volume.claim(made);
     }
@@ -521,6 +548,8 @@ public final class FileTree {
     ENOENT.failIf(node.links == 0 && !node.isLinkable);
     requireRights(place.writable(), WRITE);
     change(place.path(), node, () -> bind(place, node));
+    node.tell(Watcher.IN_ATTRIB, node, "", 0);
+    place.tell(Watcher.IN_CREATE, node, 0);
     if (node.isLinkable) {
       points.named(node);
     }
@@ -538,13 +567,42 @@ public final class FileTree {
     requireWritable(place.folder);
     EBUSY.failIf(isMountPoint(place) && asFolder == (place.node instanceof Folder));
     requireRemovable(place.existing(), asFolder);
-    requireRights(place.writable(), WRITE);
+    requireRightToUnlink(place);
     change(place.path(), place.existing(), () -> bind(place, null));
+    noticeUnlinked(place.existing());
+    place.tell(Watcher.IN_DELETE, place.existing(), 0);
+  }
+
+  /** In a sticky folder, only an owner may take a name away. */
+  private void requireRightToUnlink(Place place) {
+    Folder folder = place.writable();
+    requireRights(folder, WRITE);
+    EPERM.failIf(
+        (folder.attributes.mode() & S_ISVTX) != 0
+            && place.node != null
+            && !user.get().ownsAll()
+            && !isOwner(folder)
+            && !isOwner(place.node));
+  }
+
+  private static void noticeUnlinked(Inode node) {
+    if (node.kind != Inode.Kind.FOLDER) {
+      node.tell(Watcher.IN_ATTRIB, node, "", 0);
+    }
+    Volume.noticeIfGone(node);
+  }
+
+  private void noticeMove(Place from, Place to) {
+    Inode node = from.existing();
+    int cookie = ++volume.of(node).moves;
+    from.tell(Watcher.IN_MOVED_FROM, node, cookie);
+    to.tell(Watcher.IN_MOVED_TO, node, cookie);
+    node.tell(Watcher.IN_MOVE_SELF, node, "", 0);
   }
 
   private static void requireRemovable(Inode node, boolean asFolder) {
     (asFolder ? ENOTDIR : EISDIR).failIf(asFolder != (node.kind == Inode.Kind.FOLDER));
-    ENOTEMPTY.failIf(node instanceof Folder folder && !folder.entries.isEmpty());
+    ENOTEMPTY.failIf(node instanceof Folder folder && !folder.entries().isEmpty());
   }
 
   public void rename(String source, String target) {
@@ -559,8 +617,8 @@ public final class FileTree {
     } else if (to.node != null) {
       requireRemovable(to.node, node.kind == Inode.Kind.FOLDER);
     }
-    requireRights(from.writable(), WRITE);
-    requireRights(to.writable(), WRITE);
+    requireRightToUnlink(from);
+    requireRightToUnlink(to);
     change(
         to.path(),
         node,
@@ -575,6 +633,10 @@ public final class FileTree {
             undoTarget.run();
           };
         });
+    noticeMove(from, to);
+    if (to.node != null) {
+      noticeUnlinked(to.node);
+    }
   }
 
   /** Swaps the files of two names, as RENAME_EXCHANGE does. */
@@ -585,8 +647,8 @@ public final class FileTree {
     Inode moved = one.existing();
     Inode replaced = other.existing();
     EINVAL.failIf(other.writable().isWithin(moved) || one.writable().isWithin(replaced));
-    requireRights(one.writable(), WRITE);
-    requireRights(other.writable(), WRITE);
+    requireRightToUnlink(one);
+    requireRightToUnlink(other);
     change(
         other.path(),
         moved,
@@ -601,6 +663,8 @@ public final class FileTree {
             undoOther.run();
           };
         });
+    noticeMove(one, other);
+    noticeMove(other, one);
   }
 
   private void requireOneFileSystem(Place from, Place to) {
@@ -636,6 +700,7 @@ public final class FileTree {
           node.attributes = change.apply(before);
           return () -> node.attributes = before;
         });
+    node.notice(Watcher.IN_ATTRIB);
   }
 
   /** Makes a journaled change, which returns its undoing. */

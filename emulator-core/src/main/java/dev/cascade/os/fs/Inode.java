@@ -4,8 +4,10 @@ import dev.cascade.os.Errno;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A file of any kind, apart from its names. */
@@ -73,6 +75,12 @@ public abstract class Inode {
   @Nullable Folder parent;
   int links;
 
+  /** Its further names, in folders of an image that no program has looked into. */
+  int unseenNames;
+
+  /** Replaced at each change, as one may leave during an event. */
+  private List<Watcher> watchers = List.of();
+
   /** The descriptors and mappings that keep it after its last name. */
   int users;
 
@@ -138,9 +146,43 @@ public abstract class Inode {
     return attributes;
   }
 
-  /** Sets the owner of a new file, and the group with the same number. */
-  protected final void giveTo(int user) {
-    attributes = attributes.withOwner(user, user);
+  protected final void giveTo(FileUser user) {
+    attributes = attributes.withOwner(user.id(), user.group());
+  }
+
+  /** The real file that has its content; null if that is in the heap. */
+  public @Nullable String realPath() {
+    return null;
+  }
+
+  /** Notes that a program shares a mapping of that real file. */
+  public void shareRealContent() {}
+
+  /** Whether it lies on another file system than that of a host or container. */
+  public final boolean isSharedBeyond(Volume own) {
+    return !own.equals(own.of(this));
+  }
+
+  public final void watch(Watcher watcher) {
+    watchers = Stream.concat(watchers.stream(), Stream.of(watcher)).toList();
+  }
+
+  public final void unwatch(Watcher watcher) {
+    watchers = watchers.stream().filter(one -> !one.equals(watcher)).toList();
+  }
+
+  /** Tells its folder's watchers of an event, and then its own. */
+  public final void notice(int event) {
+    if (parent != null) {
+      parent.tell(event, this, name, 0);
+    }
+    tell(event, this, "", 0);
+  }
+
+  final void tell(int event, Inode subject, String entry, int cookie) {
+    for (Watcher watcher : watchers) {
+      watcher.notice(event, subject, entry, cookie);
+    }
   }
 
   /** Gives a new file the file system of its folder, and the group if that has the setgid bit. */
@@ -161,7 +203,7 @@ public abstract class Inode {
   final void joinGroupWithContent(int group) {
     joinGroup(group);
     if (this instanceof Folder folder) {
-      folder.entries.values().forEach(inner -> inner.joinGroupWithContent(group));
+      folder.entries().values().forEach(inner -> inner.joinGroupWithContent(group));
     }
   }
 
@@ -175,7 +217,7 @@ public abstract class Inode {
   }
 
   public int linkCount() {
-    return isMounted() ? 1 : links;
+    return isMounted() ? 1 : links + unseenNames;
   }
 
   /** Its {@code st_rdev}; 0 for a file that is no device. */
@@ -238,7 +280,7 @@ public abstract class Inode {
   protected void closed() {}
 
   final boolean exists() {
-    return links > 0 || users > 0;
+    return links > 0 || users > 0 || unseenNames > 0;
   }
 
   /** Follows each change of {@link #exists}. */
@@ -250,7 +292,7 @@ public abstract class Inode {
 
   /** The space that it takes, without its holes. */
   public final long usedBytes() {
-    return isOnDisk() || this instanceof RegularFile
+    return realPath() == null && (isOnDisk() || this instanceof RegularFile)
         ? blocks() * Volume.BLOCK_BYTES
         : Region.wholeBlocks(size());
   }
@@ -266,7 +308,13 @@ public abstract class Inode {
 
   /** A directory. */
   static final class Folder extends Inode {
-    final Map<String, Inode> entries = new TreeMap<>();
+    /** The folder of an image or of a bind mount with which it has begun. */
+    @Nullable LowerFile origin;
+
+    /** Whether no program has looked into that yet. */
+    boolean isUnread;
+
+    private final Map<String, Inode> entries = new TreeMap<>();
     private final Volume volume;
 
     Folder(Volume volume, int mode) {
@@ -274,9 +322,26 @@ public abstract class Inode {
       this.volume = volume;
     }
 
+    /** Gives an empty one the files of another. */
+    Folder over(LowerFile lower) {
+      origin = lower;
+      isUnread = true;
+      return this;
+    }
+
+    Map<String, Inode> entries() {
+      if (isUnread) {
+        Map<String, LowerFile> lower = Objects.requireNonNull(origin).children();
+        isUnread = false;
+        volume.withoutCharge(
+            () -> lower.forEach((entry, one) -> put(entry, one.inodeOn(volume), volume)));
+      }
+      return entries;
+    }
+
     /** Gives a name to a file, or to none. */
     void put(String entry, @Nullable Inode node, Volume volume) {
-      Inode old = node == null ? entries.remove(entry) : entries.put(entry, node);
+      Inode old = node == null ? entries().remove(entry) : entries().put(entry, node);
       if (old != null) {
         old.links--;
         volume.count(old);
@@ -291,8 +356,8 @@ public abstract class Inode {
 
     /** Deletes a name with all that is below it, outside the journal. */
     void removeAll(String entry) {
-      if (entries.get(entry) instanceof Folder inner) {
-        List.copyOf(inner.entries.keySet()).forEach(inner::removeAll);
+      if (entries().get(entry) instanceof Folder inner) {
+        List.copyOf(inner.entries().keySet()).forEach(inner::removeAll);
       }
       put(entry, null, volume);
     }
@@ -309,7 +374,7 @@ public abstract class Inode {
     public int linkCount() {
       return links == 0
           ? 0
-          : 2 + (int) entries.values().stream().filter(Folder.class::isInstance).count();
+          : 2 + (int) entries().values().stream().filter(Folder.class::isInstance).count();
     }
 
     @Override
@@ -319,7 +384,8 @@ public abstract class Inode {
 
     @Override
     public List<String> names() {
-      return volume.inListingOrder(entries.keySet());
+      return volume.inListingOrder(
+          entries().keySet().stream().filter(one -> !one.equals(ImageFiles.STORE)).toList());
     }
 
     @Override

@@ -22,7 +22,7 @@ final class MountTable {
   static final class Point {
     final Inode node;
     final String name;
-    final boolean isReadOnly;
+    boolean isReadOnly;
     Folder parent;
     private final @Nullable Folder home;
     private final String homeName;
@@ -44,13 +44,19 @@ final class MountTable {
 
   String container = "";
   List<Integer> groups = List.of();
+
+  /** Whether no file outside its points can be changed. */
+  boolean isRootReadOnly;
+
   private final Volume own;
+  private final List<Tmpfs> inMemory = new ArrayList<>();
   private final Map<String, Point> points = new TreeMap<>();
 
   /** The folders above the points, for paths at which installed software has none. */
   private final Map<String, Folder> above = new TreeMap<>();
 
   private @Nullable EmptyDirs shared;
+  private boolean isOfHost;
   private long memoryBytes = Long.MAX_VALUE;
 
   /** The part of the mode of an emptyDir that applies; null in a container of root. */
@@ -64,6 +70,7 @@ final class MountTable {
     int user = own.root.attributes.user(); // that of the program
     EmptyDirs pod = given.shared();
     shared = pod;
+    isOfHost = false;
     container = given.container();
     memoryBytes = given.memoryBytes();
     groups =
@@ -73,6 +80,8 @@ final class MountTable {
             .toList();
     own.advanceShared();
     FileTree tree = new FileTree(own, FileTree.INSTALLER, FileTree.Mounts.NONE, user);
+    boolean wasReadOnly = isRootReadOnly;
+    isRootReadOnly = false;
     Map<String, Point> found = new TreeMap<>();
     Map<Inode, Inode> covers = new LinkedHashMap<>();
     List<Mount> unfilled = pod.add(container, given.mounts());
@@ -89,7 +98,7 @@ final class MountTable {
           toEmptyDirs = mount.rights();
         }
         covers.put(covered, node);
-        if (unfilled.contains(mount)) {
+        if (unfilled.contains(mount) && own.root.origin == null) { // it hides those of an image
           fills.add(() -> fill(pod.volume, covered, node, covers));
         }
         found.put(covered.path(), new Point(covered, node, mount.isReadOnly()));
@@ -104,9 +113,43 @@ final class MountTable {
       }
     }
     fills.forEach(pod.volume::withoutCharge);
+    isRootReadOnly = wasReadOnly;
     points.putAll(found);
     attach();
     showOwners();
+  }
+
+  /** Removes the mounts of an image's earlier start. */
+  void reset(String name, @Nullable EmptyDirs volumes) {
+    shared = volumes;
+    isOfHost = true;
+    container = name;
+    own.advanceShared();
+    detach();
+    points.clear();
+    inMemory.forEach(Tmpfs::clear);
+    inMemory.clear();
+    isRootReadOnly = false;
+  }
+
+  /** Returns the root of one that lasts until the next reset. */
+  Inode newTmpfs() {
+    Tmpfs made = new Tmpfs(own, Tmpfs.BYTES_MAX, mode -> new RegularFile(own, mode));
+    made.root.links = 1;
+    inMemory.add(made);
+    return made.root;
+  }
+
+  void add(Inode covered, Inode node) {
+    Point point = new Point(covered, node, false);
+    points.put(covered.path(), point);
+    point.attach();
+  }
+
+  /** Makes some points read-only, and perhaps all outside any point. */
+  void protect(List<String> paths, boolean isWholeRoot) {
+    paths.forEach(path -> Objects.requireNonNull(points.get(path)).isReadOnly = true);
+    isRootReadOnly = isWholeRoot;
   }
 
   /**
@@ -137,22 +180,23 @@ final class MountTable {
    */
   private static void fill(Volume pod, Inode source, Inode target, Map<Inode, Inode> covers) {
     if (source instanceof Folder from && target instanceof Folder to) {
-      from.entries.forEach(
-          (name, original) -> {
-            boolean isPoint = covers.containsKey(original);
-            if (!to.entries.containsKey(name)) {
-              Inode copy =
-                  isPoint && original instanceof RegularFile
-                      ? new RegularFile(pod, 0)
-                      : Image.copyOf(original, pod);
-              copy.attributes = original.attributes;
-              copy.inherit(to);
-              to.put(name, copy, pod);
-            }
-            if (!isPoint) {
-              fill(pod, original, Objects.requireNonNull(to.entries.get(name)), covers);
-            }
-          });
+      from.entries()
+          .forEach(
+              (name, original) -> {
+                boolean isPoint = covers.containsKey(original);
+                if (!to.entries().containsKey(name)) {
+                  Inode copy =
+                      isPoint && original instanceof RegularFile
+                          ? new RegularFile(pod, 0)
+                          : Image.copyOf(original, pod);
+                  copy.attributes = original.attributes;
+                  copy.inherit(to);
+                  to.put(name, copy, pod);
+                }
+                if (!isPoint) {
+                  fill(pod, original, Objects.requireNonNull(to.entries().get(name)), covers);
+                }
+              });
     }
   }
 
@@ -172,6 +216,11 @@ final class MountTable {
       point.node.parent = point.home;
       point.node.name = point.homeName;
     }
+  }
+
+  /** Whether its shared file system lies on no disk of its host. */
+  boolean sharesWithHosts() {
+    return isOfHost;
   }
 
   boolean isEmpty() {

@@ -97,6 +97,7 @@ public final class OpenFile {
       count = store((RegularFile) node, start, data);
     }
     position = at == HERE ? start + count : position;
+    node.notice(Watcher.IN_MODIFY);
     return count;
   }
 

@@ -28,11 +28,19 @@ public final class RealFile extends Inode {
     this.size = kind == Kind.FILE ? real.length() : BLOCK_BYTES;
   }
 
+  /** Creates one that only serves as the content of another file. */
+  RealFile(File real, long size) {
+    super(Kind.FILE, real.getPath(), 0, 0, HostDisk.START_NANOS);
+    this.real = real;
+    this.size = size;
+  }
+
   /** Returns one that another thread can read. */
   RealFile twin() {
     return new RealFile(real, path(), number, attributes.mode());
   }
 
+  @Override
   public String realPath() {
     return real.getPath();
   }

@@ -65,9 +65,9 @@ public final class RealFolder {
     List<String> names = List.of(path.split("/", -1));
     Inode.Folder parent = root;
     for (String name : names.subList(0, names.size() - 1)) {
-      parent = (Inode.Folder) Objects.requireNonNull(parent.entries.get(name));
+      parent = (Inode.Folder) Objects.requireNonNull(parent.entries().get(name));
     }
-    if (!parent.entries.containsKey(names.get(names.size() - 1))) {
+    if (!parent.entries().containsKey(names.get(names.size() - 1))) {
       parent.put(names.get(names.size() - 1), node, volume);
     }
   }

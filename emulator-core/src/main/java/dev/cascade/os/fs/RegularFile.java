@@ -72,6 +72,9 @@ final class RegularFile extends Inode {
   /** The real file that has its content, until {@link #load}. */
   private @Nullable RealFile original;
 
+  /** Whether a shared mapping shows that real file, and would miss a change. */
+  private boolean isOriginalShared;
+
   private long lastResize;
   private long firstLostResize = Long.MAX_VALUE;
   private boolean wasEmptied;
@@ -90,6 +93,16 @@ final class RegularFile extends Inode {
     this.attributes = original.attributes;
   }
 
+  @Override
+  public @Nullable String realPath() {
+    return original == null ? null : original.realPath();
+  }
+
+  @Override
+  public void shareRealContent() {
+    isOriginalShared = true;
+  }
+
   /** The real file that still has its content. */
   @Nullable RealFile unloaded() {
     return original;
@@ -100,6 +113,11 @@ final class RegularFile extends Inode {
     RealFile real = original;
     if (real == null) {
       return;
+    } else if (isOriginalShared) {
+      volume.refuse(
+          "The program opens a given file (%s) for writing after a shared mapping of it, which is not emulated. Maybe let it copy the file first?"
+              .formatted(path()));
+      throw Errno.EIO.failure();
     } else if (real.size() > Volume.MEMORY_BYTES_MAX) {
       volume.refuse(
           "The program changes or maps a given file (%s) of more than %d MiB. Maybe give it a smaller one?"

@@ -115,6 +115,6 @@ public final class Tmpfs implements FileTree.Host {
 
   /** Deletes all its files. */
   public void clear() {
-    List.copyOf(root.entries.keySet()).forEach(root::removeAll);
+    List.copyOf(root.entries().keySet()).forEach(root::removeAll);
   }
 }

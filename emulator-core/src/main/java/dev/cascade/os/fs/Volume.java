@@ -8,6 +8,7 @@ import dev.cascade.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +48,14 @@ public final class Volume implements HostFiles.Own {
   final MountTable mountTable = new MountTable(this);
   final Inode.Folder root;
   final Set<RegularFile> mapped = new LinkedHashSet<>();
+
+  /** The files of an image that have several names. */
+  final Map<LowerFile, Inode> hardLinks = new LinkedHashMap<>();
+
   long wallNanos;
   long unsyncedBytes;
   long truncations;
+  int moves;
   boolean hasMappedForStores;
 
   /** Stands for the seed of the hash by which ext4 orders a folder's names. */
@@ -120,7 +126,8 @@ public final class Volume implements HostFiles.Own {
 
   @Override
   public boolean hasMappedForStores() {
-    return hasMappedForStores;
+    Volume shared = mountTable.sharedVolume();
+    return hasMappedForStores || (shared != null && shared.hasMappedForStores);
   }
 
   void advanceShared() {
@@ -151,7 +158,7 @@ public final class Volume implements HostFiles.Own {
       node.claimant = mountTable.container;
     } else if (node.claimant != null && !node.claimant.equals(mountTable.container)) {
       refuse(
-          "Two containers (%s and %s) share a lock, mapping, socket or pipe (%s), which is not emulated. Maybe let them talk over localhost, or run both in one container?"
+          "Two containers (%s and %s) share a lock, mapping, socket or pipe (%s), which is not emulated. Maybe let them talk over the network, or run both in one container?"
               .formatted(node.claimant, mountTable.container, node.path()));
       throw Errno.EIO.failure();
     }
@@ -165,6 +172,10 @@ public final class Volume implements HostFiles.Own {
   public void slow(long latencyNanos, long atNanos) {
     advance(atNanos);
     aging.slow(latencyNanos, atNanos);
+  }
+
+  private boolean isSafe() {
+    return dirty.isEmpty() && mapped.isEmpty() && journal.isCommitted(numbers);
   }
 
   private void writeBack(RegularFile file) {
@@ -273,6 +284,13 @@ public final class Volume implements HostFiles.Own {
   void release(Inode node) {
     node.users--;
     count(node);
+    noticeIfGone(node);
+  }
+
+  static void noticeIfGone(Inode node) {
+    if (!node.exists() && !node.isMounted()) {
+      node.tell(Watcher.IN_DELETE_SELF, node, "", 0);
+    }
   }
 
   void detachMirror(RegularFile file) {
@@ -338,6 +356,11 @@ public final class Volume implements HostFiles.Own {
     if (aging.isAhead()) {
       refuse(
           "The host has crashed while its slow disk had more unsynced changes than the emulation can undo. Maybe write less during the disk fault?");
+    }
+    Volume shared = mountTable.sharedVolume();
+    if (mountTable.sharesWithHosts() && shared != null && !shared.isSafe()) {
+      refuse(
+          "The host has crashed while a volume that it shares had unsynced changes. Their loss is not emulated, as the other hosts go on. Maybe kill its program instead, or share less?");
     }
     aging.stop();
     List.copyOf(mapped).forEach(this::detachMirror);

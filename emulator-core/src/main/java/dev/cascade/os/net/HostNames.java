@@ -54,7 +54,7 @@ public final class HostNames {
     for (HostInfo host : network.hosts()) {
       if (host.name().equals(wanted)) {
         return List.of(Ipv4.ofHost(wanted));
-      } else if (host.entry().equals(wanted)) {
+      } else if (host.entry().equals(wanted) || network.aliasesOf(host.entry()).contains(wanted)) {
         found.add(Ipv4.ofHost(host.name()));
       }
     }

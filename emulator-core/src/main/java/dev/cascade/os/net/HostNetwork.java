@@ -117,7 +117,8 @@ public final class HostNetwork extends HostKernel {
       step.work().run();
     } else if (message instanceof Packet.Syn syn) {
       var unused = arrived(syn);
-    } else if (message instanceof Packet.Datagram query && query.to().equals(NameServer.ADDRESS)) {
+    } else if (message instanceof Packet.Datagram query
+        && NameServer.ADDRESSES.contains(query.to())) {
       NameServer.answer(this, query);
     } else if (message instanceof Packet.Datagram datagram) {
       deliver(datagram, env()::dropped, notice -> env().send(datagram.sender(), notice));

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Answers DNS queries (RFC 1035, section 4) for libraries that have their own resolver. */
 final class NameServer {
-  static final IpPort ADDRESS = Packet.Datagram.NAME_SERVER;
+  static final List<IpPort> ADDRESSES = Packet.Datagram.NAME_SERVERS;
 
   static final Label QUERY = Label.decoded("DNS query", "DNS query", Caption.Role.FOLDED);
   private static final Label ANSWER =
@@ -122,7 +122,8 @@ final class NameServer {
     host.env()
         .send(
             datagram.sender(),
-            new Packet.Datagram(host.env().self(), ADDRESS, datagram.from(), false, reply, label));
+            new Packet.Datagram(
+                host.env().self(), datagram.to(), datagram.from(), false, reply, label));
   }
 
   /** Returns null unless it is a standard query with one question. */

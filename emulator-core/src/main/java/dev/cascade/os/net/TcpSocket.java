@@ -469,8 +469,14 @@ public final class TcpSocket extends IpSocket {
       ((LowLevel) process.env).httpCalls().answered(this, status);
     }
     if (servesProgram(passage)) {
-      String entry = process.env.host().entry();
-      calls().read(this, entry, bytes, passage.httpRequestsBegun(), passage.httpRequestsEnded());
+      calls()
+          .read(
+              this,
+              connection().peer().host(),
+              process.env.host(),
+              bytes,
+              passage.httpRequestsBegun(),
+              passage.httpRequestsEnded());
     }
     return bytes;
   }

@@ -171,7 +171,7 @@ public final class UdpSocket extends IpSocket {
             target,
             Ipv4.isMulticast(target.ip()) && usesLoopback(target.ip()),
             new String(bytes, StandardCharsets.ISO_8859_1),
-            target.equals(NameServer.ADDRESS)
+            NameServer.ADDRESSES.contains(target)
                 ? NameServer.QUERY
                 : label(
                     bytes.length,
@@ -179,7 +179,7 @@ public final class UdpSocket extends IpSocket {
                     Math.min(source.port(), target.port()),
                     process.caller.threadName()));
     for (Address receiver : receivers) {
-      if (receiver.equals(network.env().self()) && !target.equals(NameServer.ADDRESS)) {
+      if (receiver.equals(network.env().self()) && !NameServer.ADDRESSES.contains(target)) {
         HostKernel.sendAsEffect(
             process.env,
             receiver,

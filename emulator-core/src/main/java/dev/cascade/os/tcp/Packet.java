@@ -174,15 +174,16 @@ public sealed interface Packet extends WireMessage {
       String bytes,
       Label label)
       implements Packet, ProgramDatagram {
-    /** 127.0.0.53, the address of systemd-resolved. Each host's /etc/resolv.conf names it. */
-    public static final IpPort NAME_SERVER = new IpPort(0x7f000035, 53);
+    /** 127.0.0.53 and 127.0.0.11, the addresses of systemd-resolved and of Docker's name server. */
+    public static final List<IpPort> NAME_SERVERS =
+        List.of(new IpPort(0x7f000035, 53), new IpPort(0x7f00000b, 53));
 
     /** Bytes of the headers of Ethernet, IPv4 and UDP. */
     private static final int UDP_HEADER_BYTES = 42;
 
     @Override
     public boolean looksUpName() {
-      return to.equals(NAME_SERVER) || from.equals(NAME_SERVER);
+      return NAME_SERVERS.contains(to) || NAME_SERVERS.contains(from);
     }
 
     @Override

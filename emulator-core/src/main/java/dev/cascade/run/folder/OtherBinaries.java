@@ -23,7 +23,7 @@ public final class OtherBinaries {
         .filter(path -> !recorded.containsKey(path))
         .flatMap(path -> replaced(recorded, path).stream())
         .findFirst()
-        .or(() -> changed(recorded))
+        .or(() -> changed(recorded, Design.images(scenario)))
         .map("The run was made with other binaries: %s."::formatted);
   }
 
@@ -35,10 +35,16 @@ public final class OtherBinaries {
         .map(old -> "it used %s, and now that is %s".formatted(old, path));
   }
 
-  private static Optional<String> changed(Map<String, String> recorded) {
+  private static Optional<String> changed(
+      Map<String, String> recorded, Map<String, String> images) {
     List<String> paths =
         recorded.keySet().stream()
-            .filter(path -> !UsedBinaries.hashOf(path).orElse("").equals(recorded.get(path)))
+            .filter(
+                path ->
+                    !Optional.ofNullable(images.get(path))
+                        .or(() -> UsedBinaries.hashOf(path))
+                        .orElse("")
+                        .equals(recorded.get(path)))
             .toList();
     return paths.stream()
         .findFirst()

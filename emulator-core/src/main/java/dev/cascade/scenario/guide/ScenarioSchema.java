@@ -16,6 +16,7 @@ import dev.cascade.property.Expectation;
 import dev.cascade.property.PropertySpec;
 import dev.cascade.property.SteadyState;
 import dev.cascade.property.TimelineEntry;
+import dev.cascade.scenario.ComposeReader;
 import dev.cascade.scenario.Forms;
 import dev.cascade.scenario.Kills;
 import dev.cascade.scenario.Link;
@@ -109,6 +110,13 @@ public final class ScenarioSchema {
   private ObjectNode spec() {
     ObjectNode spec = types.object(RecordShape.of(Timing.class));
     ObjectNode properties = (ObjectNode) spec.get("properties");
+    properties.set(
+        ComposeReader.KEY,
+        types
+            .of(ComposeReader.Keys.class)
+            .put(
+                "description",
+                "Compose files whose services run from their images. An entry of the topology changes or replaces the one with its name."));
     for (Section section : Section.values()) {
       properties.set(section.key, section(section).put("description", section.description));
     }

@@ -70,7 +70,10 @@ final class PreparedStart implements Run.Witness {
             .filter(one -> !RunsStories.isOwn(one.shown().process()))
             .toList();
     for (ProgramLife one : programs) {
-      if (inspection.programAt(one.shown()).isEmpty()) {
+      if (inspection.hasSharedDisk()) {
+        problem = "its hosts share a volume.";
+        return false;
+      } else if (inspection.programAt(one.shown()).isEmpty()) {
         problem = "%s is a pod, whose files end with it.".formatted(one.shown().host());
         return false;
       } else if (one.stop() == ProgramLife.Stop.KILLED) {

@@ -183,7 +183,8 @@ final class StorySearch {
                         .map(run -> runner.run(run.plan.resting(time)).story())
                         .filter(story -> StoryMistakes.inAttempts(story).isEmpty())
                         .toList()),
-            terms.approvals());
+            terms.approvals(),
+            host -> terms.names(host.replaceFirst("-\\d+$", ""), host));
     states = found;
     return StoryMistakes.inStates(found, first().story())
         .map(first()::inconclusive)

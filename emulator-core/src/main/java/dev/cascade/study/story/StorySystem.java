@@ -110,10 +110,12 @@ public final class StorySystem {
 
   synchronized Scenario scenarioOf(StoryPlan plan, List<Point.Trigger> faults) {
     Emulation plain = system.with(teller.apply(plan));
-    return (faults.isEmpty()
-            ? plain
-            : plain.with(DrawnSteps.adding(faults.stream().map(Point.Trigger::yaml).toList())))
-        .scenario()
-        .schedule(Schedule.RANDOM);
+    Scenario scenario =
+        (faults.isEmpty()
+                ? plain
+                : plain.with(DrawnSteps.adding(faults.stream().map(Point.Trigger::yaml).toList())))
+            .scenario()
+            .schedule(Schedule.RANDOM);
+    return plan.isOfFirstStart() ? Design.fromZero(scenario) : scenario;
   }
 }

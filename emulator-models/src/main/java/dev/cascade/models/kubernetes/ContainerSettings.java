@@ -24,7 +24,8 @@ record ContainerSettings(
     @Nullable ProbeConfig readiness,
     @Nullable ProbeConfig liveness,
     Duration preStop,
-    @Nullable PreStopRequest preStopRequest) {
+    @Nullable PreStopRequest preStopRequest,
+    List<String> postStart) {
   static ContainerSettings of(DeploymentConfig deployment) {
     Duration startTime = deployment.extras().startTime();
     return new ContainerSettings(
@@ -36,7 +37,8 @@ record ContainerSettings(
         deployment.readiness(),
         deployment.liveness(),
         deployment.preStop(),
-        deployment.extras().preStopRequest());
+        deployment.extras().preStopRequest(),
+        deployment.extras().postStart());
   }
 
   static ContainerSettings of(String deployment, SidecarConfig sidecar) {
@@ -50,7 +52,8 @@ record ContainerSettings(
         own.readiness(),
         own.liveness(),
         own.preStop(),
-        own.preStopRequest());
+        own.preStopRequest(),
+        own.postStart());
   }
 
   /** Returns the containers of a deployment that run real programs, the pod's own first. */
@@ -78,6 +81,13 @@ record ContainerSettings(
 
   List<ProbeConfig> probes() {
     return Stream.of(startupProbe, readiness, liveness).filter(Objects::nonNull).toList();
+  }
+
+  /** Whether a probe or a hook runs a command in it. */
+  boolean runsCommands() {
+    return !postStart.isEmpty()
+        || (preStopRequest != null && preStopRequest.path() == null)
+        || probes().stream().anyMatch(probe -> !probe.extras().command().isEmpty());
   }
 
   /** The time from the container's start until its program begins; none for a model. */

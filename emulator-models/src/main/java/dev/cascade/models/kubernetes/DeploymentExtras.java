@@ -23,7 +23,7 @@ record DeploymentExtras(
             "Time from a container's start until its real program begins, whose own code takes no time. If absent, 10s for a JVM and 1s for a Linux program, which are guesses, or none after startup work.")
         @Nullable Duration startTime,
     @JsonPropertyDescription(
-            "A preStop hook that requests a path, in place of one that sleeps. The SIGTERM follows its answer.")
+            "A preStop hook that requests a path or runs a command, in place of one that sleeps. The SIGTERM follows its answer.")
         @Nullable PreStopRequest preStopRequest,
     @JsonPropertyDescription(
             "The real program's port for each port of its services, as {80: 8080}; 0 refuses. If absent, a service passes each port on as it is.")
@@ -40,13 +40,17 @@ record DeploymentExtras(
             "Whether real programs that look up its service get the addresses of the ready pods, as with clusterIP: None.")
         boolean headless,
     @JsonPropertyDescription("Volumes in the container of its real program.")
-        List<MountConfig> mounts) {
+        List<MountConfig> mounts,
+    @JsonPropertyDescription(
+            "Program and arguments of a hook in the container of a Linux program. Probes and later containers wait for it, and its failure restarts the container.")
+        List<String> postStart) {
   DeploymentExtras {
     if (readyAfter != null) {
       Durations.requirePositive("readyAfter", readyAfter);
     }
     DeploymentChecks.notNegative("startTime", startTime);
     checkTarget(targetPort);
+    postStart = List.copyOf(postStart);
     mounts = List.copyOf(mounts);
     ports = Collections.unmodifiableMap(new TreeMap<>(ports));
     for (Map.Entry<String, Integer> port : ports.entrySet()) {

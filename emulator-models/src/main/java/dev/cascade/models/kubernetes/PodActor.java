@@ -47,6 +47,9 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
   /** Least time from the SIGTERM to the kill (minimumGracePeriodInSeconds, kuberuntime). */
   private static final Duration MINIMUM_GRACE = Duration.ofSeconds(2);
 
+  /** A kubelet sets no limit to a postStart hook; this one is longer than any run needs. */
+  private static final Duration HOOK_TIME_MAX = Duration.ofHours(1);
+
   /**
    * Mailbox slots for each container. The bound is structural: a container has at most an exit, a
    * few timers and a verdict of each probe under way.
@@ -127,6 +130,10 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
 
   private record Removed(boolean isDone) implements Command {}
 
+  /** The postStart hook of a container has ended. */
+  private record Prepared(int container, int run, boolean hasSucceeded, boolean isWarm)
+      implements Command {}
+
   /** The request of the program's preStop hook has ended. */
   private record HookEnded(int run) implements Command {}
 
@@ -172,6 +179,9 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
   /** The start that waits until the pod's proxy is ready, or a native sidecar has started. */
   private @Nullable StartDue held;
 
+  /** The sidecar whose first start has yet to be followed by that of the next container. */
+  private @Nullable PodContainer uncontinued;
+
   /** When the grace period of the program ends. */
   private long graceEndNanos;
 
@@ -207,6 +217,8 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
         state = State.RUNNING;
         probes.beginAsPassing(false);
         real.sidecars().forEach(one -> one.probes.beginAsPassing(one.endsLast));
+        real.sidecars().forEach(one -> prepare(one.container, true));
+        prepare(containers.program(), true);
       }
     }
     updateReadiness();
@@ -228,6 +240,7 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
         .onMessage(Judged.class, this::onJudged)
         .onMessage(Booted.class, this::onBooted)
         .onMessage(SidecarDue.class, this::onSidecarDue)
+        .onMessage(Prepared.class, this::onPrepared)
         .onMessage(HookEnded.class, this::onHookEnded)
         .onMessage(HookRedirected.class, this::onHookRedirected)
         .onMessage(HookNeedsTls.class, this::onHookNeedsTls)
@@ -327,10 +340,10 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
       }
       case SIDECAR -> {
         containers.startSidecar(container);
-        real.sidecarOf(container).ifPresent(sidecar -> sidecar.probes.begin());
         if (container.restarts() == 0) {
-          startNext(container);
+          uncontinued = container;
         }
+        prepare(container, false);
       }
       case PROGRAM -> {
         StartupConfig startup = spec.template().startup();
@@ -341,13 +354,64 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
           state = State.STARTING;
           containers.startUp(startup);
         }
-        probes.begin();
+        prepare(container, false);
         Duration readyAfter = spec.template().extras().readyAfter();
         if (readyAfter != null && containers.program().restarts() == 0) {
           isHeldBack = true;
           schedule(Due.READY, readyAfter);
         }
       }
+    }
+  }
+
+  /** Runs the postStart hook of a container that has just started, if it has one. */
+  private void prepare(PodContainer container, boolean isWarm) {
+    List<String> hook =
+        container.role() == Role.PROGRAM
+            ? spec.template().extras().postStart()
+            : real.sidecarOf(container).map(one -> one.settings.postStart()).orElse(List.of());
+    int run = container.run();
+    if (!hook.isEmpty()) {
+      new ContainerExec(container.process(), hook, HOOK_TIME_MAX, true)
+          .run(env, passes -> new Prepared(container.index(), run, passes, isWarm));
+    } else if (!isWarm) {
+      goOnAfter(container);
+    }
+  }
+
+  private Behavior<Command> onPrepared(Prepared prepared) {
+    PodContainer container = containers.get(prepared.container());
+    if (prepared.run() != container.run() || isEnding()) {
+      return this;
+    } else if (!prepared.hasSucceeded()) {
+      restart(container, "post-start");
+    } else if (!prepared.isWarm()) {
+      goOnAfter(container);
+    }
+    return updateReadiness();
+  }
+
+  private void goOnAfter(PodContainer container) {
+    if (container.role() == Role.PROGRAM) {
+      probes.begin();
+      return;
+    }
+    real.sidecarOf(container).ifPresent(sidecar -> sidecar.probes.begin());
+    if (container.equals(uncontinued)) {
+      uncontinued = null;
+      startNext(container);
+    }
+  }
+
+  /** Starts the containers that have waited for a sidecar, if they need not wait any more. */
+  private void releaseAfter(RealSidecar sidecar) {
+    real.releaseWarm();
+    StartDue next = held;
+    if (next != null
+        && next.container() == sidecar.container.index() + 1
+        && !sidecar.holdsOthers()) {
+      held = null;
+      onStartDue(next);
     }
   }
 
@@ -388,7 +452,11 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
     if (done.run() != container.run() || isEnding()) {
       return this;
     }
-    if (container.role() == Role.INIT) {
+    if (container.role() == Role.SIDECAR) {
+      container.complete();
+      releaseAfter(real.sidecarOf(container).orElseThrow());
+      return updateReadiness();
+    } else if (container.role() == Role.INIT) {
       container.kill();
       state = State.PENDING;
       return onStartDue(new StartDue(container.index() + 1));
@@ -429,11 +497,7 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
     RealSidecar sidecar = real.sidecarOf(containers.get(judged.container())).orElse(null);
     if (sidecar != null) {
       sidecar.judged(judged, gracePeriod());
-      real.releaseWarm();
-      if (held != null && held.container() == judged.container() + 1 && !sidecar.holdsOthers()) {
-        onStartDue(held);
-        held = null;
-      }
+      releaseAfter(sidecar);
     } else if (probes.isFatal(judged) && state != State.STOPPING) {
       state = State.STOPPING;
       failed = judged.purpose();
@@ -493,6 +557,7 @@ final class PodActor extends AbstractBehavior<PodActor.Command> {
       request.send(
           env,
           spec,
+          spec.process(),
           host.programs().addressOf(spec),
           grace,
           new HookEnded(containers.program().run()));

@@ -25,7 +25,9 @@ final class PodContainer {
     /** Running, as far as the kubelet has seen. */
     RUNNING,
     /** Exited or killed. */
-    ENDED
+    ENDED,
+    /** A real init container that has succeeded. */
+    COMPLETED
   }
 
   private final Env<PodActor.Command> env;
@@ -111,6 +113,11 @@ final class PodContainer {
       env.control().kill(current);
       current = null;
     }
+  }
+
+  void complete() {
+    kill();
+    state = State.COMPLETED;
   }
 
   /** Counts a restart and returns its back-off. */

@@ -149,7 +149,10 @@ final class PodContainers {
       awaited.add(container.index());
       age = ContainerStart.Age.OLD;
       if (sidecars.subList(0, container.index() - inits).stream()
-          .anyMatch(one -> one.extras().endsLast() && one.extras().startupProbe() != null)) {
+          .anyMatch(
+              one ->
+                  one.extras().runsOnce()
+                      || (one.extras().endsLast() && one.extras().startupProbe() != null))) {
         held.add(container.index());
         age = ContainerStart.Age.HELD;
       }
@@ -161,7 +164,7 @@ final class PodContainers {
           }
         };
     host.programs().openNetwork(env, pod);
-    container.start(host.programs().real(pod, sidecar, age, onBoot));
+    container.start(host.programs().real(pod, sidecar, age, onBoot, whenDone(container)));
   }
 
   /** Lets the real program of a warm start begin; does nothing for any other. */
@@ -187,7 +190,11 @@ final class PodContainers {
     List<PodContainer> ended = new ArrayList<>();
     for (PodContainer container : all.subList(inits, all.size())) {
       if (!container.adopt()) {
-        ended.add(container);
+        if (container != program() && configOf(container).extras().runsOnce()) {
+          container.complete();
+        } else {
+          ended.add(container);
+        }
       } else if (pod.template().isReal()
           && (container == program() || configOf(container).extras().config() != null)) {
         ProgramPods.release(env, container.process()); // the earlier kubelet may have held it
@@ -204,7 +211,9 @@ final class PodContainers {
   boolean areUp() {
     return program().is(State.RUNNING)
         && proxy.map(PodProxy::isReady).orElse(true)
-        && sidecars().stream().allMatch(one -> one.is(State.RUNNING) || one.is(State.WAITING));
+        && sidecars().stream()
+            .allMatch(
+                one -> one.is(State.RUNNING) || one.is(State.WAITING) || one.is(State.COMPLETED));
   }
 
   /** Tells the agents that leave their pool to do so; false if there are none. */

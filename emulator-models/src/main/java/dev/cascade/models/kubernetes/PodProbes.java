@@ -182,7 +182,8 @@ final class PodProbes {
     ActorRef<PodActor.Command> self = env.context().getSelf();
     int of = round;
     Prober.Probe probe =
-        new Prober.Probe(pod, ip, purpose, config, delayLeft(config), isSpread, before);
+        new Prober.Probe(
+            pod, container.process(), ip, purpose, config, delayLeft(config), isSpread, before);
     probers.put(
         purpose,
         env.spawn(

@@ -105,7 +105,8 @@ final class PodPrograms {
       PodSpec pod,
       @Nullable SidecarConfig sidecar,
       ContainerStart.Age age,
-      Consumer<Boolean> onBoot) {
+      Consumer<Boolean> onBoot,
+      Runnable onSuccess) {
     ContainerSettings settings =
         sidecar == null
             ? ContainerSettings.of(pod.template())
@@ -122,7 +123,8 @@ final class PodPrograms {
             settings.startTime(),
             pod.version() > 0,
             sidecar == null ? pod.template().extras().mounts() : sidecar.extras().mounts(),
-            onBoot);
+            onBoot,
+            sidecar != null && sidecar.extras().runsOnce() ? onSuccess : null);
     return settings
         .real()
         .orElseThrow()

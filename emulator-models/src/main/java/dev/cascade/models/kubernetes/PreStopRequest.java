@@ -9,28 +9,41 @@ import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.Purpose;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** A preStop hook that sends a GET request, and lasts until the answer. */
+/** A preStop hook that sends a GET request or runs a command, and lasts until that is over. */
 record PreStopRequest(
-    @JsonPropertyDescription("Path that the hook requests.") String path,
+    @JsonPropertyDescription("Path that the hook requests.") @Nullable String path,
     @JsonPropertyDescription(
             "Port of a real program that the hook asks. If absent, the pod's httpPort.")
         @Nullable Integer port,
-    @JsonPropertyDescription("Headers of the request.") Map<String, String> headers) {
+    @JsonPropertyDescription("Headers of the request.") Map<String, String> headers,
+    @JsonPropertyDescription(
+            "Program and arguments that it runs in the container of a Linux program, in place of a request.")
+        List<String> command) {
   PreStopRequest {
     DeploymentChecks.port(port);
     headers = Headers.of(headers);
+    command = List.copyOf(command);
+    if ((path == null) == command.isEmpty()) {
+      throw new IllegalArgumentException("A preStopRequest needs either a path or a command.");
+    }
   }
 
   /** Sends it to a pod. Whatever the outcome, the hook is over then. */
   void send(
       Env<PodActor.Command> env,
       PodSpec pod,
+      String process,
       @Nullable String ip,
       Duration grace,
       PodActor.Command whenOver) {
+    if (path == null) {
+      new ContainerExec(process, command, grace, false).run(env, _ -> whenOver);
+      return;
+    }
     new Hook(pod, 0, env.monotonicNanos() + grace.toNanos(), whenOver)
         .send(env, PodCall.of(pod, ip, "lifecycle", port, path, headers));
   }

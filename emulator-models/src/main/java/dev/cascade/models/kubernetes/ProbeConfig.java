@@ -82,6 +82,10 @@ public record ProbeConfig(
       throw new IllegalArgumentException(
           "A TCP probe only connects, and requests no path (" + path + "). Maybe leave it out?");
     }
+    if (!extras.command().isEmpty() && (type != Type.EXEC || path != null || cpu != null)) {
+      throw new IllegalArgumentException(
+          "A probe with a command needs type: exec, and has no path or cpu.");
+    }
     if (type != Type.EXEC && cpu != null) {
       throw new IllegalArgumentException(
           "Only a probe that runs a command has a cpu. Maybe type: exec?");

@@ -49,6 +49,7 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
   /**
    * One probe of a pod.
    *
+   * @param process that of its container
    * @param ip null for a modelled pod
    * @param delay the rest of its initialDelay
    * @param isSpread whether its period has a random phase; otherwise the period begins now
@@ -56,6 +57,7 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
    */
   record Probe(
       PodSpec pod,
+      String process,
       @Nullable String ip,
       Purpose purpose,
       ProbeConfig config,
@@ -64,6 +66,7 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
       @Nullable Boolean before) {}
 
   private final Address pod;
+  private final ContainerExec exec;
   private final PodCall first;
   private final Purpose purpose;
   private final ProbeConfig config;
@@ -96,9 +99,11 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
             requireNonNullElse(config.path(), Server.GRPC_HEALTH),
             config.extras().headers());
     this.call = first;
+    this.exec =
+        new ContainerExec(probe.process(), config.extras().command(), config.timeout(), false);
     this.verdict = verdict;
     this.state = new ProbeState(config, probe.before());
-    if (config.type() == ProbeConfig.Type.EXEC) {
+    if (config.type() == ProbeConfig.Type.EXEC && exec.command().isEmpty()) {
       env.spawn(ProbeCommand.NAME, ProbeCommand.spec(probe.pod(), config));
     }
     timers.startTimerAtFixedRate(ProbeDue.INSTANCE, untilFirst(probe), config.period());
@@ -131,7 +136,12 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
     deadlineNanos = env.monotonicNanos() + config.timeout().toNanos();
     redirects = 0;
     call = first;
-    if (config.type() != ProbeConfig.Type.TCP) {
+    if (!exec.command().isEmpty()) {
+      exec.run(
+          env,
+          passes ->
+              new Probed(passes ? new Outcome.Reply(HttpResponse.OK) : new Outcome.Refused()));
+    } else if (config.type() != ProbeConfig.Type.TCP) {
       ask();
     } else if (call.ip() != null) {
       checkPort();

@@ -96,20 +96,28 @@ final class RealProgramChecks {
           container.probes().stream()
               .anyMatch(
                   probe ->
-                      probe.type() == ProbeConfig.Type.EXEC
+                      (probe.type() == ProbeConfig.Type.EXEC && probe.extras().command().isEmpty())
                           || probe.type() == ProbeConfig.Type.GRPC),
-          "The real program of (%s) can be probed only by HTTP or TCP. Maybe {type: tcp}, or a path?",
+          "The real program of (%s) can be probed only by HTTP, TCP or a command. Maybe {type: tcp}, or a path?",
           container.name());
       refuseIf(
           httpPorts == 0
-              && ((hook != null && hook.port() == null)
-                  || container.probes().stream().anyMatch(probe -> probe.extras().port() == null)),
+              && ((hook != null && hook.port() == null && hook.path() != null)
+                  || container.probes().stream()
+                      .anyMatch(
+                          probe ->
+                              probe.extras().port() == null && probe.extras().command().isEmpty())),
           "A probe or hook of (%s) has no port, and its pod has no httpPort. Maybe port: 8080?",
           container.name());
     }
   }
 
   private static void checkHook(ContainerSettings container) {
+    refuseIf(
+        container.runsCommands()
+            && container.real().filter(one -> one.model().runsCommands()).isEmpty(),
+        "A probe or hook of (%s) runs a command, which only a Linux program can. Maybe {type: tcp}, or a path?",
+        container.name());
     refuseIf(
         container.preStopRequest() != null && !container.preStop().isZero(),
         "A container has one preStop hook, but (%s) has a preStop and a preStopRequest. Maybe leave one out?",

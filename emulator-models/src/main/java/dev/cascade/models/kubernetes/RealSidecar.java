@@ -20,11 +20,12 @@ final class RealSidecar {
   final PodContainer container;
   final PodProbes probes;
   final boolean endsLast;
+  final boolean runsOnce;
   private final Env<PodActor.Command> env;
   private final TimerScheduler<PodActor.Command> timers;
   private final PodSpec pod;
   private final @Nullable String ip;
-  private final ContainerSettings settings;
+  final ContainerSettings settings;
 
   /** The probe that it has failed, while it stops for that. */
   private Prober.@Nullable Purpose failed;
@@ -47,6 +48,7 @@ final class RealSidecar {
     this.settings = ContainerSettings.of(pod.service(), config);
     this.probes = new PodProbes(env, pod, container, settings, host);
     this.ip = host.programs().addressOf(pod);
+    this.runsOnce = config.extras().runsOnce();
     this.endsLast = config.extras().endsLast();
   }
 
@@ -54,9 +56,11 @@ final class RealSidecar {
     return container.is(PodContainer.State.RUNNING);
   }
 
-  /** Whether the pod's later containers must wait for its startup probe. */
+  /** Whether the pod's later containers must wait for its startup probe, or its success. */
   boolean holdsOthers() {
-    return endsLast && !probes.hasStarted();
+    return runsOnce
+        ? !container.is(PodContainer.State.COMPLETED)
+        : endsLast && !probes.hasStarted();
   }
 
   /** Stops it for a restart, if a verdict calls for that. */
@@ -81,7 +85,7 @@ final class RealSidecar {
     if (hook == null || grace.isZero()) {
       schedule(Step.HOOK_ENDED, hookTime(grace));
     } else {
-      hook.send(env, pod, ip, grace, due(Step.HOOK_ENDED));
+      hook.send(env, pod, container.process(), ip, grace, due(Step.HOOK_ENDED));
     }
   }
 

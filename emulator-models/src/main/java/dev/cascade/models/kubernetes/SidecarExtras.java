@@ -40,18 +40,31 @@ record SidecarExtras(
         @JsonPropertyDescription(
             "Time from the pod's deletion or a failed probe to that program's SIGTERM.")
         Duration preStop,
-    @JsonPropertyDescription("A preStop hook of that program that requests a path.")
+    @JsonPropertyDescription(
+            "A preStop hook of that program that requests a path or runs a command.")
         @Nullable PreStopRequest preStopRequest,
     @JsonProperty(defaultValue = "false")
         @JsonPropertyDescription(
             "Whether it is a native sidecar, an init container with restartPolicy: Always. Later containers wait for its startupProbe, and it gets its SIGTERM after they have ended.")
         boolean endsLast,
-    @JsonPropertyDescription("Volumes in the container of that program.")
-        List<MountConfig> mounts) {
+    @JsonPropertyDescription("Volumes in the container of that program.") List<MountConfig> mounts,
+    @JsonPropertyDescription(
+            "Program and arguments of a hook in the container of a Linux program. Probes and later containers wait for it, and its failure restarts the container.")
+        List<String> postStart,
+    @JsonProperty(defaultValue = "false")
+        @JsonPropertyDescription(
+            "Whether it is an init container: later containers wait until it has exited with status 0.")
+        boolean runsOnce) {
   SidecarExtras {
     DeploymentChecks.notNegative("startTime", startTime);
     DeploymentChecks.notNegative("preStop", preStop);
     mounts = List.copyOf(mounts);
+    postStart = List.copyOf(postStart);
+    if (runsOnce
+        && (endsLast || Stream.of(readiness, liveness, startupProbe).anyMatch(Objects::nonNull))) {
+      throw new IllegalArgumentException(
+          "A container that runsOnce has no probes, and no endsLast.");
+    }
     if (config != null) {
       model = config.model().name();
       if (!(config.model() instanceof Containerized) || proxy != null) {
@@ -61,12 +74,14 @@ record SidecarExtras(
       }
       config.checkPods(1);
     } else if (endsLast
+        || runsOnce
+        || !postStart.isEmpty()
         || !mounts.isEmpty()
         || !preStop.isZero()
         || Stream.of(startTime, readiness, liveness, startupProbe, preStopRequest)
             .anyMatch(Objects::nonNull)) {
       throw new IllegalArgumentException(
-          "Only a sidecar with a real program has probes, a preStop hook, a startTime, mounts or endsLast. Maybe model: jvm or linux, with its config?");
+          "Only a sidecar with a real program has probes, hooks, a startTime, mounts, runsOnce or endsLast. Maybe model: jvm or linux, with its config?");
     }
   }
 }

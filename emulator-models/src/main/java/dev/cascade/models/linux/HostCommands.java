@@ -28,7 +28,7 @@ public record HostCommands(
    */
   static HostCommands of(LinuxConfig config, String host, @Nullable String podAddress) {
     if (config.command().isEmpty() && config.script() == null) {
-      throw new IllegalArgumentException("The program needs a command or a script.");
+      throw new IllegalArgumentException("The program needs an image, a command or a script.");
     }
     HostCommands commands = new HostCommands(config, Installed.of(config), host, podAddress);
     commands.installed.requireAllowed(commands.program());
@@ -82,7 +82,7 @@ public record HostCommands(
     return command(arguments, variables);
   }
 
-  private Command command(List<String> arguments, Map<String, String> variables) {
+  Command command(List<String> arguments, Map<String, String> variables) {
     Map<String, String> all = new TreeMap<>(variables);
     all.put("PATH", String.join(":", installed.path()));
     all.put("LANG", "C.UTF-8");

@@ -141,13 +141,15 @@ record Installed(@Nullable Path app, List<Path> software) {
             software.stream(),
             realFileOf(program).map(one -> realPathOf(one).resolve("..").normalize()).stream())
         .flatMap(folders -> folders)
-        .filter(folder -> !ProgramModel.isAllowed(folder))
-        .findFirst()
-        .ifPresent(
-            folder -> {
-              throw new IllegalArgumentException(
-                  "The command %s starts no Linux program without your permission. Maybe add --allow-binaries %s to it, if you trust that folder and the scenario?"
-                      .formatted(System.getProperty(ProgramModel.ONLY_NAMED_JARS), folder));
-            });
+        .forEach(Installed::requireAllowed);
+  }
+
+  /** The same for one real path. */
+  static void requireAllowed(Path folder) {
+    if (!ProgramModel.isAllowed(folder)) {
+      throw new IllegalArgumentException(
+          "The command %s starts no Linux program without your permission. Maybe add --allow-binaries %s to it, if you trust that folder and the scenario?"
+              .formatted(System.getProperty(ProgramModel.ONLY_NAMED_JARS), folder));
+    }
   }
 }

@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
 @RecordBuilder
 public record LinuxConfig(
     @JsonPropertyDescription(
+            "Container image that is the program's root: a name such as postgres:17, oci:FOLDER:NAME or docker-archive:FILE. If absent, it runs on this machine's software.")
+        @Nullable String image,
+    @JsonPropertyDescription("Further settings of a program from an image.")
+        @Nullable ContainerConfig container,
+    @JsonPropertyDescription(
             "Program and its arguments. Here, in the scripts and in the two maps, {host} and {number} stand for the name and number of the host or pod, and {ip} for a pod's address.")
         List<String> command,
     @JsonPropertyDescription("Text for /bin/sh, in place of a command.") @Nullable String script,
@@ -61,9 +66,8 @@ public record LinuxConfig(
             "Time from that sign, or else from a start, until the host counts as ready. If absent, as for a JVM program.")
         @Nullable Duration readyAfter,
     @JsonPropertyDescription(
-            "Signal that asks the program to end; the default is that of Docker. The images of nginx and PHP-FPM have sigquit.")
-        @JsonProperty(defaultValue = "sigterm")
-        StopSignal stopSignal,
+            "Signal that asks the program to end. If absent, that of its image, or sigterm.")
+        @Nullable StopSignal stopSignal,
     @JsonPropertyDescription(
             "Time from that signal until SIGKILL; the default is that of Kubernetes.")
         @JsonProperty(defaultValue = "30s")
@@ -77,7 +81,10 @@ public record LinuxConfig(
     @JsonPropertyDescription(
             "Whether the program starts only near the end of the run, when all is quiet, to examine the system. It fails the run by its status.")
         @JsonProperty(defaultValue = "false")
-        boolean lastCheck)
+        boolean lastCheck,
+    @JsonPropertyDescription("Whether the log shows each system call, as strace does.")
+        @JsonProperty(defaultValue = "false")
+        boolean logCalls)
     implements ProgramSettings, ProgramConfig {
 
   /** More cores than any machine has would only enlarge pools. */
@@ -120,6 +127,12 @@ public record LinuxConfig(
     dependsOn = List.copyOf(dependsOn);
     if (!command.isEmpty() && script != null) {
       throw new IllegalArgumentException("A program has either a command or a script, not both.");
+    }
+    if (image == null ? container != null : app != null || !software.isEmpty() || setUp != null) {
+      throw new IllegalArgumentException(
+          image == null
+              ? "The settings under container need an image."
+              : "A program from an image has no app, software or setUp. Maybe mount a folder, or add a job?");
     }
     if (script != null && script.isBlank()) {
       throw new IllegalArgumentException(
@@ -171,6 +184,23 @@ public record LinuxConfig(
   public Lifecycle lifecycle() {
     ReadyWhen sign =
         readyWhen != null || httpPort == null ? readyWhen : new ReadyWhen(httpPort, null, false);
-    return new Lifecycle(sign, readyAfter, restartAfter, grace, dependsOn, lastCheck);
+    return new Lifecycle(
+        sign,
+        readyAfter,
+        restartAfter,
+        grace,
+        dependsOn,
+        lastCheck,
+        image == null || client != null || lastCheck
+            ? null
+            : new Lifecycle.OfImage(ofImage().startsAfter(), ofImage().restart(), ofImage().job()));
+  }
+
+  ContainerConfig ofImage() {
+    return container == null ? ContainerConfig.DEFAULT : container;
+  }
+
+  StopSignal stopSignalOrUsual() {
+    return stopSignal == null ? StopSignal.SIGTERM : stopSignal;
   }
 }

@@ -1,5 +1,6 @@
 package dev.cascade.models.linux;
 
+import dev.cascade.engine.HostKernel;
 import dev.cascade.engine.UsedBinaries;
 import dev.cascade.jvm.classes.JarContents;
 import dev.cascade.linux.LinuxPlatform;
@@ -7,6 +8,7 @@ import dev.cascade.models.jvm.HttpBridge;
 import dev.cascade.models.program.ContainerStart;
 import dev.cascade.models.program.Containerized;
 import dev.cascade.models.program.Dependencies;
+import dev.cascade.models.program.Lists;
 import dev.cascade.models.program.PodBridges;
 import dev.cascade.models.program.ProgramKind;
 import dev.cascade.models.program.RestartAction;
@@ -28,6 +30,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -48,7 +51,7 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
   private static final Duration START_TIME = Duration.ofSeconds(1);
 
   private static ProgramKind kindOf(LinuxConfig config) {
-    return new ProgramKind(KIND.prefix(), KIND.subject(), config.stopSignal().name());
+    return new ProgramKind(KIND.prefix(), KIND.subject(), config.stopSignalOrUsual().name());
   }
 
   /** The model of scenario files. */
@@ -58,7 +61,7 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
 
   @Override
   public String summary() {
-    return "An installed Linux program or a script, unchanged; experimental.";
+    return "A container image, an installed Linux program or a script, unchanged; experimental.";
   }
 
   @Override
@@ -75,6 +78,10 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
     } else {
       HttpBridge.place(placement, config.httpPort(), others);
     }
+    HostKernel.placeAliases(
+        placement,
+        Lists.plus(
+            config.ofImage().aliases(), Stream.ofNullable(config.ofImage().hostname()).toList()));
     ProcessSpec<Object> process =
         Supervisor.spec(
             kindOf(config),
@@ -82,7 +89,7 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
             config.lifecycle(),
             others,
             lines,
-            supervisor -> new LinuxProcess(supervisor, config));
+            supervisor -> LinuxProcess.of(supervisor, config));
     placement.template(
         TEMPLATE,
         HostSpec.cores(config.cores()).diskSpace(config.diskSpace()),
@@ -104,13 +111,23 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
         kindOf(config),
         config.lifecycle(),
         start,
-        supervisor -> new LinuxProcess(supervisor, inPod));
+        supervisor -> LinuxProcess.of(supervisor, inPod));
   }
 
   @Override
   public void checkPods(LinuxConfig config, int pods) {
     Containerized.super.checkPods(config, pods);
-    if (config.client() != null) {
+    ContainerConfig own = config.ofImage();
+    if (!own.mounts().isEmpty()
+        || own.healthCheck() != null
+        || own.restart() != null
+        || own.job()
+        || own.keepsFirstStart()
+        || !own.aliases().isEmpty()
+        || !own.startsAfter().isEmpty()) {
+      throw new IllegalArgumentException(
+          "In a pod, the deployment has the volumes, probes and names. Maybe leave out the container's mounts, healthCheck, restart, job, keepsFirstStart, aliases and startsAfter?");
+    } else if (config.client() != null) {
       throw new IllegalArgumentException(
           "A client's rounds count by host, so it cannot run in a pod. Maybe make it an entry of the topology?");
     }
@@ -127,6 +144,11 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
   }
 
   @Override
+  public boolean runsCommands() {
+    return true;
+  }
+
+  @Override
   public boolean hasCosts(LinuxConfig config) {
     return false;
   }
@@ -138,13 +160,21 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
 
   @Override
   public void checkCode(LinuxConfig config) {
-    var unused = HostCommands.of(config, "pod-1", null);
+    if (config.image() == null) {
+      var _ = HostCommands.of(config, "pod-1", null);
+    } else {
+      ImageProgram.of(config).check();
+    }
   }
 
   @Override
   public void check(String entry, LinuxConfig config, Surroundings others) {
     new Dependencies(entry, config.lifecycle(), others).check();
     try {
+      if (config.image() != null) {
+        checkCode(config);
+        return;
+      }
       HostCommands commands = HostCommands.of(config, entry + "-1", null);
       for (String path : config.files().keySet()) {
         if (commands.installed().realFileOf(path).isPresent()
@@ -179,6 +209,9 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
   /** Installed software counts by the first binary alone, as it can be large. */
   @Override
   public String fingerprint(LinuxConfig config) {
+    if (config.image() != null) {
+      return ImageProgram.of(config).fingerprint();
+    }
     try {
       return binary(config).flatMap(UsedBinaries::hashOf).orElse("")
           + JarContents.fingerprint(Stream.ofNullable(Installed.of(config).app()).toList());
@@ -188,7 +221,38 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
   }
 
   @Override
+  public Optional<Map.Entry<String, String>> image(LinuxConfig config) {
+    return Optional.ofNullable(config.image())
+        .map(name -> Map.entry(name, ImageProgram.of(config).image().digest));
+  }
+
+  @Override
+  public Optional<FirstStart> firstStart(LinuxConfig config) {
+    return config.ofImage().keepsFirstStart() && config.lifecycle().ofImage() != null
+        ? Optional.of(new FirstStart(config.lifecycle().needs(), fingerprint(config)))
+        : Optional.empty();
+  }
+
+  @Override
+  public LinuxConfig fromZero(LinuxConfig config) {
+    return config.ofImage().keepsFirstStart()
+        ? LinuxConfigCopy.of(config)
+            .container(ContainerConfigCopy.of(config.ofImage()).keepsFirstStart(false).build())
+            .build()
+        : config;
+  }
+
+  @Override
+  public boolean needsOneShard(LinuxConfig config) {
+    return config.ofImage().keepsFirstStart()
+        || config.ofImage().mounts().stream().anyMatch(ContainerConfig.Mount::shared);
+  }
+
+  @Override
   public Optional<String> binary(LinuxConfig config) {
+    if (config.image() != null) {
+      return Optional.empty();
+    }
     HostCommands commands = new HostCommands(config, Installed.of(config), "host-1", null);
     return commands.installed().realFileOf(commands.program()).map(Path::toString);
   }

@@ -11,12 +11,17 @@ import dev.cascade.models.program.Supervisor;
 import dev.cascade.node.Disk;
 import dev.cascade.node.Env;
 import dev.cascade.os.Timers;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +54,8 @@ public class LinuxProcess implements Guest, LinuxLaunch.Observer {
   }
 
   protected final Supervisor supervisor;
-  private final Env<Object> env;
-  private final LinuxConfig config;
+  final Env<Object> env;
+  final LinuxConfig config;
   private final Timers timers;
   private final List<String> output = new ArrayList<>();
 
@@ -72,13 +77,25 @@ public class LinuxProcess implements Guest, LinuxLaunch.Observer {
 
   private HostCommands commands() {
     if (commands == null) {
-      try {
-        commands = HostCommands.of(config, supervisor.hostName(), supervisor.podAddress());
-      } catch (IllegalArgumentException wrong) {
-        throw supervisor.refusal(String.valueOf(wrong.getMessage()));
-      }
+      commands =
+          refusing(() -> HostCommands.of(config, supervisor.hostName(), supervisor.podAddress()));
     }
     return commands;
+  }
+
+  /** Ends the run without a verdict if a setting does not fit this machine. */
+  final <T> T refusing(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (IllegalArgumentException | UncheckedIOException wrong) {
+      throw supervisor.refusal(String.valueOf(wrong.getMessage()));
+    }
+  }
+
+  static LinuxProcess of(Supervisor supervisor, LinuxConfig config) {
+    return config.image() == null
+        ? new LinuxProcess(supervisor, config)
+        : new ImageProcess(supervisor, config);
   }
 
   @Override
@@ -90,7 +107,7 @@ public class LinuxProcess implements Guest, LinuxLaunch.Observer {
   public void launch() {
     Map<String, String> variables = new TreeMap<>();
     variables.put("HOSTNAME", supervisor.hostName());
-    Map<String, String> files = commands().files();
+    Map<String, String> files = new TreeMap<>();
     if (config.lastCheck()) {
       files.put(CONFIRMED, confirmedLines());
     } else if (config.client() != null) {
@@ -100,10 +117,32 @@ public class LinuxProcess implements Guest, LinuxLaunch.Observer {
       }
       variables.put("ROUND", Integer.toString(beginRound()));
     }
-    running = new LinuxLaunch(env, commands().image(), files, commands().command(variables), this);
-    if (supervisor.podAddress() != null) {
-      running.runAsInit();
+    running = start(variables, files);
+    if (config.logCalls()) {
+      running.logCalls();
     }
+  }
+
+  /** Takes variables and files beside those of the settings. */
+  LinuxLaunch start(Map<String, String> variables, Map<String, String> texts) {
+    Map<String, String> files = commands().files();
+    files.putAll(texts);
+    LinuxLaunch launch =
+        new LinuxLaunch(env, commands().image(), files, commands().command(variables), this);
+    if (supervisor.podAddress() != null) {
+      launch.runAsInit();
+    }
+    return launch;
+  }
+
+  /** Returns a further command with the program's user and variables. */
+  Command commandOf(List<String> arguments) {
+    return commands()
+        .command(arguments, Collections.singletonMap("HOSTNAME", supervisor.hostName()));
+  }
+
+  LinuxConfig.StopSignal signal() {
+    return config.stopSignalOrUsual();
   }
 
   private int beginRound() {
@@ -129,9 +168,15 @@ public class LinuxProcess implements Guest, LinuxLaunch.Observer {
   }
 
   @Override
+  public void exec(List<String> command, Duration timeout, IntConsumer onEnd) {
+    Runnable kill = Objects.requireNonNull(running).check(commandOf(command), _ -> {}, onEnd);
+    timers.after(timeout.toNanos(), kill);
+  }
+
+  @Override
   public void terminate() {
     if (running != null) {
-      running.signal(config.stopSignal().number);
+      running.signal(signal().number);
     } else {
       timers.cancelAll();
       timers.after(0, () -> supervisor.exited(0));
@@ -174,7 +219,12 @@ public class LinuxProcess implements Guest, LinuxLaunch.Observer {
   }
 
   @Override
-  public void listens(int port) {
+  public void called(String line) {
+    supervisor.note(line);
+  }
+
+  @Override
+  public void listens(int port, List<String> arguments) {
     supervisor.listens(port);
   }
 

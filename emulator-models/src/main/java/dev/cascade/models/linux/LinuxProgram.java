@@ -57,6 +57,45 @@ public final class LinuxProgram extends ProgramBuilder<LinuxProgram> {
     return LinuxPlatform.refusal().isEmpty();
   }
 
+  /**
+   * Makes a container image its root: a name such as {@code postgres:17}, {@code oci:FOLDER:NAME}
+   * or {@code docker-archive:FILE}. A command then replaces that of the image.
+   */
+  public LinuxProgram image(String reference) {
+    return with(copy().image(reference));
+  }
+
+  /** Replaces the entrypoint of its image, and drops the image's command. */
+  public LinuxProgram entrypoint(String... arguments) {
+    return with(container().entrypoint(List.of(arguments)));
+  }
+
+  /** Replaces the user of its image: a name or number, and any group after a colon. */
+  public LinuxProgram user(String user) {
+    return with(container().user(user));
+  }
+
+  /** Mounts a real file or folder in its image. Writes go to a copy on the emulated disk. */
+  public LinuxProgram mount(String source, String path) {
+    var mount = new ContainerConfig.Mount(path, null, source, null, false, false, false, false);
+    return with(container().mounts(Lists.plus(config.ofImage().mounts(), List.of(mount))));
+  }
+
+  /** Makes it ready when a command in its image succeeds, which runs each second until then. */
+  public LinuxProgram healthCheck(String program, String... arguments) {
+    List<String> command = Lists.plus(List.of(program), List.of(arguments));
+    return with(
+        container()
+            .healthCheck(
+                new ContainerConfig.HealthCheck(
+                    command, Duration.ofSeconds(1), null, null, null, false)));
+  }
+
+  /** Shows each system call in its log, as strace does. */
+  public LinuxProgram logCalls() {
+    return with(copy().logCalls(true));
+  }
+
   /** Sets the program, by its name or its path, and its arguments. */
   public LinuxProgram command(String program, String... arguments) {
     return with(copy().script(null).command(Lists.plus(List.of(program), List.of(arguments))));
@@ -98,7 +137,10 @@ public final class LinuxProgram extends ProgramBuilder<LinuxProgram> {
     var _ = Installed.of(config).locate(program);
   }
 
-  /** Sets the signal that asks it to end, such as {@code SIGQUIT}; SIGTERM by default. */
+  /**
+   * Sets the signal that asks it to end, such as {@code SIGQUIT}; by default that of its image, or
+   * SIGTERM.
+   */
   public LinuxProgram stopSignal(String name) {
     return with(
         copy()
@@ -132,6 +174,14 @@ public final class LinuxProgram extends ProgramBuilder<LinuxProgram> {
 
   private LinuxConfigCopy copy() {
     return LinuxConfigCopy.of(config);
+  }
+
+  private ContainerConfigCopy container() {
+    return ContainerConfigCopy.of(config.ofImage());
+  }
+
+  private LinuxProgram with(ContainerConfigCopy changed) {
+    return with(copy().container(changed.build()));
   }
 
   private LinuxProgram with(LinuxConfigCopy changed) {

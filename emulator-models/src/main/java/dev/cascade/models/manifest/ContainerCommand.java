@@ -68,6 +68,21 @@ final class ContainerCommand {
     return environment.addTo(config);
   }
 
+  /** Returns those of a Linux program from an image. The user's own come first. */
+  Mapping ofImage(Node container) {
+    Mapping own = environment.volumes.user.ofImage(Trees.empty(container));
+    if (!words.isEmpty() && !command.items().isEmpty()) {
+      List<String> entrypoint = command.items().stream().map(_ -> words.removeFirst()).toList();
+      own = put(own, "entrypoint", entrypoint, command);
+    }
+    if (!container.text("workingDir").isEmpty()) {
+      own = put(own, "folder", container.text("workingDir"), container.get("workingDir"));
+    }
+    Mapping read = put(Trees.empty(container), "container", own, container);
+    read = words.isEmpty() ? read : put(read, "command", List.copyOf(words), arguments);
+    return environment.addTo(Trees.merged(read, config));
+  }
+
   /** Returns the settings of a JVM program. */
   Mapping ofJvm() {
     String first = words.isEmpty() ? "" : words.getFirst();

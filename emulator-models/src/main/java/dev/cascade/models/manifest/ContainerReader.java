@@ -29,6 +29,7 @@ final class ContainerReader {
   private final Mapping own;
   private final boolean isSidecar;
   private Mapping keys;
+  private boolean runsCommands;
 
   /** Creates a reader, given the user's keys for this container. */
   ContainerReader(Reading reading, Node container, Mapping own, boolean isSidecar) {
@@ -48,13 +49,21 @@ final class ContainerReader {
         Trees.merged(
             given.tree() instanceof Mapping found ? found : Tree.emptyMapping(own.location()),
             own.only(List.of("model", "config")));
+    if (program.text("model") == null && reading.runsImages()) {
+      Mapping ofImage = put(Trees.empty(image), "image", image.text(), image);
+      program =
+          Trees.merged(
+              put(put(Trees.empty(image), "model", "linux", image), "config", ofImage, image),
+              program);
+    }
     String model = program.text("model");
     if (model == null) {
       reading.refuse(
           image,
-          "No program stands for the image (%s) of the container (%s). Maybe %s, or %s?",
+          "No program stands for the image (%s) of the container (%s). Maybe %s, %s, or %s?",
           image.text(),
           name,
+          reading.wording.runsImages(),
           reading.wording.image(Reading.repository(image.text())),
           reading.wording.without(name));
       return keys;
@@ -67,6 +76,9 @@ final class ContainerReader {
     }
     Mapping config = Trees.below(program, "config");
     ContainerEnvironment environment = new ContainerEnvironment(reading, container, config);
+    boolean hasImage = model.equals("linux") && config.get("image") != null;
+    runsCommands = model.equals("linux");
+    environment.volumes.user.isExact = hasImage;
     PostgresContainer postgres = new PostgresContainer(reading, container, environment);
     if (!model.equals("postgres")) {
       container.items("volumeMounts").forEach(environment::mount);
@@ -80,26 +92,30 @@ final class ContainerReader {
               program.keyLocation("config"),
               switch (model) {
                 case "jvm" -> command.ofJvm();
-                case "linux" -> command.ofLinux();
+                case "linux" -> hasImage ? command.ofImage(container) : command.ofLinux();
                 default -> postgres.addTo(config, command.words);
               });
     }
     keys = environment.volumes.addTo(keys);
     stopSignal(container.get("lifecycle", "stopSignal"), model);
     resources();
-    probe("readiness", "readinessProbe");
-    probe("liveness", "livenessProbe");
-    probe("startupProbe", "startupProbe");
-    preStop(container.get("lifecycle", "preStop"), environment.variables());
+    probe("readiness", "readinessProbe", environment);
+    probe("liveness", "livenessProbe", environment);
+    probe("startupProbe", "startupProbe", environment);
+    preStop(container.get("lifecycle", "preStop"), environment.variables(), hasImage);
     Node postStart = container.get("lifecycle", "postStart");
-    if (postStart.exists() && !reading.isLeftOut(name + ".postStart")) {
+    List<String> hook = postStart.items("exec", "command").stream().map(Node::text).toList();
+    if (!postStart.exists() || reading.isLeftOut(name + ".postStart")) {
+      postStart.accept();
+    } else if (runsCommands && !hook.isEmpty()) {
+      keys = put(keys, "postStart", hook, postStart);
+    } else {
       reading.refuse(
           postStart,
           "The postStart hook of the container (%s) cannot run here. Maybe %s?",
           name,
           reading.wording.without(name + ".postStart"));
     }
-    postStart.accept();
     return keys;
   }
 
@@ -112,7 +128,9 @@ final class ContainerReader {
   private void stopSignal(Node signal, String model) {
     Mapping config = Trees.below(keys, "config");
     String usual = model.equals("postgres") ? "SIGINT" : "SIGTERM";
-    if (signal.text().isEmpty() || signal.is(usual) || config.get("stopSignal") != null) {
+    if (signal.text().isEmpty()
+        || (signal.is(usual) && config.get("image") == null)
+        || config.get("stopSignal") != null) {
       signal.accept();
     } else if (model.equals("linux")) {
       keys =
@@ -149,7 +167,7 @@ final class ContainerReader {
     }
   }
 
-  private void probe(String key, String field) {
+  private void probe(String key, String field, ContainerEnvironment environment) {
     Node probe = container.get(field);
     if (!probe.exists() || Trees.isNull(own.get(key))) {
       probe.accept();
@@ -174,6 +192,9 @@ final class ContainerReader {
           probe,
           "The %s has no httpGet, tcpSocket, grpc or exec. Maybe it is wrongly indented?",
           field);
+    } else if (mechanism.equals("exec") && runsCommands) {
+      List<String> command = action.items("command").stream().map(environment::expanded).toList();
+      values = put(put(values, "type", "exec", action), "command", command, action);
     } else if (!isHttp && !mechanism.equals("tcpSocket")) {
       reading.refuse(
           action,
@@ -247,7 +268,7 @@ final class ContainerReader {
     return number;
   }
 
-  private void preStop(Node hook, Map<String, String> variables) {
+  private void preStop(Node hook, Map<String, String> variables, boolean hasImage) {
     if (!hook.exists() || own.get("preStop") != null || own.get("preStopRequest") != null) {
       hook.accept();
       return;
@@ -266,6 +287,8 @@ final class ContainerReader {
       }
     } else if (seconds.isPresent()) {
       keys = put(keys, "preStop", seconds.getAsInt() + "s", hook);
+    } else if (!command.isEmpty() && (hasImage || (runsCommands && sleeps.doesMore()))) {
+      keys = put(keys, "preStopRequest", put(Trees.empty(hook), "command", command, hook), hook);
     } else if (sleeps.isBroken()) {
       reading.refuse(
           hook,
@@ -274,7 +297,7 @@ final class ContainerReader {
     } else if (command.isEmpty() || sleeps.doesMore()) {
       reading.refuse(
           hook,
-          "The preStop hook of the container (%s) is no plain sleep or HTTP request, and cannot run here. Maybe %s? For a signal that the hook sends, a Linux program has a stopSignal.",
+          "The preStop hook of the container (%s) is no plain sleep or HTTP request, and cannot run here. Maybe %s? Only a Linux program can run its command.",
           name,
           instead);
     } else {

@@ -4,6 +4,7 @@ import dev.cascade.os.fs.ContainerMounts.Rights;
 import dev.cascade.scenario.config.Tree.Mapping;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The rights that its securityContext gives a container to its volumes. These belong to root, and
@@ -15,6 +16,9 @@ final class ContainerUser {
 
   /** The bits of a part of a mode that count on a read-only mount. */
   private static final int READ_AND_EXECUTE = 5;
+
+  /** Whether the container runs an image, whose users are emulated as they are. */
+  boolean isExact;
 
   private final Reading reading;
   private final String name;
@@ -32,6 +36,26 @@ final class ContainerUser {
   private String field(String key) {
     String usual = ofPod.text(key);
     return own.get(key).exists() ? own.text(key) : usual;
+  }
+
+  /** Adds its settings to those of a program from an image. */
+  Mapping ofImage(Mapping keys) {
+    Mapping all = keys;
+    String user = field("runAsUser");
+    String group = field("runAsGroup");
+    if (!user.isEmpty()) {
+      all = Trees.put(all, "user", group.isEmpty() ? user : user + ":" + group, own);
+    }
+    List<String> groups =
+        Stream.concat(
+                Stream.of(user.isEmpty() ? group : "", ofPod.text("fsGroup")),
+                ofPod.items("supplementalGroups").stream().map(Node::text))
+            .filter(one -> !one.isEmpty())
+            .toList();
+    all = groups.isEmpty() ? all : Trees.put(all, "groups", groups, ofPod);
+    return own.get("readOnlyRootFilesystem").is("true")
+        ? Trees.put(all, "readOnly", true, own)
+        : all;
   }
 
   private boolean hasFsGroup() {
@@ -53,7 +77,7 @@ final class ContainerUser {
   }
 
   Rights rightsToEmptyDirs() {
-    return mayBeRoot() ? Rights.OWNER : hasFsGroup() ? Rights.GROUP : Rights.OTHERS;
+    return isExact || mayBeRoot() ? Rights.OWNER : hasFsGroup() ? Rights.GROUP : Rights.OTHERS;
   }
 
   /** Returns the mode that a kubelet gives a file. */
@@ -67,7 +91,9 @@ final class ContainerUser {
     String group = field("runAsGroup");
     Rights ofRoot =
         overridesModes() && !agree(Rights.OWNER, Rights.ROOT, modes) ? Rights.ROOT : Rights.OWNER;
-    if (user.equals("0")) {
+    if (isExact) {
+      return Rights.OWNER;
+    } else if (user.equals("0")) {
       return ofRoot;
     } else if (mayBeRoot()) {
       return hasFsGroup() && agree(ofRoot, Rights.GROUP, modes) ? Rights.GROUP : ofRoot;

@@ -140,6 +140,11 @@ public final class Deployment {
     return new Deployment(keys.with("images", HERE, images));
   }
 
+  /** Lets each container for which no program stands run its own image. */
+  public Deployment runningImages() {
+    return with(true, "runsImages");
+  }
+
   /** Gives one key of a Secret a value, in plain text. */
   public Deployment secret(String name, String key, String value) {
     return with(Objects.requireNonNull(value, key), "secrets", name, key);

@@ -53,7 +53,8 @@ final class DeploymentReader {
       return null;
     }
     // The binder's messages quote values, so it does not get the secrets.
-    Mapping form = given.only(List.of("name", ManifestKeys.MANIFEST, "images", "without"));
+    Mapping form =
+        given.only(List.of("name", ManifestKeys.MANIFEST, "images", "runsImages", "without"));
     boolean isValid = new RecordBinder(problems).bind(form, ManifestKeys.class).isPresent();
     Node secrets = Node.of(given).get("secrets");
     if (secrets.exists() && !(secrets.tree() instanceof Mapping && hasValues(secrets))) {
@@ -175,11 +176,14 @@ final class DeploymentReader {
         natives.add(init);
       } else if (own.get("initContainers") != null) {
         init.accept();
+      } else if (reading.runsImages() || reading.program(init.text("image")).exists()) {
+        natives.add(init);
       } else {
         reading.refuse(
             init,
-            "The init container (%s) cannot run here. Maybe %s, or %s?",
+            "No program stands for the init container (%s). Maybe %s, %s, or %s?",
             init.text("name"),
+            reading.wording.runsImages(),
             reading.wording.without(init.text("name")),
             reading.wording.keys(
                 "initContainers: [{name: %s, hold: 5s}]".formatted(init.text("name"))));
@@ -204,7 +208,14 @@ final class DeploymentReader {
       Mapping over = index < 0 ? Trees.empty(container) : (Mapping) added.remove(index);
       Mapping read = new ContainerReader(reading, container, over, true).read();
       read = put(read, "name", container.text("name"), container);
-      read = natives.contains(container) ? put(read, "endsLast", true, container) : read;
+      if (natives.contains(container)) {
+        read =
+            put(
+                read,
+                container.get("restartPolicy").is("Always") ? "endsLast" : "runsOnce",
+                true,
+                container);
+      }
       sidecars.add(Trees.withoutNulls(Trees.merged(read, over.without(ContainerReader.MERGED))));
     }
     if (own.get("sidecars") != null && !(own.get("sidecars") instanceof Sequence)) {

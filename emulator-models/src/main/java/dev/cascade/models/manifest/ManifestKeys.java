@@ -1,5 +1,6 @@
 package dev.cascade.models.manifest;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.scenario.config.Tree;
 import java.util.List;
@@ -14,6 +15,9 @@ record ManifestKeys(
         Tree manifest,
     @JsonPropertyDescription("Program that stands for each image, named with or without its tag.")
         Map<String, Image> images,
+    @JsonPropertyDescription("Whether each other container runs its own image.")
+        @JsonProperty(defaultValue = "false")
+        boolean runsImages,
     @JsonPropertyDescription(
             "Values of Secrets, by name and key, in plain text. They override those of the manifest.")
         @Nullable Tree secrets,
@@ -23,7 +27,7 @@ record ManifestKeys(
   static final String MANIFEST = "manifest";
 
   /** The keys that an ordinary deployment lacks. */
-  static final List<String> OWN = List.of(MANIFEST, "images", "secrets", "without");
+  static final List<String> OWN = List.of(MANIFEST, "images", "runsImages", "secrets", "without");
 
   /** The program that stands for an image. */
   record Image(

@@ -106,4 +106,8 @@ final class Reading implements PodTemplate {
   static String repository(String image) {
     return image.replaceFirst("@.*", "").replaceFirst(":[^:/]*$", "");
   }
+
+  boolean runsImages() {
+    return given.get("runsImages").is("true");
+  }
 }

@@ -13,12 +13,12 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Builds and merges settings, which keep the places that they were read from. */
-final class Trees {
+/** Builds and merges settings, which keep the places that they were read from. No API. */
+public final class Trees {
   private Trees() {}
 
   /** Sets a key to a tree, or to a plain value that was read at a node. */
-  static Mapping put(Mapping keys, String key, Object value, Node place) {
+  public static Mapping put(Mapping keys, String key, Object value, Node place) {
     return keys.with(key, place.location(), at(place.location(), value));
   }
 
@@ -28,17 +28,17 @@ final class Trees {
         : Relocation.of(RecordWriter.write(value), any -> place);
   }
 
-  static Mapping empty(Node place) {
+  public static Mapping empty(Node place) {
     return Tree.emptyMapping(place.location());
   }
 
   /** The mapping below a key; an empty one if there is none. */
-  static Mapping below(Mapping parent, String key) {
+  public static Mapping below(Mapping parent, String key) {
     return parent.get(key) instanceof Mapping child ? child : Tree.emptyMapping(parent.location());
   }
 
   /** The items below a key; none if it has no list. */
-  static List<Tree> items(Mapping parent, String key) {
+  public static List<Tree> items(Mapping parent, String key) {
     return parent.get(key) instanceof Sequence list ? list.items() : List.of();
   }
 
@@ -52,7 +52,7 @@ final class Trees {
   }
 
   /** The keys of both, also inside mappings. The upper ones win, even if they are null. */
-  static Mapping merged(Mapping lower, Mapping upper) {
+  public static Mapping merged(Mapping lower, Mapping upper) {
     Map<String, Mapping.Entry> all = new LinkedHashMap<>(lower.entries());
     upper
         .entries()

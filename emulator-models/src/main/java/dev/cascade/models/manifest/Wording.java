@@ -37,4 +37,8 @@ enum Wording {
   String secret(String name, String key) {
     return secret.formatted(name, key);
   }
+
+  String runsImages() {
+    return this == JAVA ? "runningImages()" : "runsImages: true";
+  }
 }

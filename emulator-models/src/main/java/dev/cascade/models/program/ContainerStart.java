@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a kubelet knows when it starts a real program. No API.
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * @param startTime time until the program begins
  * @param isUpgraded whether a rollout has made its pod
  * @param onBoot gets true whenever the program opens a port, and false if it is ready without one
+ * @param onSuccess follows an exit with status 0; null unless it is an init container
  */
 public record ContainerStart(
     String program,
@@ -25,12 +27,16 @@ public record ContainerStart(
     Duration startTime,
     boolean isUpgraded,
     List<MountConfig> mounts,
-    Consumer<Boolean> onBoot) {
+    Consumer<Boolean> onBoot,
+    @Nullable Runnable onSuccess) {
   /** Tells the pods of a run's beginning from later ones. */
   public enum Age {
     /** The first start in a pod of a warm start. */
     OLD,
-    /** The same behind a native sidecar. It waits until the kubelet releases it. */
+    /**
+     * The same behind an init container or a native sidecar. It waits until the kubelet releases
+     * it.
+     */
     HELD,
     /** Any other start in one of the first pods. */
     RESTARTED,

@@ -25,6 +25,11 @@ public interface Containerized<C extends ProgramConfig> extends Workload<C>, Sup
   /** The port at which the program takes the requests of models; null if it takes none. */
   @Nullable Integer httpPort(C config);
 
+  /** Whether probes and hooks can run commands beside the program. */
+  default boolean runsCommands() {
+    return false;
+  }
+
   /** Whether the program uses any CPU time. */
   boolean hasCosts(C config);
 

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -100,9 +101,13 @@ public final class Dependencies {
   StartOrder.Place place() {
     List<Address> all = new ArrayList<>();
     List<String> containers = new ArrayList<>();
+    List<Address> started = new ArrayList<>();
     Rank own = rankOf(entry);
+    Lifecycle settings = Objects.requireNonNull(programs.get(entry));
+    boolean hasImage = settings.ofImage() != null;
     for (String name : programs.keySet()) {
-      boolean isAwaited = namedBy(entry).contains(name) || rankOf(name).compareTo(own) < 0;
+      boolean isAwaited =
+          namedBy(entry).contains(name) || (!hasImage && rankOf(name).compareTo(own) < 0);
       if (isAwaited && Reference.service(name) != null) {
         if (namedBy(entry).contains(name)
             || Objects.requireNonNull(programs.get(name)).sign() != null) {
@@ -110,14 +115,16 @@ public final class Dependencies {
         }
       } else if (isAwaited) {
         for (int number = 1; number <= others.replicas(name); number++) {
-          all.add(Address.of(name + "-" + number, name));
+          (hasImage && !readyFor(entry).contains(name) ? started : all)
+              .add(Address.of(name + "-" + number, name));
         }
       }
     }
     return new StartOrder.Place(
         List.copyOf(all),
+        List.copyOf(started),
         List.copyOf(containers),
-        programs.keySet().stream().anyMatch(name -> namedBy(name).contains(entry)));
+        programs.keySet().stream().anyMatch(name -> readyFor(name).contains(entry)));
   }
 
   /** Whether two programs are one, or containers of the same pods. */
@@ -144,14 +151,25 @@ public final class Dependencies {
 
   private static Rank rankBySign(Lifecycle program) {
     ReadyWhen sign = program.sign();
-    return sign == null ? Rank.CLIENT : sign.infrastructure() ? Rank.INFRASTRUCTURE : Rank.SERVER;
+    return sign == null
+        ? (program.ofImage() == null ? Rank.CLIENT : Rank.SERVER)
+        : sign.infrastructure() ? Rank.INFRASTRUCTURE : Rank.SERVER;
   }
 
   private List<String> namedBy(String name) {
+    return namedBy(name, Lifecycle::needs);
+  }
+
+  /** Those that must be ready, and not only have started. */
+  private List<String> readyFor(String name) {
+    return namedBy(name, Lifecycle::dependsOn);
+  }
+
+  private List<String> namedBy(String name, Function<Lifecycle, List<String>> names) {
     Lifecycle program = programs.get(name);
     return program == null
         ? List.of()
-        : program.dependsOn().stream().map(one -> resolved(name, one)).toList();
+        : names.apply(program).stream().map(one -> resolved(name, one)).toList();
   }
 
   /** In a pod, a deployment of its cluster comes before an entry. */

@@ -1,6 +1,9 @@
 package dev.cascade.models.program;
 
+import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.IntConsumer;
 
 /**
  * Runs the program of one host for its {@link Supervisor}, one start at a time. It reports back
@@ -27,6 +30,16 @@ public interface Guest {
   /** Starts the program. */
   void launch();
 
+  /** Whether it tells when it is ready, by {@link Supervisor#booted}. */
+  default boolean givesSign() {
+    return false;
+  }
+
+  /** The name of its stop signal, given that of its kind. */
+  default String stopSignal(String usual) {
+    return usual;
+  }
+
   /** Sends its kind's stop signal to the running program. */
   void terminate();
 
@@ -38,6 +51,11 @@ public interface Guest {
 
   /** Makes all written files safe. It is also called during the report of the set-up's exit. */
   void syncFiles();
+
+  /** Runs a further command beside the running program, and kills it after a time. */
+  default void exec(List<String> command, Duration timeout, IntConsumer onEnd) {
+    throw new UnsupportedOperationException("Only a Linux program runs further commands.");
+  }
 
   /** Takes a message that the supervisor does not know; returns false to have it dropped. */
   default boolean handle(Object message) {

@@ -20,7 +20,40 @@ public record Lifecycle(
     Duration restartAfter,
     Duration grace,
     List<String> dependsOn,
-    boolean lastCheck) {
+    boolean lastCheck,
+    @Nullable OfImage ofImage) {
+  /** Docker's policies after an exit. */
+  public enum Restart {
+    NEVER,
+    ON_FAILURE,
+    ALWAYS
+  }
+
+  /**
+   * The further settings of a program from an image. It waits only for the programs that it names.
+   *
+   * @param startsAfter entries whose hosts must all have started before the first start
+   * @param restart null to follow restartAfter
+   * @param isJob whether only an exit makes it ready
+   */
+  public record OfImage(List<String> startsAfter, @Nullable Restart restart, boolean isJob) {}
+
+  /** Creates one without an image. */
+  public Lifecycle(
+      @Nullable ReadyWhen sign,
+      @Nullable Duration readyAfter,
+      Duration restartAfter,
+      Duration grace,
+      List<String> dependsOn,
+      boolean lastCheck) {
+    this(sign, readyAfter, restartAfter, grace, dependsOn, lastCheck, null);
+  }
+
+  /** The entries for which it waits in any way. */
+  public List<String> needs() {
+    return ofImage == null ? dependsOn : Lists.plus(dependsOn, ofImage.startsAfter);
+  }
+
   public Lifecycle {
     dependsOn = List.copyOf(dependsOn);
   }

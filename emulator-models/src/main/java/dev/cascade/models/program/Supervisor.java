@@ -42,6 +42,9 @@ public final class Supervisor {
   /** The default of readyAfter without a sign; a guess at an election and a short catch-up. */
   private static final Duration CATCH_UP = Duration.ofSeconds(5);
 
+  /** The same for an image that opens no port; a guess at an entrypoint that waits for others. */
+  private static final Duration CATCH_UP_OF_IMAGE = Duration.ofSeconds(30);
+
   /** The time until a service routes to a ready pod; a guess at three periods of a probe. */
   private static final long ROUTING_NANOS = 30_000_000_000L;
 
@@ -92,8 +95,12 @@ public final class Supervisor {
 
   private final Guest guest;
   private final LifecycleRules rules;
+  private final RestartPolicy policy;
   private Phase phase = Phase.WAITING;
   private @Nullable RestartOrder order;
+
+  /** The hook that follows the start of its container. */
+  private @Nullable ExecRequest unstarted;
 
   /** Null on a host of its own. */
   private final @Nullable ContainerStart container;
@@ -126,9 +133,13 @@ public final class Supervisor {
     this.life = ((LowLevel) env).life();
     this.guest = guests.create(this);
     this.rules = guest.rules();
+    this.policy = new RestartPolicy(config.ofImage());
     this.timers = new Timers(env);
     this.startOrder = new StartOrder(env, timers, place);
-    this.isAwaitedJob = container == null && place.isNamed() && config.readyAfter() == null;
+    this.isAwaitedJob =
+        config.ofImage() != null
+            ? config.ofImage().isJob()
+            : container == null && place.isNamed() && config.readyAfter() == null;
     this.isFirstBoot = env.monotonicNanos() == 0;
     if (config.sign() != null && config.sign().infrastructure()) {
       life.markInfrastructure();
@@ -197,7 +208,7 @@ public final class Supervisor {
       if (delay >= 0) { // a second start would report effects again
         timers.after(delay, this::start);
       }
-    } else if (isFirstBoot || (life.awaitsFirstStart() && !config.dependsOn().isEmpty())) {
+    } else if (isFirstBoot || (life.awaitsFirstStart() && !config.needs().isEmpty())) {
       awaitSign();
       startOrder.await(
           life,
@@ -219,7 +230,10 @@ public final class Supervisor {
         release();
       } else {
         life.streak().heldBack();
-        life.down(env.monotonicNanos(), false, () -> "It waits for the startupProbe of a sidecar.");
+        life.down(
+            env.monotonicNanos(),
+            false,
+            () -> "It waits for an init container, or the startupProbe of a sidecar.");
       }
       return;
     } else if (start.age() == ContainerStart.Age.NEW) {
@@ -268,7 +282,9 @@ public final class Supervisor {
   }
 
   private void catchUpWithoutSign() {
-    if (isAwaitedJob && !life.wasReady()) {
+    if (config.ofImage() != null && container == null) {
+      catchUpAsImage();
+    } else if (isAwaitedJob && !life.wasReady()) {
       phase = Phase.CATCHING_UP;
       life.awaitsSign(
           reports.withOutput(
@@ -276,6 +292,20 @@ public final class Supervisor {
     } else {
       catchUp(CATCH_UP);
     }
+  }
+
+  private void catchUpAsImage() {
+    if (isAwaitedJob) {
+      phase = Phase.CATCHING_UP;
+      life.awaitsSign(reports.withOutput("It is a job, and has not exited."));
+    } else {
+      life.awaitsSign(reports.withOutput("It has opened no port."));
+      catchUp(CATCH_UP_OF_IMAGE);
+    }
+  }
+
+  private String stopSignal() {
+    return guest.stopSignal(kind.stopSignal());
   }
 
   private void catchUp(Duration byDefault) {
@@ -286,10 +316,11 @@ public final class Supervisor {
 
   private void becomeReady() {
     ReadyWhen sign = config.sign();
-    if (sign != null) {
+    boolean hasSign = sign != null || guest.givesSign();
+    if (hasSign || config.ofImage() != null) {
       reports.note("is ready");
       life.problems().end();
-      if (sign.infrastructure() && !life.wasReady()) {
+      if (sign != null && sign.infrastructure() && !life.wasReady()) {
         guest.syncFiles();
       }
     }
@@ -298,7 +329,7 @@ public final class Supervisor {
     }
     life.ready();
     long steadyNanos = env.monotonicNanos() + (container == null ? 0 : ROUTING_NANOS);
-    if (sign != null || rules.hasOwnReadiness()) {
+    if (hasSign || rules.hasOwnReadiness()) {
       life.streak().succeeded(steadyNanos);
     } else {
       life.streak().presumedReady(steadyNanos, !isServer && config.readyAfter() == null);
@@ -313,6 +344,8 @@ public final class Supervisor {
       step.work().run();
     } else if (message instanceof StartOrder.Probe probe) {
       startOrder.handle(probe, life);
+    } else if (message instanceof StartOrder.StartProbe probe) {
+      startOrder.handle(probe, life);
     } else if (message instanceof ProgramStart.Probe probe) {
       env.send(
           probe.from(), new ProgramStart.Probe(env.self(), isFirstBoot && life.isStartingUp()));
@@ -324,10 +357,25 @@ public final class Supervisor {
       release();
     } else if (message == Signal.TERMINATE) {
       terminateContainer();
+    } else if (message instanceof ExecRequest request) {
+      exec(request);
     } else if (message instanceof WireRequest request) {
       env.refuse(request, "closed");
     } else if (!guest.handle(message)) {
       env.dropped(message, "closed");
+    }
+  }
+
+  private void exec(ExecRequest request) {
+    if (phase == Phase.WAITING && request.waits()) {
+      unstarted = request;
+    } else if (phase == Phase.WAITING || phase == Phase.SETTING_UP || phase == Phase.DONE) {
+      env.refuse(request, "closed");
+    } else {
+      guest.exec(
+          request.command(),
+          request.timeout(),
+          status -> env.reply(request.replyTo(), new ExecRequest.Exited(status)));
     }
   }
 
@@ -345,11 +393,16 @@ public final class Supervisor {
     } else if (guest.setUp().isEmpty() || isSetUp()) {
       phase = Phase.STARTING;
       life.started(env.monotonicNanos());
+      policy.started(env.monotonicNanos());
       reports.started(guest.name(), guest.isUpgraded());
       guest.launch();
       mountVolumes();
+      if (unstarted != null) {
+        exec(unstarted);
+        unstarted = null;
+      }
       awaitSign();
-      if (config.sign() == null && !rules.hasOwnReadiness()) {
+      if (config.sign() == null && !rules.hasOwnReadiness() && !guest.givesSign()) {
         catchUpWithoutSign();
       }
     } else {
@@ -492,9 +545,9 @@ public final class Supervisor {
       return;
     }
     phase = Phase.TERMINATING;
-    reports.note("gets " + kind.stopSignal());
+    reports.note("gets " + stopSignal());
     life.restarts(
-        "It got %s at %s, and has not been ready since.".formatted(kind.stopSignal(), instant()));
+        "It got %s at %s, and has not been ready since.".formatted(stopSignal(), instant()));
     timers.cancelAll();
     timers.after(
         config.grace().toNanos(),
@@ -502,7 +555,7 @@ public final class Supervisor {
           reports.mishap(
               Mishap.Kind.HUNG_SHUTDOWN,
               "It still ran %s after %s."
-                  .formatted(DurationText.format(config.grace()), kind.stopSignal()));
+                  .formatted(DurationText.format(config.grace()), stopSignal()));
           guest.kill();
           exited(KILLED);
         });
@@ -516,7 +569,7 @@ public final class Supervisor {
     }
     boolean runs = phase != Phase.WAITING && phase != Phase.SETTING_UP;
     phase = Phase.TERMINATING;
-    reports.note("gets " + kind.stopSignal());
+    reports.note("gets " + stopSignal());
     timers.cancelAll();
     if (runs) {
       guest.terminate();
@@ -543,15 +596,21 @@ public final class Supervisor {
     signGivenIf(sign -> sign.line() != null && line.contains(sign.line()));
   }
 
+  /** Adds a line of Cascade's own to the program's log. */
+  public void note(String text) {
+    reports.note(text);
+  }
+
   /** Notes that the program has opened a port for connections. */
   public void listens(int port) {
     isServer = true;
     if (container != null) {
       container.onBoot().accept(true);
-      if (config.sign() == null && phase == Phase.CATCHING_UP) {
-        timers.cancelAll();
-        catchUp(Duration.ZERO);
-      }
+    }
+    boolean isSign = container != null || (config.ofImage() != null && !isAwaitedJob);
+    if (isSign && config.sign() == null && phase == Phase.CATCHING_UP) {
+      timers.cancelAll();
+      catchUp(Duration.ZERO);
     }
     signGivenIf(sign -> Objects.equals(sign.port(), port));
   }
@@ -602,7 +661,8 @@ public final class Supervisor {
         noteLastCheck(hasFailed ? withOutput("It exited with status %d.".formatted(status)) : null);
       }
       return;
-    } else if (phase == Phase.CATCHING_UP && !hasFailed) { // a job, such as a migration
+    } else if ((phase == Phase.CATCHING_UP || (phase == Phase.STARTING && guest.givesSign()))
+        && !hasFailed) { // a job, such as a migration
       life.ready();
     }
     env.withdraw();
@@ -613,11 +673,25 @@ public final class Supervisor {
     if (container != null) {
       phase = Phase.DONE;
       timers.after(0, () -> isOver = true);
+      if (status == 0 && container.onSuccess() != null) {
+        life.completed();
+        container.onSuccess().run();
+      }
     } else if (mustStop) {
       life.stopped(status == KILLED ? ProgramLife.Stop.KILLED : ProgramLife.Stop.CLEAN);
       retire();
     } else if (rules.staysDown() || (order == null && !rules.restarts())) {
       retire();
+    } else if (!isPlanned && policy.restartsAfter(status)) {
+      if (!hasFailed) {
+        down("It exited with status 0 at %s, and is started again.".formatted(instant()));
+      }
+      phase = Phase.WAITING;
+      life.streak().coming();
+      timers.after(policy.nextDelayNanos(env.monotonicNanos()), this::start);
+    } else if (hasFailed && policy.isGiven()) {
+      phase = Phase.DONE;
+      reports.note("stays down, as it has no policy to restart");
     } else if (hasFailed || isPlanned) {
       startAfter(config.restartAfter());
     } else {

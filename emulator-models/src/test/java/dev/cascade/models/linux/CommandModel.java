@@ -89,7 +89,7 @@ final class CommandModel implements ProgramModel<CommandModel.Config> {
     }
 
     @Override
-    public void listens(int port) {}
+    public void listens(int port, List<String> arguments) {}
 
     @Override
     public void exited(int status) {

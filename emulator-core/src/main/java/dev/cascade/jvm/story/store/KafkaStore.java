@@ -26,8 +26,8 @@ final class KafkaStore implements Store {
   private record Broker(String host, int port, List<Partition> led) {}
 
   @Override
-  public int port() {
-    return 9092;
+  public String kind() {
+    return "KAFKA";
   }
 
   @Override
@@ -39,7 +39,7 @@ final class KafkaStore implements Store {
   public void read(Wire wire, Tables tables) throws IOException {
     for (Broker broker : brokers(wire)) {
       if (!broker.led.isEmpty()) {
-        try (Wire leader = new Wire(broker.host, broker.port)) {
+        try (Wire leader = new Wire(broker.host, new Wire.Login(broker.port, "", ""))) {
           for (Partition partition : broker.led) {
             read(leader, partition, tables);
           }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +43,8 @@ final class MySqlStore implements Store {
           .formatted(SOURCE, OWN_TABLES);
 
   @Override
-  public int port() {
-    return 3306;
+  public String kind() {
+    return "MYSQL";
   }
 
   @Override
@@ -74,22 +75,56 @@ final class MySqlStore implements Store {
     private static final int NULL = 0xfb;
     private static final int END = 0xfe;
     private static final int ERROR = 0xff;
+    private static final int NONCE_BYTES = 20;
+    private static final byte REQUEST_PUBLIC_KEY = 2;
+    private static final byte PERFORM_FULL_AUTHENTICATION = 4;
 
     private final Wire wire;
     private int sequence;
 
-    /** Logs in as root, without a password. */
     Session(Wire wire) throws IOException {
       this.wire = wire;
-      var unused = packet();
-      byte[] user = "root\0\0mysql_native_password\0".getBytes(StandardCharsets.UTF_8);
-      ByteBuffer login = ByteBuffer.allocate(32 + user.length).order(ByteOrder.LITTLE_ENDIAN);
-      send(login.putInt(CAPABILITIES).putInt(1 << 30).put(UTF8MB4).put(32, user).array());
-      if (firstOf(packet()) == END) { // it asks for another plugin
-        send(new byte[0]);
-        unused = packet();
+      try {
+        logIn(new MySqlPassword(wire.login.password()));
+      } catch (GeneralSecurityException unfit) {
+        throw new IOException(unfit.getMessage(), unfit);
       }
       query("set lock_wait_timeout = 5");
+    }
+
+    private void logIn(MySqlPassword password) throws IOException, GeneralSecurityException {
+      ByteBuffer greeting = packet().position(1);
+      var _ = textUntilZero(greeting);
+      int at = greeting.position() + Integer.BYTES;
+      byte[] nonce = new byte[NONCE_BYTES];
+      greeting.get(at, nonce, 0, 8).get(at + 27, nonce, 8, NONCE_BYTES - 8);
+      byte[] user = (wire.login.userOr("root") + "\0").getBytes(StandardCharsets.UTF_8);
+      byte[] answer = password.scrambled(MySqlPassword.NATIVE, nonce);
+      byte[] plugin = (MySqlPassword.NATIVE + "\0").getBytes(StandardCharsets.UTF_8);
+      ByteBuffer login =
+          ByteBuffer.allocate(33 + user.length + answer.length + plugin.length)
+              .order(ByteOrder.LITTLE_ENDIAN);
+      login.putInt(CAPABILITIES).putInt(1 << 30).put(UTF8MB4).position(32);
+      send(login.put(user).put((byte) answer.length).put(answer).put(plugin).array());
+      for (ByteBuffer next = packet(); next.get() != 0; next = packet()) {
+        if (firstOf(next) == END) { // it asks for another plugin
+          String other = textUntilZero(next);
+          next.get(nonce);
+          send(password.scrambled(other, nonce));
+        } else if (next.remaining() > 1) {
+          send(password.encrypted(Wire.text(next, next.remaining()), nonce));
+        } else if (next.get() == PERFORM_FULL_AUTHENTICATION) {
+          send(new byte[] {REQUEST_PUBLIC_KEY});
+        }
+      }
+    }
+
+    private static String textUntilZero(ByteBuffer packet) {
+      StringBuilder text = new StringBuilder();
+      for (byte next = packet.get(); next != 0; next = packet.get()) {
+        text.append((char) next);
+      }
+      return text.toString();
     }
 
     @Override

@@ -3,7 +3,10 @@ package dev.cascade.jvm.story.store;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +53,8 @@ final class PostgresStore implements Store {
   }
 
   @Override
-  public int port() {
-    return 5432;
+  public String kind() {
+    return "POSTGRES";
   }
 
   @Override
@@ -71,7 +74,7 @@ final class PostgresStore implements Store {
       if (database.equals(FIRST)) {
         work.in(first);
       } else {
-        try (Wire own = new Wire(wire.host, port())) {
+        try (Wire own = new Wire(wire.host, wire.login)) {
           Session session = new Session(own, database);
           work.in(session);
           session.end();
@@ -83,6 +86,12 @@ final class PostgresStore implements Store {
 
   private static final class Session implements SqlSession {
     private static final int VERSION = 3 << 16;
+    private static final int AUTH_REQ_OK = 0;
+    private static final int AUTH_REQ_PASSWORD = 3;
+    private static final int AUTH_REQ_MD5 = 5;
+    private static final int AUTH_REQ_SASL = 10;
+    private static final int AUTH_REQ_SASL_CONT = 11;
+    private static final int AUTH_REQ_SASL_FIN = 12;
 
     private final Wire wire;
 
@@ -93,7 +102,7 @@ final class PostgresStore implements Store {
           String.join(
                   "\0",
                   "user",
-                  FIRST,
+                  wire.login.userOr(FIRST),
                   "database",
                   database,
                   "client_encoding",
@@ -137,13 +146,48 @@ final class PostgresStore implements Store {
         ByteBuffer body = wire.next(wire.in.readInt() - 4);
         if (type == 'D') {
           rows.add(rowIn(body));
-        } else if (type == 'R' && body.getInt() != 0) {
-          throw new IOException("its user postgres needs a password");
+        } else if (type == 'R') {
+          logIn(body.getInt(), body);
         } else if (type == 'E') {
           throw new IOException(messageIn(body));
         }
       }
       return rows;
+    }
+
+    /** Answers a request for a password, by its number in the protocol. */
+    private void logIn(int request, ByteBuffer body) throws IOException {
+      String user = wire.login.userOr(FIRST);
+      String password = wire.login.password();
+      if (request == AUTH_REQ_OK || request == AUTH_REQ_SASL_FIN) {
+        return;
+      } else if (password.isEmpty()) {
+        throw new IOException("its user %s needs a password".formatted(user));
+      }
+      try {
+        String first = Scram.HEADER + Scram.FIRST;
+        String answer =
+            switch (request) {
+              case AUTH_REQ_PASSWORD -> password + "\0";
+              case AUTH_REQ_MD5 ->
+                  "md5" + md5(md5(password + user, ByteBuffer.allocate(0)), body) + "\0";
+              case AUTH_REQ_SASL -> "SCRAM-SHA-256\0\0\0\0" + (char) first.length() + first;
+              case AUTH_REQ_SASL_CONT ->
+                  Scram.answerTo(Wire.text(body, body.remaining()), password);
+              default -> throw new IOException("it asks for another login than by password");
+            };
+        send('p', answer.getBytes(StandardCharsets.UTF_8));
+        wire.out.flush();
+      } catch (GeneralSecurityException missing) {
+        throw new IOException(missing.getMessage(), missing);
+      }
+    }
+
+    private static String md5(String text, ByteBuffer salt) throws GeneralSecurityException {
+      MessageDigest digest = MessageDigest.getInstance("MD5");
+      digest.update(text.getBytes(StandardCharsets.UTF_8));
+      digest.update(salt);
+      return HexFormat.of().formatHex(digest.digest());
     }
 
     private static List<@Nullable String> rowIn(ByteBuffer body) {

@@ -17,12 +17,16 @@ final class RedisStore implements Store {
   private static final Pattern DATABASE = Pattern.compile("(?m)^db(\\d+):keys=(\\d+)");
 
   @Override
-  public int port() {
-    return 6379;
+  public String kind() {
+    return "REDIS";
   }
 
   @Override
   public void read(Wire wire, Tables tables) throws IOException {
+    if (!wire.login.password().isEmpty()) {
+      send(wire, "AUTH", wire.login.password());
+      var _ = reply(wire);
+    }
     send(wire, "INFO");
     String info = textOf(reply(wire));
     if (info.contains("\nrole:slave")) {

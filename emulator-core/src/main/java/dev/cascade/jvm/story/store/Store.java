@@ -4,8 +4,8 @@ import java.io.IOException;
 
 /** A kind of server whose data a story reads. */
 interface Store {
-  /** The port on which it is looked for. */
-  int port();
+  /** The name of its {@code StoreLogin.Kind}. */
+  String kind();
 
   /** Whether one of an entry's hosts can tell the data of all. */
   default boolean isCluster() {

@@ -7,7 +7,7 @@ import java.nio.BufferUnderflowException;
 import java.util.List;
 import java.util.Objects;
 
-/** Finds the stores of a system, on each host at the usual ports. */
+/** Finds the stores of a system, on each host at the usual ports or its own. */
 public final class Stores {
   private static final List<Store> KINDS =
       List.of(new PostgresStore(), new MySqlStore(), new RedisStore(), new KafkaStore());
@@ -45,7 +45,9 @@ public final class Stores {
   private static void visit(String entry, List<String> hosts, Store store, Visit visit) {
     for (String host : hosts) {
       boolean isListening = false;
-      try (Wire wire = new Wire(host, store.port())) {
+      List<String> given = StoryCalls.loginAt(host, entry, store.kind());
+      Wire.Login login = new Wire.Login(Integer.parseInt(given.get(0)), given.get(1), given.get(2));
+      try (Wire wire = new Wire(host, login)) {
         isListening = true;
         visit.to(entry, store, wire);
       } catch (IOException failed) {

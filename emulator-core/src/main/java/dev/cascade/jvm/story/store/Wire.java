@@ -22,14 +22,23 @@ final class Wire implements Closeable {
   /** No host's files can hold more. */
   private static final int MESSAGE_BYTES_MAX = 256 << 20;
 
+  /** An empty user stands for the usual one. */
+  record Login(int port, String user, String password) {
+    String userOr(String usual) {
+      return user.isEmpty() ? usual : user;
+    }
+  }
+
   final String host;
+  final Login login;
   final DataInputStream in;
   final DataOutputStream out;
   private final Socket socket = new Socket();
 
-  Wire(String host, int port) throws IOException {
+  Wire(String host, Login login) throws IOException {
     this.host = host;
-    socket.connect(new InetSocketAddress(host, port), TIMEOUT_MILLIS);
+    this.login = login;
+    socket.connect(new InetSocketAddress(host, login.port), TIMEOUT_MILLIS);
     socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.setTcpNoDelay(true);
     in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
@@ -53,6 +62,15 @@ final class Wire implements Closeable {
     return text.indexOf('\uFFFD') < 0
         ? text
         : HexFormat.of().formatHex(buffer.array(), at, at + length);
+  }
+
+  /** Repeats the mask as far as needed. */
+  static byte[] xor(byte[] bytes, byte[] mask) {
+    byte[] mixed = new byte[bytes.length];
+    for (int i = 0; i < bytes.length; i++) {
+      mixed[i] = (byte) (bytes[i] ^ mask[i % mask.length]);
+    }
+    return mixed;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.cascade.study.story.state;
 
+import dev.cascade.engine.check.RunsStories;
 import dev.cascade.engine.story.ReceivedCalls;
 import dev.cascade.engine.story.Table;
 import io.netty.buffer.ByteBufUtil;
@@ -16,11 +17,13 @@ import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -42,20 +45,50 @@ final class Calls {
 
   private static final int UNPACKED_BYTES_MAX = 32 << 20;
 
-  private record Request(HttpRequest head, ByteArrayOutputStream body) {}
+  private record Request(HttpRequest head, ByteArrayOutputStream body) {
+    /** A proxy may add or remove a prefix. The path by which it reaches the service is its own. */
+    boolean passesOn(Request own, boolean isToService) {
+      return head.method().equals(own.head.method())
+          && Arrays.equals(body.toByteArray(), own.body.toByteArray())
+          && (isToService
+              || head.uri().endsWith(own.head.uri())
+              || own.head.uri().endsWith(head.uri()));
+    }
+  }
 
   private Calls() {}
 
-  static List<Row> rowsOf(List<ReceivedCalls.Call> calls) {
-    return calls.stream()
-        .flatMap(call -> rowsOf(call.server, call.bytes(), call.status()).stream())
-        .toList();
+  /**
+   * The story's own requests are no effects, also where a proxy passes them on.
+   *
+   * @param isTested whether the program on a host gets faults, so that all its calls count
+   */
+  static List<Row> rowsOf(List<ReceivedCalls.Call> calls, Predicate<String> isTested) {
+    Map<String, List<Request>> ofStory = new TreeMap<>();
+    List<Row> rows = new ArrayList<>();
+    for (ReceivedCalls.Call call : calls) {
+      String host = call.server.name();
+      for (Request request : changesIn(call.bytes())) {
+        if (RunsStories.isOwnHost(call.clientHost)
+            || (!isTested.test(call.clientHost)
+                && ofStory.getOrDefault(call.clientHost, List.of()).stream()
+                    .anyMatch(own -> request.passesOn(own, isTested.test(host))))) {
+          ofStory.computeIfAbsent(host, _ -> new ArrayList<>()).add(request);
+        } else {
+          rows.add(rowOf(call.server.entry(), request, call.status()));
+        }
+      }
+    }
+    return rows;
   }
 
   static List<Row> rowsOf(String server, byte[] bytes, int status) {
+    return changesIn(bytes).stream().map(one -> rowOf(server, one, status)).toList();
+  }
+
+  private static List<Request> changesIn(byte[] bytes) {
     return requestsIn(bytes).stream()
         .filter(one -> !SAFE.contains(one.head.method().name()))
-        .map(one -> rowOf(server, one, status))
         .toList();
   }
 

@@ -33,6 +33,7 @@ public final class EndStates {
   private final SortedMap<String, String> problems = new TreeMap<>();
   private final Noise noise;
   private final Predicate<String> isIgnored;
+  private final Predicate<String> isTested;
   private final IdleCalls idleCalls;
   private final End first;
   private final List<End> expected = new ArrayList<>();
@@ -72,7 +73,9 @@ public final class EndStates {
       Optional<RunningStory> far,
       Function<Duration, List<RunningStory>> longer) {}
 
-  public EndStates(Plain runs, Approvals approvals) {
+  /** Takes whether the program on a host gets faults. */
+  public EndStates(Plain runs, Approvals approvals, Predicate<String> isTested) {
+    this.isTested = isTested;
     Readings readings = runs.first.readings();
     Reading before = readings.before().orElseThrow();
     Reading after = readings.after().orElseThrow();
@@ -86,7 +89,7 @@ public final class EndStates {
     Readings idle = runs.idle.readings();
     idleCalls =
         new IdleCalls(
-            Calls.rowsOf(idle.calls.between(0, idle.calls.count())).stream()
+            Calls.rowsOf(idle.calls.between(0, idle.calls.count()), isTested).stream()
                 .map(call -> lens.look(call).item())
                 .toList());
     first = endOf(runs.first);
@@ -122,7 +125,7 @@ public final class EndStates {
   private List<Row> rowsOf(Readings readings, Reading from, Reading to) {
     return Stream.concat(
             Row.between(from, to, stores).stream(),
-            Calls.rowsOf(readings.calls.between(from.calls(), to.calls())).stream())
+            Calls.rowsOf(readings.calls.between(from.calls(), to.calls()), isTested).stream())
         .toList();
   }
 

@@ -1,16 +1,18 @@
-package dev.cascade.importer.manifest;
+package dev.cascade.models.compose;
 
-import dev.cascade.importer.draft.ImportException;
-import dev.cascade.importer.draft.Input;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.config.Tree;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Variables, and their substitution as in compose files, shells and a container's arguments. */
+/**
+ * Variables, and their substitution as in compose files, shells and a container's arguments. No
+ * API.
+ */
 public final class Variables {
   /** Stands in a note for a name that may be a credential. */
   public static final String UNUSUAL_NAME = "a variable with an unusual name";
@@ -31,14 +33,24 @@ public final class Variables {
   /** Variables that were used without a value or a default. */
   public final Map<String, Node> unset = new LinkedHashMap<>();
 
+  /** Those among them, and the empty ones, that are marked as required. */
+  final Map<String, Node> required = new LinkedHashMap<>();
+
+  private final BiFunction<String, String, RuntimeException> failure;
   private long added;
 
   /** Whether $(A) is a variable, as in a container's arguments but not in compose files. */
   private boolean hasParentheses = true;
 
+  /** Takes what makes a failure from its place and its reason. */
+  public Variables(BiFunction<String, String, RuntimeException> failure) {
+    this.failure = failure;
+  }
+
   /** Variables for the files of a compose project, which begin with these values. */
-  public static Variables ofCompose(Map<String, String> values) {
-    Variables variables = new Variables();
+  public static Variables ofCompose(
+      Map<String, String> values, BiFunction<String, String, RuntimeException> failure) {
+    Variables variables = new Variables(failure);
     variables.hasParentheses = false;
     variables.values.putAll(values);
     return variables;
@@ -48,10 +60,9 @@ public final class Variables {
    * Adds a file of variables to those read so far (compose-go e70e961, dotenv/parser.go). Its
    * values may use these variables, and else the earlier ones.
    */
-  public void read(Input file, Map<String, Node> read) {
+  public void read(String file, String text, Map<String, Node> read) {
     Map<String, String> before = new LinkedHashMap<>(values);
     read.forEach((name, value) -> values.putIfAbsent(name, value.text()));
-    String text = Documents.text(file);
     Matcher assignment = ASSIGNMENT.matcher(text);
     int line = 1;
     int counted = 0;
@@ -64,7 +75,7 @@ public final class Variables {
                   .filter(one -> one == '\n')
                   .count();
       counted = assignment.start();
-      Location location = Location.of(file.name(), line, 1);
+      Location location = Location.of(file, line, 1);
       String name = assignment.group(1);
       StringBuilder written = new StringBuilder();
       at = unquote(text, assignment.end(), written);
@@ -160,12 +171,17 @@ public final class Variables {
       return "";
     }
     Matcher operator = OPERATOR.matcher(inside).region(name.end(), inside.length());
-    if (!operator.lookingAt() || operator.group().endsWith("?")) {
+    if (!operator.lookingAt()) {
       return value(name.group(), place);
     }
     String value = values.get(name.group());
     boolean isSet = value != null && !(value.isEmpty() && operator.group().startsWith(":"));
-    if (operator.group().endsWith("+")) {
+    if (operator.group().endsWith("?")) {
+      if (!isSet) {
+        required.putIfAbsent(name.group(), place);
+      }
+      return value(name.group(), place);
+    } else if (operator.group().endsWith("+")) {
       return isSet ? expand(inside.substring(operator.end()), place, depth + 1) : "";
     }
     return isSet
@@ -181,7 +197,7 @@ public final class Variables {
     }
     added += value.length();
     if (added > MAX_ADDED) {
-      throw new ImportException(
+      throw failure.apply(
           place.place(), "The variables expand to more than 16 MiB. Maybe they repeat each other?");
     }
     return value;

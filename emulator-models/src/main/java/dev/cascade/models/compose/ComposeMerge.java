@@ -1,4 +1,4 @@
-package dev.cascade.importer.compose;
+package dev.cascade.models.compose;
 
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.config.Tree;

@@ -1,0 +1,213 @@
+package dev.cascade.run;
+
+import dev.cascade.engine.Engine;
+import dev.cascade.engine.Inspection;
+import dev.cascade.engine.check.ProgramLife;
+import dev.cascade.engine.check.ProgramModel;
+import dev.cascade.engine.host.HostFiles;
+import dev.cascade.engine.story.RunningStory;
+import dev.cascade.node.HostInfo;
+import dev.cascade.oci.Digests;
+import dev.cascade.oci.ImageStore;
+import dev.cascade.oci.Layer;
+import dev.cascade.oci.LayerCache;
+import dev.cascade.os.StopOrder;
+import dev.cascade.os.fs.EmptyDirs;
+import dev.cascade.os.fs.HostDisk;
+import dev.cascade.os.fs.Image;
+import dev.cascade.os.fs.ImageFiles;
+import dev.cascade.os.fs.LowerFile;
+import dev.cascade.os.fs.Volume;
+import dev.cascade.random.Hash64;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Scenario;
+import dev.cascade.scenario.ScenarioBuilder;
+import dev.cascade.scenario.TopologyEntry;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * The disks that programs from images have after a first start and a stop. They are made once, with
+ * a fixed seed, and stay in the cache until an input changes.
+ */
+final class FirstStart {
+  /** No run's seed, or that would draw the ids that are stored already. */
+  private static final long SEED = 0x1f57_57a7_7L;
+
+  /** Its clocks are behind by this, so that it is over before a run begins. */
+  private static final Duration LENGTH_MAX = RunningStory.PATIENCE.multipliedBy(2);
+
+  /** No host has this name. */
+  private static final String SHARED = "_shared";
+
+  /** Systems whose disks a JVM remembers; a guess. */
+  private static final int KEPT_MAX = 4;
+
+  private static final Map<String, FirstStart> KEPT = new LinkedHashMap<>();
+  private static final FirstStart NONE = new FirstStart();
+
+  private final Map<String, LowerFile> disks = new TreeMap<>();
+
+  private FirstStart() {}
+
+  /** Returns that of the entries which ask for one, and makes it if need be. */
+  static FirstStart of(Scenario scenario, BooleanSupplier isStopped) {
+    Map<String, ProgramModel.FirstStart> inputs = new TreeMap<>();
+    scenario
+        .topology()
+        .forEach(one -> inputsOf(one).ifPresent(found -> inputs.put(one.name(), found)));
+    // One that needs any other program would lose what it has stored there.
+    for (int size = -1; size != inputs.size(); ) {
+      size = inputs.size();
+      List<String> names = List.copyOf(inputs.keySet());
+      inputs.values().removeIf(one -> !names.containsAll(one.needs()));
+    }
+    if (inputs.isEmpty()) {
+      return NONE;
+    }
+    ScenarioBuilder system = Scenario.named("first-start").seed(SEED).duration(LENGTH_MAX);
+    for (TopologyEntry<?> entry : scenario.topology()) {
+      system = inputs.containsKey(entry.name()) ? system.entry(fromZero(entry)) : system;
+    }
+    try {
+      Scenario first = system.build(ModelCatalog.of(List.of()));
+      return obtain(Digests.of(Version.of() + first.hash() + inputs), first, isStopped);
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(
+          "The first start cannot be kept in " + LayerCache.folder(), unwritable);
+    }
+  }
+
+  private static <C> Optional<ProgramModel.FirstStart> inputsOf(TopologyEntry<C> entry) {
+    return entry.model() instanceof ProgramModel<C> model
+        ? model.firstStart(entry.config())
+        : Optional.empty();
+  }
+
+  /** Returns an entry whose hosts begin with their image alone. */
+  static <C> TopologyEntry<C> fromZero(TopologyEntry<C> entry) {
+    return entry.model() instanceof ProgramModel<C> model
+        ? new TopologyEntry<>(
+            entry.name(),
+            model,
+            model.fromZero(entry.config()),
+            entry.replicas(),
+            entry.zones(),
+            entry.labels())
+        : entry;
+  }
+
+  private static synchronized FirstStart obtain(
+      String digest, Scenario system, BooleanSupplier isStopped) throws IOException {
+    String key = LayerCache.folder() + digest;
+    if (KEPT.containsKey(key)) {
+      return KEPT.get(key);
+    }
+    LayerCache cache = LayerCache.open();
+    Optional<Path> folder = cache.find(digest);
+    if (folder.isEmpty()) {
+      ImageStore.tell("making the first start, which is kept until an input changes");
+      Maker maker = new Maker();
+      try (Run run =
+          new Run(system, RunOptions.DEFAULT, RunListener.NONE, isStopped, maker, false)) {
+        var _ = run.execute();
+      }
+      if (isStopped.getAsBoolean()) {
+        return NONE;
+      } else if (maker.disks.isEmpty()) {
+        ImageStore.tell("the first start has failed, so each run begins from zero");
+      } else {
+        folder = Optional.of(cache.obtain(digest, maker::save));
+      }
+    }
+    FirstStart start = folder.isEmpty() ? NONE : read(folder.orElseThrow());
+    if (KEPT.size() == KEPT_MAX) {
+      KEPT.clear();
+    }
+    KEPT.put(key, start);
+    return start;
+  }
+
+  private static FirstStart read(Path folder) throws IOException {
+    FirstStart start = new FirstStart();
+    try (Stream<Path> all = Files.list(folder)) {
+      for (Path disk : all.filter(Files::isDirectory).toList()) {
+        start.disks.put(String.valueOf(disk.getFileName()), Layer.stack(List.of(disk)));
+      }
+    }
+    return start;
+  }
+
+  /** Gives the disks to a run whose programs have yet to start. */
+  void installIn(Engine engine, long seed) {
+    for (HostInfo host : disks.isEmpty() ? List.<HostInfo>of() : engine.hosts()) {
+      LowerFile root = disks.get(host.name());
+      if (root != null) {
+        Volume disk =
+            new Volume(HostDisk.START_NANOS, Hash64.combine(seed, Hash64.of(host.name())));
+        ImageFiles.setRoot(disk, root);
+        var _ = engine.inspection().disksOf(host.name()).files(null, () -> disk);
+      }
+    }
+    if (disks.containsKey(SHARED)) {
+      var _ = engine.inspection().sharedDisk(() -> EmptyDirs.over(disks.get(SHARED)));
+    }
+  }
+
+  /** Stops all programs once they are ready, as {@code docker compose stop} does. */
+  private static final class Maker implements Run.Witness {
+    private final Map<String, Image> disks = new TreeMap<>();
+    private boolean isStopping;
+
+    @Override
+    public long lookNanos() {
+      return 1;
+    }
+
+    @Override
+    public void look(Engine engine) {
+      engine.hosts().forEach(host -> engine.skewClock(host.name(), LENGTH_MAX.negated()));
+    }
+
+    @Override
+    public boolean onTick(Engine engine, long timeNanos) {
+      Inspection inspection = engine.inspection();
+      List<ProgramLife> programs = inspection.allPrograms();
+      if (!isStopping) {
+        isStopping = programs.stream().allMatch(one -> one.wasReady() && one.absence().isEmpty());
+        if (isStopping) {
+          programs.forEach(one -> engine.command(one.shown(), new StopOrder(), Duration.ZERO));
+        }
+        return timeNanos < RunningStory.PATIENCE.toNanos() && inspection.failingStart().isEmpty();
+      } else if (programs.stream().anyMatch(one -> one.stop() == null)) {
+        return true;
+      }
+      for (ProgramLife one : programs) {
+        HostFiles files =
+            inspection.disksOf(one.shown().host()).files(null, () -> new Volume(0, 0));
+        files.sync();
+        disks.put(one.shown().host(), new Image((Volume) files));
+      }
+      if (inspection.hasSharedDisk()) {
+        disks.put(SHARED, ((EmptyDirs) inspection.sharedDisk(EmptyDirs::new)).image());
+      }
+      return false;
+    }
+
+    void save(Path folder) throws IOException {
+      for (Map.Entry<String, Image> disk : disks.entrySet()) {
+        Layer.save(disk.getValue(), Files.createDirectory(folder.resolve(disk.getKey())));
+      }
+    }
+  }
+}

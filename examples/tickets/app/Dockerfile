@@ -1,0 +1,5 @@
+FROM debian:13-slim
+RUN apt-get update && apt-get install -y --no-install-recommends python3-psycopg2 python3-redis
+COPY *.py /app/
+WORKDIR /app
+USER nobody
