@@ -49,6 +49,9 @@ class FileWritingTest {
           Map.entry(
               "dev.cascade.scenario.ValueStore",
               "moves a file into place that is private from its start"),
+          Map.entry("dev.cascade.oci.LayerCache", "moves a complete folder into place"),
+          Map.entry("dev.cascade.oci.Layer", "fills a draft of that cache"),
+          Map.entry("dev.cascade.oci.ImageStore", "fills a draft of that cache"),
           Map.entry("dev.cascade.engine.agent.Agent", "a temporary jar for this JVM"),
           Map.entry("dev.cascade.os.fs.RealFile", "opens real files only to read them"),
           Map.entry("dev.cascade.linux.ptrace.Libc", "a temporary jar for this JVM"),

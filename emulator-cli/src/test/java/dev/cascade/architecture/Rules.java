@@ -80,6 +80,7 @@ final class Rules {
   private static final String LINUX_PROGRAMS = "dev.cascade.models.linux";
   private static final String POSTGRES = "dev.cascade.models.postgres";
   private static final String MANIFESTS = "dev.cascade.models.manifest";
+  private static final String COMPOSE = "dev.cascade.models.compose";
   private static final String NODES = "dev.cascade.models.pekko";
 
   /** Core is what is no model, and neither the importer nor the command line. */
@@ -369,6 +370,7 @@ final class Rules {
                 POSTGRES,
                 LINUX_PROGRAMS,
                 MANIFESTS,
+                COMPOSE,
                 PROGRAMS + "..",
                 NODES + "..")
             .should()

@@ -140,14 +140,9 @@ public final class ImageStore {
     if (!Files.isRegularFile(changing)) {
       throw new BrokenImage("%s has no index.json".formatted(file));
     }
-    String key =
-        "%s %s %s %s %s"
-            .formatted(
-                LayerCache.folder(),
-                file,
-                Files.size(changing),
-                Files.getLastModifiedTime(changing),
-                name);
+    // A tar that is extracted again may give a file its old size and time.
+    Object state = new TreeMap<>(Files.readAttributes(changing, "unix:size,ctime"));
+    String key = "%s %s %s %s".formatted(LayerCache.folder(), file, state, name);
     if (!KNOWN.containsKey(key)) {
       KNOWN.put(key, load(key, name, scratch -> plain(file, scratch)));
     }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** The changes that one folder of the {@link LayerCache} makes to a tree of files. */
 public final class Layer {
@@ -42,7 +43,7 @@ public final class Layer {
    * One change.
    *
    * @param path absolute, without dots
-   * @param text a link's target, or the real file of a content, from the layer's folder
+   * @param text a link's target, or the real path of a content, from the layer's folder
    */
   record Entry(Type type, String path, Inode.Attributes attributes, long size, String text) {}
 
@@ -79,7 +80,12 @@ public final class Layer {
       String path = file.getKey();
       Inode node = file.getValue();
       String first = firstNames.putIfAbsent(node, path);
-      String text = node.kind == Inode.Kind.LINK ? node.target() : node.realPath();
+      String text =
+          switch (node.kind) {
+            case LINK -> node.target();
+            case FOLDER -> Objects.toString(Image.unreadSourceOf(node), null);
+            default -> node.realPath();
+          };
       if (first != null) {
         layer.add(new Entry(Type.HARD_LINK, path, node.attributes(), 0, first));
       } else if (node.kind == Inode.Kind.FILE && text == null) {
@@ -161,7 +167,9 @@ public final class Layer {
     }
     List<String> names = FileTree.namesIn(entry.path);
     if (entry.type == Type.FOLDER) {
-      folderAt(root, names).attributes = entry.attributes;
+      LowerFile made = folderAt(root, names);
+      made.attributes = entry.attributes;
+      made.real = entry.text.isEmpty() ? null : Path.of(entry.text);
     } else if (!names.isEmpty()) {
       LowerFile file = entry.type == Type.HARD_LINK ? linked(root, entry) : fileOf(entry, folder);
       folderAt(root, names.subList(0, names.size() - 1)).children().put(names.getLast(), file);
@@ -201,7 +209,9 @@ public final class Layer {
   private static void countNames(LowerFile folder, Map<LowerFile, Integer> counts) {
     for (LowerFile one : folder.children().values()) {
       one.names = counts.merge(one, 1, Integer::sum);
-      countNames(one, counts);
+      if (one.real == null) {
+        countNames(one, counts);
+      }
     }
   }
 }

@@ -28,11 +28,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -66,26 +69,51 @@ final class FirstStart {
     scenario
         .topology()
         .forEach(one -> inputsOf(one).ifPresent(found -> inputs.put(one.name(), found)));
-    // One that needs any other program would lose what it has stored there.
+    dropDependents(inputs);
+    if (inputs.isEmpty()) {
+      return NONE;
+    }
+    try {
+      return obtain(scenario, inputs, isStopped);
+    } catch (IOException unwritable) {
+      throw new UncheckedIOException(
+          "The first start cannot be kept in " + LayerCache.folder(), unwritable);
+    }
+  }
+
+  /** One that needs any other program would lose what it has stored there. */
+  private static void dropDependents(Map<String, ProgramModel.FirstStart> inputs) {
     for (int size = -1; size != inputs.size(); ) {
       size = inputs.size();
       List<String> names = List.copyOf(inputs.keySet());
       inputs.values().removeIf(one -> !names.containsAll(one.needs()));
     }
-    if (inputs.isEmpty()) {
-      return NONE;
-    }
+  }
+
+  private static Scenario systemOf(Scenario scenario, Collection<String> entries) {
     ScenarioBuilder system = Scenario.named("first-start").seed(SEED).duration(LENGTH_MAX);
     for (TopologyEntry<?> entry : scenario.topology()) {
-      system = inputs.containsKey(entry.name()) ? system.entry(fromZero(entry)) : system;
+      system = entries.contains(entry.name()) ? system.entry(fromZero(entry)) : system;
     }
-    try {
-      Scenario first = system.build(ModelCatalog.of(List.of()));
-      return obtain(Digests.of(Version.of() + first.hash() + inputs), first, isStopped);
-    } catch (IOException unwritable) {
-      throw new UncheckedIOException(
-          "The first start cannot be kept in " + LayerCache.folder(), unwritable);
+    return system.build(ModelCatalog.of(List.of()));
+  }
+
+  /** A program that ends by itself is left out, as each run would do its work a second time. */
+  private static Maker make(
+      Scenario scenario, Map<String, ProgramModel.FirstStart> inputs, BooleanSupplier isStopped) {
+    Maker maker = new Maker();
+    if (!inputs.isEmpty()) {
+      Scenario system = systemOf(scenario, inputs.keySet());
+      try (Run run =
+          new Run(system, RunOptions.DEFAULT, RunListener.NONE, isStopped, maker, false)) {
+        var _ = run.execute();
+      }
     }
+    if (inputs.keySet().removeAll(maker.finished)) {
+      dropDependents(inputs);
+      return make(scenario, inputs, isStopped);
+    }
+    return maker;
   }
 
   private static <C> Optional<ProgramModel.FirstStart> inputsOf(TopologyEntry<C> entry) {
@@ -108,29 +136,26 @@ final class FirstStart {
   }
 
   private static synchronized FirstStart obtain(
-      String digest, Scenario system, BooleanSupplier isStopped) throws IOException {
-    String key = LayerCache.folder() + digest;
+      Scenario scenario, Map<String, ProgramModel.FirstStart> inputs, BooleanSupplier isStopped)
+      throws IOException {
+    String settings = systemOf(scenario, inputs.keySet()).hash();
+    String key = Digests.of(Version.of() + LayerCache.folder() + settings + inputs);
     if (KEPT.containsKey(key)) {
       return KEPT.get(key);
     }
     LayerCache cache = LayerCache.open();
-    Optional<Path> folder = cache.find(digest);
-    if (folder.isEmpty()) {
+    Path folder = cache.find(key).orElse(null);
+    if (folder == null) {
       ImageStore.tell("making the first start, which is kept until an input changes");
-      Maker maker = new Maker();
-      try (Run run =
-          new Run(system, RunOptions.DEFAULT, RunListener.NONE, isStopped, maker, false)) {
-        var _ = run.execute();
-      }
+      Maker maker = make(scenario, inputs, isStopped);
       if (isStopped.getAsBoolean()) {
         return NONE;
-      } else if (maker.disks.isEmpty()) {
+      } else if (maker.disks.isEmpty() && !inputs.isEmpty()) {
         ImageStore.tell("the first start has failed, so each run begins from zero");
-      } else {
-        folder = Optional.of(cache.obtain(digest, maker::save));
       }
+      folder = cache.obtain(key, maker::save);
     }
-    FirstStart start = folder.isEmpty() ? NONE : read(folder.orElseThrow());
+    FirstStart start = read(folder);
     if (KEPT.size() == KEPT_MAX) {
       KEPT.clear();
     }
@@ -167,6 +192,7 @@ final class FirstStart {
   /** Stops all programs once they are ready, as {@code docker compose stop} does. */
   private static final class Maker implements Run.Witness {
     private final Map<String, Image> disks = new TreeMap<>();
+    private final Set<String> finished = new TreeSet<>();
     private boolean isStopping;
 
     @Override
@@ -184,6 +210,12 @@ final class FirstStart {
       Inspection inspection = engine.inspection();
       List<ProgramLife> programs = inspection.allPrograms();
       if (!isStopping) {
+        programs.stream()
+            .filter(ProgramLife::hasFinished)
+            .forEach(one -> finished.add(one.shown().process()));
+        if (!finished.isEmpty()) {
+          return false;
+        }
         isStopping = programs.stream().allMatch(one -> one.wasReady() && one.absence().isEmpty());
         if (isStopping) {
           programs.forEach(one -> engine.command(one.shown(), new StopOrder(), Duration.ZERO));

@@ -23,7 +23,7 @@ final class GivenValues {
   static final Pattern ALL =
       Pattern.compile(
           "^\\.spec\\.(?!stacks\\.|expect\\.)\\w+\\.(.*\\.)?"
-              + "(environment|properties|arguments|files|command|entrypoint|script|setUp|overrides|settings|sql|secrets"
+              + "(environment|properties|arguments|files|command|entrypoint|postStart|script|setUp|overrides|settings|sql|secrets"
               + "|manifest\\.(.*\\.)?(data|stringData|binaryData|value|args|annotations))\\.",
           Pattern.DOTALL);
 
@@ -97,7 +97,9 @@ final class GivenValues {
   }
 
   private boolean isInSetting(Leaf leaf) {
-    return settings.matcher(leaf.path).find() || configured.stream().anyMatch(leaf.path::contains);
+    return settings.matcher(leaf.path).find()
+        || configured.stream().anyMatch(leaf.path::contains)
+        || (Masking.isShortSecret(leaf.value.text()) && ALL.matcher(leaf.path).find());
   }
 
   /** Masks the values that a scenario has from the real environment, and its tokens in URLs. */

@@ -68,6 +68,8 @@ public final class Masking {
   /** Marks the hashes of their starts, which spares the look-up at nearly each place of a text. */
   private static final boolean[] STARTS = new boolean[1 << 16];
 
+  private static final Set<String> SHORT = new ConcurrentSkipListSet<>();
+
   /** Texts in lower case that are shown anyway, such as the working directory in most paths. */
   private static final Set<String> NAMES =
       new ConcurrentSkipListSet<>(
@@ -121,6 +123,18 @@ public final class Masking {
               STARTS[startAt(spelling, 0)] = true;
               SECRETS.putIfAbsent(spelling, secret);
             });
+  }
+
+  /** The same, but it also remembers one that is too short to be looked for in other text. */
+  public static void hideAlsoIfShort(String secret) {
+    hide(secret);
+    if (secret.length() < WORD_LENGTH_MIN) {
+      SHORT.add(secret);
+    }
+  }
+
+  public static boolean isShortSecret(String value) {
+    return SHORT.contains(value);
   }
 
   private static int startAt(String folded, int at) {

@@ -1,6 +1,7 @@
 package dev.cascade.cli.option;
 
 import dev.cascade.cli.process.UsageException;
+import dev.cascade.os.fs.ResultFolders;
 import dev.cascade.run.WholeFiles;
 import dev.cascade.run.WriteException;
 import dev.cascade.scenario.Scenario;
@@ -39,7 +40,7 @@ public final class RunsOption {
       if (Files.notExists(folder, LinkOption.NOFOLLOW_LINKS)) {
         new WholeFiles(WholeFiles.OTHER_OUT)
             .makingFolders()
-            .add(folder.resolve(".gitignore"), "# Written by Cascade.\n*\n")
+            .add(folder.resolve(".gitignore"), ResultFolders.MARK)
             .write();
       }
     } catch (WriteException unwritable) {

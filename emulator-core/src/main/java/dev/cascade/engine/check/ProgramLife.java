@@ -67,6 +67,7 @@ public final class ProgramLife {
   private boolean wasReady;
   private boolean hasSign;
   private boolean isComplete;
+  private boolean hasFinished;
   private boolean isInfrastructure;
   private final Map<StoreLogin.Kind, StoreLogin> stores = new EnumMap<>(StoreLogin.Kind.class);
 
@@ -313,6 +314,15 @@ public final class ProgramLife {
   public void completed() {
     isComplete = true;
     ready();
+  }
+
+  /** Notes that it has exited with status 0, though nothing has asked it to. */
+  public void finished() {
+    hasFinished = true;
+  }
+
+  public boolean hasFinished() {
+    return hasFinished;
   }
 
   /** Notes that it stays down by an order. */

@@ -3,6 +3,7 @@ package dev.cascade.linux.kernel;
 import dev.cascade.linux.ptrace.Call;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The stops of processes by signals, and their continuation; see signal(7). */
@@ -44,9 +45,9 @@ final class Stops {
     Call call = thread.real.call();
     return (call != null && INTERRUPTED.contains(call))
         || (wait.deadlineNanos() != Wait.NEVER
-            && thread.process.descriptors.find(thread.intArgument(0)) instanceof Description socket
-            && socket.isSocket()
-            && thread.awaits(socket));
+            && Optional.ofNullable(thread.process.descriptors.find(thread.intArgument(0)))
+                .filter(open -> open.isSocket() && thread.awaits(open))
+                .isPresent());
   }
 
   void resume(GuestProcess process) {

@@ -310,10 +310,12 @@ public final class FileTree {
         MountTable.Point point = points.isEmpty() ? null : points.at(folder.pathOf(name));
         if (point != null) {
           point.parent = folder;
-        } else if (!volume.equals(volume.of(folder))
-            && folder.entries().get(name) instanceof Folder inner) {
-          inner.parent = folder; // it may also be mounted as a subPath
-          inner.name = name;
+        } else if (!points.isEmpty() || !volume.equals(volume.of(folder))) {
+          Inode inner = folder.entries().get(name);
+          if (inner != null && (inner instanceof Folder || points.hasPointOf(inner))) {
+            inner.parent = folder; // it may also be mounted as a subPath
+            inner.name = name;
+          }
         }
         yield point != null
                 || (mounts.isWalked() && folder.isOnDisk() && isOutside(folder.pathOf(name)))

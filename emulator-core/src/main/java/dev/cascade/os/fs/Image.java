@@ -1,5 +1,6 @@
 package dev.cascade.os.fs;
 
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
 
 /** The files with which hosts begin. They all share its blocks, until they change one. */
 public final class Image {
@@ -74,14 +76,21 @@ public final class Image {
         : new Inode.Endpoint(original.kind, volume, 0);
   }
 
-  /** Lists all its files by their paths, each folder before its content. */
+  /** The real folder that has the files of one into which no program has looked; else null. */
+  public static @Nullable Path unreadSourceOf(Inode node) {
+    return node instanceof Inode.Folder folder && folder.isUnread
+        ? Objects.requireNonNull(folder.origin).real
+        : null;
+  }
+
+  /** Lists its files by their paths, each folder before its content, unless that is unread. */
   public SequencedMap<String, Inode> files() {
     SequencedMap<String, Inode> all = new LinkedHashMap<>();
     Deque<Map.Entry<String, Inode>> left = new ArrayDeque<>(List.of(Map.entry("", root)));
     while (!left.isEmpty()) {
       Map.Entry<String, Inode> next = left.remove();
       all.put(next.getKey(), next.getValue());
-      if (next.getValue() instanceof Inode.Folder folder) {
+      if (next.getValue() instanceof Inode.Folder folder && unreadSourceOf(folder) == null) {
         folder
             .entries()
             .forEach((name, node) -> left.add(Map.entry(next.getKey() + "/" + name, node)));

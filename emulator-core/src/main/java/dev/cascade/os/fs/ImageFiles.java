@@ -158,10 +158,12 @@ public record ImageFiles(
     }
     Inode node = store;
     for (String name : Stream.concat(Stream.of(mount.volume), mount.part.stream()).toList()) {
-      node = node instanceof Folder parent ? parent.entries().get(name) : null;
-      if (node == null) {
-        throw Errno.ENOENT.failure();
+      if (!(node instanceof Folder parent)) {
+        throw Errno.ENOTDIR.failure();
+      } else if (!mount.copies && !parent.entries().containsKey(name)) { // as for a bind mount
+        disk.withoutCharge(() -> parent.put(name, LowerFile.folder().inodeOn(disk), disk));
       }
+      node = Optional.ofNullable(parent.entries().get(name)).orElseThrow(Errno.ENOENT::failure);
     }
     if (mount.copies
         && node instanceof Folder volume

@@ -38,7 +38,7 @@ public final class LowerFile {
   private final SortedMap<String, LowerFile> children;
 
   /** The real folder that has its children. */
-  private @Nullable Path real;
+  public @Nullable Path real;
 
   public LowerFile(Inode.Kind kind, Inode.Attributes attributes, long size, String text) {
     this.kind = kind;
@@ -96,7 +96,9 @@ public final class LowerFile {
     try (Stream<Path> all = Files.list(real)) {
       all.forEach(
           path ->
-              ofReal(path).ifPresent(one -> listed.put(String.valueOf(path.getFileName()), one)));
+              ofReal(path)
+                  .filter(one -> one.real == null || !ResultFolders.isOne(path))
+                  .ifPresent(one -> listed.put(String.valueOf(path.getFileName()), one)));
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }

@@ -227,6 +227,10 @@ final class MountTable {
     return points.isEmpty();
   }
 
+  boolean hasPointOf(Inode node) {
+    return points.values().stream().anyMatch(one -> one.node.equals(node));
+  }
+
   @Nullable Point at(String path) {
     return points.get(path);
   }

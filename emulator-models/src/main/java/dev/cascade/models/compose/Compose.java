@@ -55,8 +55,8 @@ public final class Compose {
   }
 
   /**
-   * Puts a program in place of the service with its name. It gets that service's variables, unless
-   * it has its own values, and waits as that does.
+   * Puts a program in place of the service with its name. It gets that service's names, and its
+   * variables unless it has its own values. It waits until those are ready that the service needs.
    */
   public Compose replacing(JvmProgram program) {
     return new Compose(files, profiles, Lists.plus(programs, List.of(program)));
@@ -120,7 +120,10 @@ public final class Compose {
   }
 
   private static TopologyEntry<?> inPlaceOf(LinuxConfig service, JvmProgram given) {
-    JvmProgram program = given.dependsOn(service.dependsOn().toArray(String[]::new));
+    JvmProgram program =
+        given
+            .dependsOn(service.lifecycle().needs().toArray(String[]::new))
+            .aliases(service.otherNames().toArray(String[]::new));
     Map<String, String> own = given.entry().config().environment();
     for (Map.Entry<String, String> variable : service.environment().entrySet()) {
       program =

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /** Lets a scenario name compose files, and a compose file stand for a scenario. No API. */
 public final class ComposeServices implements ComposeReader {
@@ -58,9 +59,24 @@ public final class ComposeServices implements ComposeReader {
     if (!List.of(ProgramModel.NAME, "linux").contains(String.valueOf(entry.text("model")))) {
       return entry;
     }
-    Mapping inherited = Trees.below(service, "config").only(List.of("environment", "dependsOn"));
+    Node config = Node.of(service).get("config");
+    Node container = config.get("container");
+    Mapping inherited = Trees.below(service, "config").only(List.of("environment"));
+    List<String> needs = texts(config.items("dependsOn"), container.items("startsAfter"));
+    List<String> names = texts(container.items("aliases"), List.of(container.get("hostname")));
+    inherited = Trees.put(inherited, "dependsOn", needs, config);
+    if (ProgramModel.NAME.equals(entry.text("model"))) {
+      inherited = Trees.put(inherited, "aliases", names, config);
+    }
     return entry.with(
         "config", entry.location(), Trees.merged(inherited, Trees.below(entry, "config")));
+  }
+
+  private static List<String> texts(List<Node> some, List<Node> more) {
+    return Stream.concat(some.stream(), more.stream())
+        .filter(Node::exists)
+        .map(Node::text)
+        .toList();
   }
 
   /** Nothing waits for a model, which serves from the start. */

@@ -1,5 +1,6 @@
 package dev.cascade.models.compose;
 
+import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.models.manifest.ForeignText;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.Location;
@@ -39,6 +40,12 @@ record RealFiles(Map<String, String> variables, Problems problems) implements Pr
   @Override
   public String text(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
+      if (!ProgramModel.isAllowed(file.toRealPath())) {
+        throw failure(
+            name(file),
+            "This command reads no file of a compose project without your permission. Maybe add --allow-binaries %s to it, if you trust that folder and the scenario?"
+                .formatted(folderOf(file.toRealPath())));
+      }
       byte[] bytes = in.readNBytes(ScenarioSource.MAX_BYTES + 1);
       if (bytes.length > ScenarioSource.MAX_BYTES) {
         throw failure(name(file), "The file has more than 16 MiB. Maybe it is another one?");

@@ -44,6 +44,9 @@ final class ServiceKeys {
                 value.entries().keySet().stream()
                     .filter(one -> !one.equals("replicas") && !one.equals("restart_policy"))
                     .forEach(one -> remarks.hasNoEffect("deploy." + one, value));
+                value.get("restart_policy").entries().keySet().stream()
+                    .filter(one -> !one.equals("condition"))
+                    .forEach(one -> remarks.hasNoEffect("restart_policy." + one, value));
               } else if (isHarmless(key, value)) {
                 remarks.hasNoEffect(
                     key.equals("networks") ? "networks (but for aliases)" : key, value);

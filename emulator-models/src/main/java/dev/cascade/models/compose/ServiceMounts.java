@@ -3,6 +3,7 @@ package dev.cascade.models.compose;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.os.fs.FileTree;
 import dev.cascade.scenario.config.Tree;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ final class ServiceMounts {
   ServiceMounts(ComposeProject<Path> project, Remarks remarks, Path folder) {
     this.project = project;
     this.remarks = remarks;
-    this.folder = folder;
+    this.folder = realOf(folder);
   }
 
   void add(String name, Node service, int hosts) {
@@ -65,6 +66,9 @@ final class ServiceMounts {
       remarks.at(item, () -> addVolume(name, hosts, item));
     }
     for (Node item : service.items("tmpfs")) {
+      if (item.text().contains(":")) {
+        remarks.hasNoEffect("the options of a tmpfs", item);
+      }
       add(
           new Use(name, hosts, item.text().split(":", -1)[0], Kind.MEMORY, "", "", false, false),
           item);
@@ -84,6 +88,9 @@ final class ServiceMounts {
     String type = isShort ? (source.matches("[./~].*") ? "bind" : "volume") : item.text("type");
     boolean isReadOnly = options.contains("ro") || Remarks.isTrue(item.get("read_only"));
     boolean copies = !options.contains("nocopy") && !Remarks.isTrue(item.get("volume", "nocopy"));
+    if (item.get("tmpfs").exists()) {
+      remarks.hasNoEffect("the options of a tmpfs", item);
+    }
     Node declared = project.project().get("volumes", source);
     Node device = declared.get("driver_opts", "device");
     if (type.equals("volume") && declared.text("driver_opts", "o").contains("bind")) {
@@ -113,7 +120,7 @@ final class ServiceMounts {
               hosts,
               target,
               Kind.VOLUME,
-              source,
+              declared.get("name").exists() ? declared.text("name") : source,
               item.text("volume", "subpath"),
               isReadOnly,
               copies),
@@ -129,15 +136,25 @@ final class ServiceMounts {
     String whole =
         path.replaceFirst(
             "^~(?=/|$)", Matcher.quoteReplacement(project.variable("HOME").orElse("~")));
-    return project
-        .anchor(place)
-        .resolveSibling(whole.startsWith("/") ? whole : project.prefix(place) + whole)
-        .toAbsolutePath()
-        .normalize()
+    return realOf(
+            project
+                .anchor(place)
+                .resolveSibling(whole.startsWith("/") ? whole : project.prefix(place) + whole)
+                .toAbsolutePath()
+                .normalize())
         .toString();
   }
 
-  /** Docker makes a missing source, as an empty folder. */
+  /** Docker follows the links in a source's path, whose end may be missing. */
+  private static Path realOf(Path path) {
+    try {
+      return path.toRealPath();
+    } catch (IOException missing) {
+      Path parent = path.getParent();
+      return parent == null ? path : realOf(parent).resolve(parent.relativize(path));
+    }
+  }
+
   private void addBind(Use use, Node item) {
     if (use.name.matches(".*/(docker|podman|containerd)\\.sock")) {
       remarks.refuse(
@@ -146,20 +163,8 @@ final class ServiceMounts {
               .formatted(use.service),
           use.service,
           "volumes");
-    } else if (Files.exists(Path.of(use.name))) {
-      add(use, item);
     } else {
-      add(
-          new Use(
-              use.service,
-              use.hosts,
-              use.path,
-              Kind.VOLUME,
-              shown(use.name),
-              "",
-              use.isReadOnly,
-              false),
-          item);
+      add(use, item);
     }
   }
 
@@ -224,7 +229,12 @@ final class ServiceMounts {
                 .map(Use::name)
                 .min(Comparator.comparingInt(String::length))
                 .orElseThrow();
-        mount.put("source", shown(outermost));
+        if (Files.exists(Path.of(outermost))) {
+          mount.put("source", shown(outermost));
+        } else { // Docker makes an empty folder
+          mount.put("volume", shown(outermost));
+          mount.put("noCopy", true);
+        }
         subPath = Path.of(outermost).relativize(Path.of(use.name)).toString();
       }
       case MEMORY -> mount.put("inMemory", true);

@@ -53,7 +53,10 @@ final class Services {
    */
   static SequencedMap<String, Tree.Mapping> of(
       List<Path> files, List<String> profiles, Problems problems) {
-    Map<String, String> variables = new TreeMap<>(System.getenv());
+    Map<String, String> variables = new TreeMap<>();
+    if (System.getProperty(ProgramModel.ONLY_NAMED_JARS) == null) { // else it may be a stranger's
+      variables.putAll(System.getenv());
+    }
     if (!profiles.isEmpty()) {
       variables.put("COMPOSE_PROFILES", String.join(",", profiles));
     }
@@ -77,6 +80,13 @@ final class Services {
     active.forEach(
         (name, service) -> {
           ServiceKeys.check(name, service, remarks);
+          service.items("env_file").stream()
+              .filter(file -> file.get("format").exists())
+              .forEach(
+                  file ->
+                      remarks.error(
+                          file,
+                          "An env_file with a format is not read. Maybe leave that out, and put the file's values in single quotes?"));
           mounts.add(name, service, replicasOf(service));
           needs.put(name, needsOf(service));
         });
@@ -91,7 +101,7 @@ final class Services {
           }
         });
     Masking.exempt(project.services().keySet());
-    project.valuesFromFiles().forEach(Masking::hide);
+    project.valuesFromFiles().forEach(Masking::hideAlsoIfShort);
     project
         .required()
         .forEach(
@@ -238,7 +248,9 @@ final class Services {
     keys.put("restart", "never", service);
     keys.read("restart", service.get("restart"), this::policyOf);
     keys.read(
-        "restart", service.get("deploy", "restart_policy"), one -> policyOf(one.get("condition")));
+        "restart",
+        service.get("deploy", "restart_policy"),
+        one -> one.get("condition").exists() ? policyOf(one.get("condition")) : "always");
     if (service.get("healthcheck").exists() || isAwaitedAs(name, HEALTHY)) {
       keys.put(
           "healthCheck", healthCheck(name, service.get("healthcheck")), service.get("healthcheck"));
@@ -260,9 +272,9 @@ final class Services {
       remarks.hasNoEffect("the count of restart", policy);
     }
     return switch (policy.text().replaceFirst(":\\d+$", "")) {
-      case "no", "none", "false" -> "never";
+      case "no", "none", "false", "" -> "never";
       case "on-failure" -> "on-failure";
-      case "always", "unless-stopped", "any", "" -> "always";
+      case "always", "unless-stopped", "any" -> "always";
       default ->
           throw new IllegalArgumentException(
               "The policy must be no, always, on-failure or unless-stopped.");

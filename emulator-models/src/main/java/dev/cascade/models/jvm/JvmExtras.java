@@ -16,9 +16,12 @@ record JvmExtras(
         List<String> withoutJars,
     @JsonPropertyDescription(
             "Folder of a distribution, of which each new host has a copy at the same path. {app} stands for that path wherever {host} is allowed.")
-        @Nullable String app) {
+        @Nullable String app,
+    @JsonPropertyDescription("Further names that stand for the entry's hosts.")
+        List<String> aliases) {
   JvmExtras {
     dependsOn = List.copyOf(dependsOn);
+    aliases = List.copyOf(aliases);
     withoutJars = List.copyOf(withoutJars);
   }
 }

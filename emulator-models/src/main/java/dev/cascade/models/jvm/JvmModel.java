@@ -1,5 +1,6 @@
 package dev.cascade.models.jvm;
 
+import dev.cascade.engine.HostKernel;
 import dev.cascade.engine.check.RunsStories;
 import dev.cascade.jvm.Installation;
 import dev.cascade.jvm.classes.ClassPath;
@@ -118,6 +119,7 @@ public final class JvmModel implements Containerized<JvmConfig>, RunsStories<Jvm
     if (others != null) {
       HttpBridge.place(placement, config.httpPort(), others);
     }
+    HostKernel.placeAliases(placement, config.extras().aliases());
     ProcessSpec<Object> process =
         Supervisor.spec(
             JvmProcess.KIND,

@@ -105,6 +105,11 @@ public final class JvmProgram extends ProgramBuilder<JvmProgram> {
     return with(extras().app(Objects.requireNonNull(folder)));
   }
 
+  /** Lets other programs reach its hosts by further names. */
+  public JvmProgram aliases(String... names) {
+    return with(extras().aliases(Lists.plus(config.extras().aliases(), List.of(names))));
+  }
+
   /** Makes a rolling restart an upgrade: it moves each host to this class path, for good. */
   public JvmProgram upgradeTo(String... paths) {
     return with(copy().upgradeTo(FatJar.classPathFor(config.main(), atLeastOne(paths))));

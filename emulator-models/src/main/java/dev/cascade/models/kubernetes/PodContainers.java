@@ -213,7 +213,10 @@ final class PodContainers {
         && proxy.map(PodProxy::isReady).orElse(true)
         && sidecars().stream()
             .allMatch(
-                one -> one.is(State.RUNNING) || one.is(State.WAITING) || one.is(State.COMPLETED));
+                one ->
+                    one.is(State.COMPLETED)
+                        || ((one.is(State.RUNNING) || one.is(State.WAITING))
+                            && !(one.restarts() > 0 && configOf(one).extras().runsOnce())));
   }
 
   /** Tells the agents that leave their pool to do so; false if there are none. */

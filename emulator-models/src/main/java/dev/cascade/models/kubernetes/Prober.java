@@ -93,7 +93,7 @@ final class Prober extends HttpChecker<Prober.ProbeDue, Prober.Probed> {
     this.first =
         PodCall.of(
             probe.pod(),
-            probe.ip(),
+            config.extras().command().isEmpty() ? probe.ip() : null, // a command needs no port
             "probe",
             config.extras().port(),
             requireNonNullElse(config.path(), Server.GRPC_HEALTH),

@@ -76,10 +76,11 @@ record ImageProgram(LinuxConfig config, ContainerConfig own, ContainerImage imag
     if (config.script() != null) {
       return List.of("/bin/sh", "-c", config.script());
     }
-    List<String> entrypoint = own.entrypoint();
+    List<String> given = own.entrypoint();
+    List<String> entrypoint = given == null ? image.config.entrypoint() : given;
     return Lists.plus(
-        entrypoint == null ? image.config.entrypoint() : entrypoint,
-        config.command().isEmpty() && entrypoint == null
+        entrypoint.equals(List.of("")) ? List.of() : entrypoint,
+        config.command().isEmpty() && (given == null || given.isEmpty())
             ? image.config.command()
             : config.command());
   }
@@ -147,11 +148,13 @@ record ImageProgram(LinuxConfig config, ContainerConfig own, ContainerImage imag
         List.of(),
         config.cores(),
         null,
-        new Command.InImage(
-            Objects.requireNonNullElse(own.user(), image.config.user()),
-            own.groups(),
-            folder(),
-            hostname));
+        new Command.InImage(user(), own.groups(), folder(), hostname));
+  }
+
+  /** A group alone goes with the image's user. */
+  private String user() {
+    String user = Objects.requireNonNullElse(own.user(), image.config.user());
+    return user.startsWith(":") ? image.config.user().replaceFirst(":.*", "") + user : user;
   }
 
   private boolean isInImage(String argument) {

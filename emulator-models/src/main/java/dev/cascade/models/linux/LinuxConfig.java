@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import dev.cascade.models.http.ProgramSettings;
 import dev.cascade.models.program.HostFileTexts;
 import dev.cascade.models.program.Lifecycle;
+import dev.cascade.models.program.Lists;
 import dev.cascade.models.program.ProgramConfig;
 import dev.cascade.models.program.ReadyWhen;
 import dev.cascade.node.DiskSpace;
@@ -194,6 +195,11 @@ public record LinuxConfig(
         image == null || client != null || lastCheck
             ? null
             : new Lifecycle.OfImage(ofImage().startsAfter(), ofImage().restart(), ofImage().job()));
+  }
+
+  /** The names of its hosts beside those of its entry. No API. */
+  public List<String> otherNames() {
+    return Lists.plus(ofImage().aliases(), Stream.ofNullable(ofImage().hostname()).toList());
   }
 
   ContainerConfig ofImage() {

@@ -8,7 +8,6 @@ import dev.cascade.models.jvm.HttpBridge;
 import dev.cascade.models.program.ContainerStart;
 import dev.cascade.models.program.Containerized;
 import dev.cascade.models.program.Dependencies;
-import dev.cascade.models.program.Lists;
 import dev.cascade.models.program.PodBridges;
 import dev.cascade.models.program.ProgramKind;
 import dev.cascade.models.program.RestartAction;
@@ -78,10 +77,7 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
     } else {
       HttpBridge.place(placement, config.httpPort(), others);
     }
-    HostKernel.placeAliases(
-        placement,
-        Lists.plus(
-            config.ofImage().aliases(), Stream.ofNullable(config.ofImage().hostname()).toList()));
+    HostKernel.placeAliases(placement, config.otherNames());
     ProcessSpec<Object> process =
         Supervisor.spec(
             kindOf(config),
@@ -228,7 +224,9 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
 
   @Override
   public Optional<FirstStart> firstStart(LinuxConfig config) {
-    return config.ofImage().keepsFirstStart() && config.lifecycle().ofImage() != null
+    return config.ofImage().keepsFirstStart()
+            && !config.ofImage().job()
+            && config.lifecycle().ofImage() != null
         ? Optional.of(new FirstStart(config.lifecycle().needs(), fingerprint(config)))
         : Optional.empty();
   }

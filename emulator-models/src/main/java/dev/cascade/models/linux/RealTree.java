@@ -1,5 +1,6 @@
 package dev.cascade.models.linux;
 
+import dev.cascade.os.fs.ResultFolders;
 import dev.cascade.random.Hash64;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,17 +40,10 @@ final class RealTree extends SimpleFileVisitor<Path> {
     return tree.sum;
   }
 
-  /** Cascade's own results may lie in a mounted project, and change with each command. */
-  static boolean isOfCascade(Path folder) {
-    return folder.endsWith(".cascade")
-        || Files.isDirectory(folder.resolve("latest"))
-        || Files.exists(folder.resolve("run.json"));
-  }
-
   @Override
   public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
       throws IOException {
-    if (!folder.equals(root) && isOfCascade(folder)) {
+    if (!folder.equals(root) && ResultFolders.isOne(folder)) {
       return FileVisitResult.SKIP_SUBTREE;
     }
     add(folder, "");

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -76,7 +77,17 @@ final class ContainerEnvironment {
 
   /** The text of a value or an argument, with the variables so far in place of $(NAME). */
   String expanded(Node written) {
-    Map<String, String> known = variables();
+    return expanded(written, variables());
+  }
+
+  /** A kubelet gives a probe only the written values (ExpandContainerCommandOnlyStatic). */
+  String expandedForProbe(Node written, Node container) {
+    Map<String, String> known = new TreeMap<>();
+    container.items("env").forEach(one -> known.put(one.text("name"), one.text("value")));
+    return expanded(written, known);
+  }
+
+  private String expanded(Node written, Map<String, String> known) {
     Matcher reference = REFERENCE.matcher(checked(written.text(), written));
     StringBuilder text = new StringBuilder();
     while (text.length() <= LONGEST && reference.find()) {

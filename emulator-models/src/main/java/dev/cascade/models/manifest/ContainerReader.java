@@ -193,7 +193,10 @@ final class ContainerReader {
           "The %s has no httpGet, tcpSocket, grpc or exec. Maybe it is wrongly indented?",
           field);
     } else if (mechanism.equals("exec") && runsCommands) {
-      List<String> command = action.items("command").stream().map(environment::expanded).toList();
+      List<String> command =
+          action.items("command").stream()
+              .map(word -> environment.expandedForProbe(word, container))
+              .toList();
       values = put(put(values, "type", "exec", action), "command", command, action);
     } else if (!isHttp && !mechanism.equals("tcpSocket")) {
       reading.refuse(

@@ -43,12 +43,12 @@ final class ContainerUser {
     Mapping all = keys;
     String user = field("runAsUser");
     String group = field("runAsGroup");
-    if (!user.isEmpty()) {
+    if (!user.isEmpty() || !group.isEmpty()) {
       all = Trees.put(all, "user", group.isEmpty() ? user : user + ":" + group, own);
     }
     List<String> groups =
         Stream.concat(
-                Stream.of(user.isEmpty() ? group : "", ofPod.text("fsGroup")),
+                Stream.of(ofPod.text("fsGroup")),
                 ofPod.items("supplementalGroups").stream().map(Node::text))
             .filter(one -> !one.isEmpty())
             .toList();

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a Deployment, and the objects that select it, as the ordinary keys of a deployment. */
@@ -176,7 +177,7 @@ final class DeploymentReader {
         natives.add(init);
       } else if (own.get("initContainers") != null) {
         init.accept();
-      } else if (reading.runsImages() || reading.program(init.text("image")).exists()) {
+      } else if (canRunOnce(init)) {
         natives.add(init);
       } else {
         reading.refuse(
@@ -238,6 +239,21 @@ final class DeploymentReader {
       }
     }
     return kept;
+  }
+
+  /** A program with a command or a port of its own is the server that has the same image. */
+  private boolean canRunOnce(Node init) {
+    Node program = reading.program(init.text("image"));
+    return program.exists()
+        ? program.get("model").is("linux")
+            && Stream.of("command", "script", "httpPort", "readyWhen")
+                .map(key -> program.get("config", key))
+                .allMatch(
+                    value ->
+                        value.text().isEmpty()
+                            && value.items().isEmpty()
+                            && value.entries().isEmpty())
+        : reading.runsImages();
   }
 
   /** The container whose program takes the loads, or else the first. */

@@ -96,6 +96,10 @@ public final class Supervisor {
   private final Guest guest;
   private final LifecycleRules rules;
   private final RestartPolicy policy;
+
+  /** Whether another program waits until it is ready. */
+  private final boolean isNamed;
+
   private Phase phase = Phase.WAITING;
   private @Nullable RestartOrder order;
 
@@ -136,6 +140,7 @@ public final class Supervisor {
     this.policy = new RestartPolicy(config.ofImage());
     this.timers = new Timers(env);
     this.startOrder = new StartOrder(env, timers, place);
+    this.isNamed = place.isNamed();
     this.isAwaitedJob =
         config.ofImage() != null
             ? config.ofImage().isJob()
@@ -654,6 +659,9 @@ public final class Supervisor {
     boolean isPlanned = rules.exited(status) || phase == Phase.TERMINATING;
     boolean hasFailed = status != 0 && !isPlanned;
     reports.exited(status, hasFailed);
+    if (status == 0 && !isPlanned) {
+      life.finished();
+    }
     ((LowLevel) env).programEnded();
     if (config.lastCheck()) { // its states stay, for the invariants at the end
       guest.takeAssertion().ifPresent(words -> failLastCheck(words, true));
@@ -661,7 +669,8 @@ public final class Supervisor {
         noteLastCheck(hasFailed ? withOutput("It exited with status %d.".formatted(status)) : null);
       }
       return;
-    } else if ((phase == Phase.CATCHING_UP || (phase == Phase.STARTING && guest.givesSign()))
+    } else if ((phase == Phase.CATCHING_UP
+            || (phase == Phase.STARTING && guest.givesSign() && !isNamed))
         && !hasFailed) { // a job, such as a migration
       life.ready();
     }

@@ -134,7 +134,8 @@ class LinuxCallsScenarioTest {
         "handles",
         "jobs",
         "locks",
-        "named-pipes"
+        "named-pipes",
+        "inotify"
       })
   void probesPrintTheSameAsOnTheRealLinux(String group, @TempDir Path folder)
       throws IOException, InterruptedException {

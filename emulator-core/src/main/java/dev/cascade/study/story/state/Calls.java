@@ -22,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -49,6 +50,9 @@ final class Calls {
     /** A proxy may add or remove a prefix. The path by which it reaches the service is its own. */
     boolean passesOn(Request own, boolean isToService) {
       return head.method().equals(own.head.method())
+          && Objects.equals(
+              head.headers().get(HttpHeaderNames.USER_AGENT),
+              own.head.headers().get(HttpHeaderNames.USER_AGENT))
           && Arrays.equals(body.toByteArray(), own.body.toByteArray())
           && (isToService
               || head.uri().endsWith(own.head.uri())
@@ -56,30 +60,57 @@ final class Calls {
     }
   }
 
+  /** A request that has reached a program. */
+  private static final class Hop {
+    final ReceivedCalls.Call call;
+    final Request request;
+
+    /** The one that its sender may have passed on. */
+    final @Nullable Hop before;
+
+    boolean isOfStory;
+
+    Hop(ReceivedCalls.Call call, Request request, @Nullable Hop before) {
+      this.call = call;
+      this.request = request;
+      this.before = before;
+      this.isOfStory = RunsStories.isOwnHost(call.clientHost);
+    }
+  }
+
   private Calls() {}
 
   /**
-   * The story's own requests are no effects, also where a proxy passes them on.
+   * The story's own requests are no effects, also where proxies pass them on to a tested program.
    *
    * @param isTested whether the program on a host gets faults, so that all its calls count
    */
   static List<Row> rowsOf(List<ReceivedCalls.Call> calls, Predicate<String> isTested) {
-    Map<String, List<Request>> ofStory = new TreeMap<>();
-    List<Row> rows = new ArrayList<>();
+    Map<String, List<Hop>> ofStory = new TreeMap<>();
+    List<Hop> all = new ArrayList<>();
     for (ReceivedCalls.Call call : calls) {
-      String host = call.server.name();
+      boolean isToService = isTested.test(call.server.name());
       for (Request request : changesIn(call.bytes())) {
-        if (RunsStories.isOwnHost(call.clientHost)
-            || (!isTested.test(call.clientHost)
-                && ofStory.getOrDefault(call.clientHost, List.of()).stream()
-                    .anyMatch(own -> request.passesOn(own, isTested.test(host))))) {
-          ofStory.computeIfAbsent(host, _ -> new ArrayList<>()).add(request);
-        } else {
-          rows.add(rowOf(call.server.entry(), request, call.status()));
+        Hop before =
+            ofStory.getOrDefault(call.clientHost, List.of()).reversed().stream()
+                .filter(_ -> !isTested.test(call.clientHost))
+                .filter(one -> request.passesOn(one.request, isToService))
+                .findFirst()
+                .orElse(null);
+        Hop hop = new Hop(call, request, before);
+        all.add(hop);
+        if (before != null || hop.isOfStory) {
+          ofStory.computeIfAbsent(call.server.name(), _ -> new ArrayList<>()).add(hop);
+          for (Hop on = hop; isToService && on != null; on = on.before) {
+            on.isOfStory = true;
+          }
         }
       }
     }
-    return rows;
+    return all.stream()
+        .filter(one -> !one.isOfStory)
+        .map(one -> rowOf(one.call.server.entry(), one.request, one.call.status()))
+        .toList();
   }
 
   static List<Row> rowsOf(String server, byte[] bytes, int status) {
