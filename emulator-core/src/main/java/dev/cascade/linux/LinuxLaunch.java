@@ -191,7 +191,8 @@ public final class LinuxLaunch {
                     command, lines, status -> results.add(() -> onEnd.accept(status)))));
     return () -> {
       if (started.get() == null || !started.get().hasEnded()) {
-        inNextTurn(() -> machine.processes.end(started.get(), Signals.SIGKILL));
+        inNextTurn(
+            () -> machine.processes.end(Objects.requireNonNull(started.get()), Signals.SIGKILL));
       }
     };
   }

@@ -1,7 +1,6 @@
 package dev.cascade.oci;
 
 import dev.cascade.oci.Layer.Entry;
-import dev.cascade.oci.Layer.Type;
 import dev.cascade.os.fs.FileTree;
 import dev.cascade.os.fs.Inode;
 import io.airlift.compress.v3.MalformedInputException;
@@ -106,23 +105,29 @@ final class Unpacking {
             nanos,
             nanos);
     if (name.equals(WHITEOUT + WHITEOUT + ".opq")) {
-      layer.add(new Entry(Type.OPAQUE, parent, attributes, 0, ""));
+      layer.add(new Entry(Layer.Type.OPAQUE, parent, attributes, 0, ""));
     } else if (name.startsWith(WHITEOUT)) {
       String hidden = parent + "/" + name.substring(WHITEOUT.length());
       if (name.length() > WHITEOUT.length()) {
-        layer.add(new Entry(Type.WHITEOUT, hidden, attributes, 0, ""));
+        layer.add(new Entry(Layer.Type.WHITEOUT, hidden, attributes, 0, ""));
       }
     } else if (entry.isCharacterDevice() || entry.isBlockDevice()) {
-      layer.add(new Entry(Type.WHITEOUT, path, attributes, 0, ""));
+      layer.add(new Entry(Layer.Type.WHITEOUT, path, attributes, 0, ""));
     } else if (entry.isSymbolicLink()) {
       layer.add(
-          new Entry(Type.LINK, path, attributes.withMode(0777), 0, checked(entry.getLinkName())));
+          new Entry(
+              Layer.Type.LINK, path, attributes.withMode(0777), 0, checked(entry.getLinkName())));
     } else if (entry.isLink()) {
       layer.add(
           new Entry(
-              Type.HARD_LINK, path, attributes, 0, FileTree.normal(checked(entry.getLinkName()))));
+              Layer.Type.HARD_LINK,
+              path,
+              attributes,
+              0,
+              FileTree.normal(checked(entry.getLinkName()))));
     } else if (entry.isDirectory() || entry.isFIFO()) {
-      layer.add(new Entry(entry.isFIFO() ? Type.PIPE : Type.FOLDER, path, attributes, 0, ""));
+      layer.add(
+          new Entry(entry.isFIFO() ? Layer.Type.PIPE : Layer.Type.FOLDER, path, attributes, 0, ""));
     } else {
       layer.addFile(path, attributes, content);
     }

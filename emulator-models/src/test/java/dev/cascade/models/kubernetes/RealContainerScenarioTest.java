@@ -318,7 +318,7 @@ class RealContainerScenarioTest {
       textBlock =
           """
           cores: 1, hpa: {minReplicas: 1, maxReplicas: 2, averageUtilization: 50%} | uses none without costs
-          liveness: {type: exec}                     | only by HTTP or TCP
+          liveness: {type: exec}                     | only by HTTP, TCP or a command
           kind: StatefulSet                          | cannot be a StatefulSet
           onSigterm: finish                          | onSigterm
           preStop: 1s, preStopRequest: {path: /}     | one preStop hook
