@@ -123,3 +123,6 @@ withoutJars: []
 # Folder of a distribution, of which each new host has a copy at the same path. {app} stands for
 # that path wherever {host} is allowed. (a text)
 # app:
+
+# Further names that stand for the entry's hosts. (a list, each a text)
+aliases: []

@@ -1098,6 +1098,10 @@ deployments: []
 #     Headers of an HTTP probe's request. (a mapping by name, each a text)
 #     headers: {}
 
+#     Program and arguments that an exec probe runs in the container of a Linux program. (a list,
+#     each a text)
+#     command: []
+
 #   Probe whose failure restarts the container; omit it for none. (a mapping)
 #   liveness:
 
@@ -1138,6 +1142,10 @@ deployments: []
 
 #     Headers of an HTTP probe's request. (a mapping by name, each a text)
 #     headers: {}
+
+#     Program and arguments that an exec probe runs in the container of a Linux program. (a list,
+#     each a text)
+#     command: []
 
 #   Reaction of the program to the SIGTERM after its pod's deletion or a failed probe. The default
 #   is the signal's default action. (one of exit, finish, ignore)
@@ -1817,6 +1825,10 @@ deployments: []
 #       Headers of an HTTP probe's request. (a mapping by name, each a text)
 #       headers: {}
 
+#       Program and arguments that an exec probe runs in the container of a Linux program. (a list,
+#       each a text)
+#       command: []
+
 #     Probe of that program, whose failure restarts the sidecar. (a mapping)
 #     liveness:
 
@@ -1857,6 +1869,10 @@ deployments: []
 
 #       Headers of an HTTP probe's request. (a mapping by name, each a text)
 #       headers: {}
+
+#       Program and arguments that an exec probe runs in the container of a Linux program. (a list,
+#       each a text)
+#       command: []
 
 #     Probe that decides whether that program has started. (a mapping)
 #     startupProbe:
@@ -1899,14 +1915,18 @@ deployments: []
 #       Headers of an HTTP probe's request. (a mapping by name, each a text)
 #       headers: {}
 
+#       Program and arguments that an exec probe runs in the container of a Linux program. (a list,
+#       each a text)
+#       command: []
+
 #     Time from the pod's deletion or a failed probe to that program's SIGTERM. (a duration such as
 #     500ms)
 #     preStop: 0s
 
-#     A preStop hook of that program that requests a path. (a mapping)
+#     A preStop hook of that program that requests a path or runs a command. (a mapping)
 #     preStopRequest:
 
-#       Path that the hook requests. (a text; required)
+#       Path that the hook requests. (a text)
 #       path:
 
 #       Port of a real program that the hook asks. If absent, the pod's httpPort. (a whole number)
@@ -1914,6 +1934,10 @@ deployments: []
 
 #       Headers of the request. (a mapping by name, each a text)
 #       headers: {}
+
+#       Program and arguments that it runs in the container of a Linux program, in place of a
+#       request. (a list, each a text)
+#       command: []
 
 #     Whether it is a native sidecar, an init container with restartPolicy: Always. Later containers
 #     wait for its startupProbe, and it gets its SIGTERM after they have ended. (true or false)
@@ -1951,6 +1975,14 @@ deployments: []
 #       Part of those modes, or of the emptyDir's, that applies to the program. With group or
 #       others, those files or the emptyDir belong to root. (one of root, owner, group, others)
 #       rights: owner
+
+#     Program and arguments of a hook in the container of a Linux program. Probes and later
+#     containers wait for it, and its failure restarts the container. (a list, each a text)
+#     postStart: []
+
+#     Whether it is an init container: later containers wait until it has exited with status 0.
+#     (true or false)
+#     runsOnce: false
 
 #   Work of the program before it listens. Without it, the program listens at once. (a mapping)
 #   startup:
@@ -2095,6 +2127,10 @@ deployments: []
 
 #     Headers of an HTTP probe's request. (a mapping by name, each a text)
 #     headers: {}
+
+#     Program and arguments that an exec probe runs in the container of a Linux program. (a list,
+#     each a text)
+#     command: []
 
 #   Time from a pod's deletion or a failed probe to the kill, preStop included, but at least 2 s
 #   after the SIGTERM. Without it, the node's podStop applies. (a duration such as 500ms)
@@ -2740,11 +2776,11 @@ deployments: []
 #   (a duration such as 500ms)
 #   startTime:
 
-#   A preStop hook that requests a path, in place of one that sleeps. The SIGTERM follows its
-#   answer. (a mapping)
+#   A preStop hook that requests a path or runs a command, in place of one that sleeps. The SIGTERM
+#   follows its answer. (a mapping)
 #   preStopRequest:
 
-#     Path that the hook requests. (a text; required)
+#     Path that the hook requests. (a text)
 #     path:
 
 #     Port of a real program that the hook asks. If absent, the pod's httpPort. (a whole number)
@@ -2752,6 +2788,10 @@ deployments: []
 
 #     Headers of the request. (a mapping by name, each a text)
 #     headers: {}
+
+#     Program and arguments that it runs in the container of a Linux program, in place of a request.
+#     (a list, each a text)
+#     command: []
 
 #   The real program's port for each port of its services, as {80: 8080}; 0 refuses. If absent, a
 #   service passes each port on as it is. (a mapping by name, each a whole number)
@@ -2772,6 +2812,10 @@ deployments: []
 #   Volumes in the container of its real program. (a list, each a mapping)
 #   mounts: []
 #     Items have the keys of the first `mounts` above.
+
+#   Program and arguments of a hook in the container of a Linux program. Probes and later containers
+#   wait for it, and its failure restarts the container. (a list, each a text)
+#   postStart: []
 
 # Intervals and limits of the control plane. (a mapping)
 control: {}

@@ -206,6 +206,9 @@ allow: []
 #   that path wherever {host} is allowed. (a text)
 #   app:
 
+#   Further names that stand for the entry's hosts. (a list, each a text)
+#   aliases: []
+
 # If true, or with the key jvm, nodes get none of the command's -D options and variables, and see no
 # real files. The value false is refused. (true or false)
 # isolated:

@@ -31,6 +31,8 @@ import java.util.stream.IntStream;
 public final class MemoryCalls {
   private static final int KIND = 0xf;
   private static final int HUGE_PAGES = 0x40000;
+
+  private static final int MAP_32BIT = 0x40;
   private static final int PROTECTION_EXECUTE = 4;
 
   /**
@@ -207,7 +209,8 @@ public final class MemoryCalls {
         (task.intArgument(3) & KIND) > Exec.MAP_PRIVATE); // MAP_SHARED_VALIDATE came later
     ENOMEM.failIf((task.intArgument(3) & HUGE_PAGES) != 0); // none are reserved
     int flags = task.intArgument(3) & ~HARMLESS;
-    UnsupportedCall.requireFlags(flags, KIND | Exec.MAP_FIXED | Exec.MAP_ANONYMOUS);
+    UnsupportedCall.requireFlags(flags, KIND | Exec.MAP_FIXED | Exec.MAP_ANONYMOUS | MAP_32BIT);
+    ENOMEM.failIf((flags & MAP_32BIT) != 0 && (flags & Exec.MAP_SHARED) != 0); // their area is high
     long bytes = task.argument(1);
     long offset = task.argument(5);
     EINVAL.failIf(bytes <= 0 || offset < 0 || offset % Memory.PAGE_BYTES != 0);

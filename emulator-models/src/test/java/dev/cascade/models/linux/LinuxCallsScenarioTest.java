@@ -601,6 +601,15 @@ class LinuxCallsScenarioTest {
     assertThat(linesOf(perl(script))).containsExactly("100 102", "16384 4096 0 0 0 4096 0");
   }
 
+  /** PHP's opcode cache asks for both, and goes on without them. */
+  @Test
+  void onlyAPrivateMappingFindsRoomBelowTwoGibibytes() {
+    String script =
+        "print yes(call(9, 0, 1, 3, 0x62, -1, 0) =~ /^\\d{10}$/), call(9, 0, 1, 3, 0x61, -1, 0), qq(\\n)";
+
+    assertThat(linesOf(perl(script))).containsExactly("yesENOMEM");
+  }
+
   @Test
   void tickLastsFourMilliseconds() {
     assertThat(linesOf(perl("call(229, 6, my $t = 'x' x 16); print unpack('x8 q', $t), \"\\n\"")))
