@@ -4,8 +4,8 @@ import os
 from contextlib import closing
 from http.server import BaseHTTPRequestHandler, HTTPServer
 
-import psycopg2
-import redis
+import psycopg2  # type: ignore[import-untyped]
+import redis  # type: ignore[import-not-found]
 
 
 class Orders(BaseHTTPRequestHandler):

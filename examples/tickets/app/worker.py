@@ -3,8 +3,8 @@
 import os
 from contextlib import closing
 
-import psycopg2
-import redis
+import psycopg2  # type: ignore[import-untyped]
+import redis  # type: ignore[import-not-found]
 
 ISSUE = "insert into tickets select id from orders where id = %s or %s on conflict do nothing"
 SWEEPS = os.environ["SWEEP"] == "yes"

@@ -1,3 +1,4 @@
+#!/bin/sh
 # Writes images.tar, as docker save does. Its two images have some of this machine's programs.
 export PATH=/usr/sbin:/usr/bin:/sbin:/bin
 mkdir -p root/bin root/etc root/tmp root/srv/seeded root/home/shop

@@ -151,7 +151,7 @@ final class FirstStart {
       if (isStopped.getAsBoolean()) {
         return NONE;
       } else if (maker.disks.isEmpty() && !inputs.isEmpty()) {
-        ImageStore.tell("the first start has failed, so each run begins from zero");
+        ImageStore.tell("the first start has failed, so each run begins from zero, and shows why");
       }
       folder = cache.obtain(key, maker::save);
     }

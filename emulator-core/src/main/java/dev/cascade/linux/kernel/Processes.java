@@ -42,6 +42,9 @@ public final class Processes {
 
   private static final long SHARES_SEMAPHORES = 0x40000;
 
+  /** Linux ignores it, and musl sets it for each thread. */
+  private static final long CLONE_DETACHED = 0x400000;
+
   // Options of wait4(2) and waitid(2)
   private static final int WNOHANG = 1;
   private static final int WSTOPPED = 2;
@@ -161,7 +164,7 @@ public final class Processes {
 
   private long spawn(Task task, long flags, long stack) {
     boolean isThread = (flags & THREAD) != 0;
-    long kind = flags & ~OPTIONAL;
+    long kind = flags & ~(OPTIONAL | CLONE_DETACHED);
     if (isThread ? (kind & ~SHARES_SEMAPHORES) != OF_THREAD : !isOfProcess(kind)) {
       throw new UnsupportedCall("the flags 0x%x".formatted(flags));
     }

@@ -3,14 +3,15 @@ package dev.cascade.models.compose;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.scenario.Location;
 import dev.cascade.scenario.config.Problems;
+import java.nio.file.Path;
 import java.util.Locale;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** What is said about a project: its errors, and once the keys that have no effect. */
 final class Remarks {
   private final Problems problems;
-  private final Map<String, Location> withoutEffect = new TreeMap<>();
+  private final Set<String> withoutEffect = new TreeSet<>();
 
   Remarks(Problems problems) {
     this.problems = problems;
@@ -35,7 +36,7 @@ final class Remarks {
   }
 
   void note(Node place, String message) {
-    problems.warn(place.location(), message);
+    problems.notice(place.location(), message);
   }
 
   /** Adds the way out to the reason why a key of a service would change the result. */
@@ -46,18 +47,16 @@ final class Remarks {
             .formatted(reason, service, key));
   }
 
-  void hasNoEffect(String key, Node place) {
-    withoutEffect.putIfAbsent(key, place.location());
+  void hasNoEffect(String key) {
+    withoutEffect.add(key);
   }
 
-  void finish() {
-    withoutEffect.values().stream()
-        .findFirst()
-        .ifPresent(
-            first ->
-                problems.warn(
-                    Location.of(first.source()),
-                    "These keys have no effect here: %s."
-                        .formatted(String.join(", ", withoutEffect.keySet()))));
+  /** Takes the project's main file. */
+  void finish(Path file) {
+    if (!withoutEffect.isEmpty()) {
+      problems.notice(
+          Location.of(file.toString()),
+          "These keys have no effect here: %s.".formatted(String.join(", ", withoutEffect)));
+    }
   }
 }

@@ -43,13 +43,12 @@ final class ServiceKeys {
               } else if (key.equals("deploy")) {
                 value.entries().keySet().stream()
                     .filter(one -> !one.equals("replicas") && !one.equals("restart_policy"))
-                    .forEach(one -> remarks.hasNoEffect("deploy." + one, value));
+                    .forEach(one -> remarks.hasNoEffect("deploy." + one));
                 value.get("restart_policy").entries().keySet().stream()
                     .filter(one -> !one.equals("condition"))
-                    .forEach(one -> remarks.hasNoEffect("restart_policy." + one, value));
+                    .forEach(one -> remarks.hasNoEffect("restart_policy." + one));
               } else if (isHarmless(key, value)) {
-                remarks.hasNoEffect(
-                    key.equals("networks") ? "networks (but for aliases)" : key, value);
+                remarks.hasNoEffect(key.equals("networks") ? "networks (but for aliases)" : key);
               } else {
                 String what =
                     key.equals("networks") ? "a fixed address" : "the key (%s)".formatted(key);

@@ -67,7 +67,7 @@ final class ServiceMounts {
     }
     for (Node item : service.items("tmpfs")) {
       if (item.text().contains(":")) {
-        remarks.hasNoEffect("the options of a tmpfs", item);
+        remarks.hasNoEffect("the options of a tmpfs");
       }
       add(
           new Use(name, hosts, item.text().split(":", -1)[0], Kind.MEMORY, "", "", false, false),
@@ -89,7 +89,7 @@ final class ServiceMounts {
     boolean isReadOnly = options.contains("ro") || Remarks.isTrue(item.get("read_only"));
     boolean copies = !options.contains("nocopy") && !Remarks.isTrue(item.get("volume", "nocopy"));
     if (item.get("tmpfs").exists()) {
-      remarks.hasNoEffect("the options of a tmpfs", item);
+      remarks.hasNoEffect("the options of a tmpfs");
     }
     Node declared = project.project().get("volumes", source);
     Node device = declared.get("driver_opts", "device");
@@ -170,7 +170,7 @@ final class ServiceMounts {
 
   private void add(Use use, Node item) {
     if (FileTree.normal(use.path).equals("/dev/shm") && use.kind == Kind.MEMORY) {
-      remarks.hasNoEffect("a tmpfs at /dev/shm", item);
+      remarks.hasNoEffect("a tmpfs at /dev/shm");
     } else {
       uses.add(use);
     }
@@ -187,7 +187,7 @@ final class ServiceMounts {
             : project.variable(declared.text("environment")).orElse(null);
     List.of("uid", "gid", "mode").stream()
         .filter(one -> item.get(one).exists())
-        .forEach(one -> remarks.hasNoEffect(key + "." + one, item));
+        .forEach(one -> remarks.hasNoEffect(key + "." + one));
     if (declared.get("file").exists()) {
       add(
           new Use(service, hosts, path, Kind.BIND, pathOf(declared.get("file")), "", true, false),

@@ -101,6 +101,8 @@ final class Services {
           }
         });
     Masking.exempt(project.services().keySet());
+    Masking.exempt(active.values().stream().map(one -> one.text("image")).toList());
+    Masking.exempt(files.stream().map(Path::toString).toList());
     project.valuesFromFiles().forEach(Masking::hideAlsoIfShort);
     project
         .required()
@@ -119,7 +121,7 @@ final class Services {
     if (active.isEmpty()) {
       remarks.error(project.project(), "No service is switched on. Maybe set COMPOSE_PROFILES?");
     }
-    remarks.finish();
+    remarks.finish(files.getFirst());
     return entries;
   }
 
@@ -269,7 +271,7 @@ final class Services {
 
   private String policyOf(Node policy) {
     if (policy.text().startsWith("on-failure:")) {
-      remarks.hasNoEffect("the count of restart", policy);
+      remarks.hasNoEffect("the count of restart");
     }
     return switch (policy.text().replaceFirst(":\\d+$", "")) {
       case "no", "none", "false", "" -> "never";
@@ -300,7 +302,7 @@ final class Services {
     keys.read("startInterval", check.get("start_interval"), Words::timeOf);
     keys.put("required", isAwaitedAs(name, HEALTHY), check);
     if (check.get("retries").exists()) {
-      remarks.hasNoEffect("healthcheck.retries", check);
+      remarks.hasNoEffect("healthcheck.retries");
     }
     return keys.all;
   }

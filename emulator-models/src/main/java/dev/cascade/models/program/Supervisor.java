@@ -304,7 +304,12 @@ public final class Supervisor {
       phase = Phase.CATCHING_UP;
       life.awaitsSign(reports.withOutput("It is a job, and has not exited."));
     } else {
-      life.awaitsSign(reports.withOutput("It has opened no port."));
+      life.awaitsSign(
+          reports.withOutput(
+              "It has opened no port, and without one it is ready only %s after its start."
+                  .formatted(
+                      DurationText.format(
+                          Objects.requireNonNullElse(config.readyAfter(), CATCH_UP_OF_IMAGE)))));
       catchUp(CATCH_UP_OF_IMAGE);
     }
   }
