@@ -111,10 +111,7 @@ final class ProcessFiles {
 
   private @Nullable KernelFile find(String path, String name, Supplier<String> mounts) {
     return switch (name) {
-      case "" ->
-          KernelFile.folder(
-              path,
-              () -> isOfThread ? NAMES : Stream.concat(NAMES.stream(), Stream.of("task")).toList());
+      case "" -> KernelFile.folder(path, this::names);
       case "task" ->
           isOfThread
               ? null
@@ -133,6 +130,7 @@ final class ProcessFiles {
       case "status" -> text(path, this::status);
       case "limits" -> text(path, this::limits);
       case "mounts" -> text(path, mounts);
+      case "cgroup" -> machine.command.image() == null ? null : text(path, () -> "0::/\n");
       case "comm" -> KernelFile.writable(path, () -> thread.name + "\n", this::rename);
       case "cmdline" -> KernelFile.ofBytes(path, this::commandLine);
       case "environ" ->
@@ -148,6 +146,15 @@ final class ProcessFiles {
         yield open == null ? null : link(path, open.name());
       }
     };
+  }
+
+  private List<String> names() {
+    return Stream.of(
+            Stream.of("cgroup").filter(_ -> machine.command.image() != null),
+            NAMES.stream(),
+            Stream.of("task").filter(_ -> !isOfThread))
+        .flatMap(some -> some)
+        .toList();
   }
 
   private static KernelFile numbers(String path, Supplier<List<Integer>> all) {

@@ -69,9 +69,7 @@ final class ServiceMounts {
       if (item.text().contains(":")) {
         remarks.hasNoEffect("the options of a tmpfs");
       }
-      add(
-          new Use(name, hosts, item.text().split(":", -1)[0], Kind.MEMORY, "", "", false, false),
-          item);
+      add(new Use(name, hosts, item.text().split(":", -1)[0], Kind.MEMORY, "", "", false, false));
     }
     service
         .items("secrets")
@@ -102,7 +100,7 @@ final class ServiceMounts {
           item);
     } else if (type.equals("tmpfs") || (type.equals("volume") && source.isEmpty())) {
       Kind kind = type.equals("tmpfs") ? Kind.MEMORY : Kind.ANONYMOUS;
-      add(new Use(service, hosts, target, kind, "", "", isReadOnly, copies), item);
+      add(new Use(service, hosts, target, kind, "", "", isReadOnly, copies));
     } else if (!type.equals("volume")) {
       remarks.refuse(
           item, "A mount of the type (%s) is not emulated.".formatted(type), service, "volumes");
@@ -123,8 +121,7 @@ final class ServiceMounts {
               declared.get("name").exists() ? declared.text("name") : source,
               item.text("volume", "subpath"),
               isReadOnly,
-              copies),
-          item);
+              copies));
     }
   }
 
@@ -164,11 +161,11 @@ final class ServiceMounts {
           use.service,
           "volumes");
     } else {
-      add(use, item);
+      add(use);
     }
   }
 
-  private void add(Use use, Node item) {
+  private void add(Use use) {
     if (FileTree.normal(use.path).equals("/dev/shm") && use.kind == Kind.MEMORY) {
       remarks.hasNoEffect("a tmpfs at /dev/shm");
     } else {
@@ -189,9 +186,7 @@ final class ServiceMounts {
         .filter(one -> item.get(one).exists())
         .forEach(one -> remarks.hasNoEffect(key + "." + one));
     if (declared.get("file").exists()) {
-      add(
-          new Use(service, hosts, path, Kind.BIND, pathOf(declared.get("file")), "", true, false),
-          item);
+      add(new Use(service, hosts, path, Kind.BIND, pathOf(declared.get("file")), "", true, false));
     } else if (text != null) {
       texts.computeIfAbsent(service, _ -> new TreeMap<>()).put(path, text);
     } else {

@@ -108,6 +108,12 @@ class ImageScenarioTest {
         .containsExactly("/srv/seeded/note", "0", "/srv/seeded/id", "0");
   }
 
+  /** The entrypoint of MariaDB's image fails without it. */
+  @Test
+  void processHasTheRootOfItsOwnControlGroups() {
+    assertThat(linesOf(system(SMALL.command("cat", "/proc/self/cgroup")))).containsExactly("0::/");
+  }
+
   @Test
   void logShowsEachCall() {
     assertThat(system(SMALL.command("cat", "/missing").logCalls()).run().recording().log())
