@@ -71,6 +71,7 @@ record Launcher(Machine machine, Disk disk, Binaries binaries) {
             .filter(one -> one.kind == Inode.Kind.FOLDER)
             .orElseThrow(
                 () -> Machine.refusal("The working folder (%s) is gone.".formatted(folder)));
+    task.process.folderPath = task.process.folder.path();
     if (image != null) {
       task.credentials = Accounts.of(image, disk).credentials();
     }

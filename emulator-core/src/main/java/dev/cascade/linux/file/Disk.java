@@ -161,9 +161,7 @@ public final class Disk {
     tree.setUmask(task.process.umask);
     String whole = path;
     if (!path.startsWith("/")) {
-      Inode start = folder == CURRENT_FOLDER ? task.process.folder : folderOf(task, folder);
-
-      whole = tree.pathTo(start) + "/" + path;
+      whole = pathTo(task, folder) + "/" + path;
     }
     if (path.endsWith("/")) {
       ENOTDIR.failIf(find(whole).filter(node -> node.kind != Inode.Kind.FOLDER).isPresent());
@@ -171,10 +169,19 @@ public final class Disk {
     return whole;
   }
 
-  static Inode folderOf(Task task, int descriptor) {
+  /** Takes a descriptor, or CURRENT_FOLDER. */
+  String pathTo(Task task, int folder) {
+    if (folder == CURRENT_FOLDER) {
+      return tree.pathTo(task.process.folder, task.process.folderPath);
+    }
+    DiskFile open = folderOf(task, folder);
+    return tree.pathTo(open.node(), open.reachedAt);
+  }
+
+  static DiskFile folderOf(Task task, int descriptor) {
     if (task.process.descriptors.getAny(descriptor) instanceof DiskFile file
         && file.node().kind == Inode.Kind.FOLDER) {
-      return file.node();
+      return file;
     }
     throw ENOTDIR.failure();
   }

@@ -30,11 +30,15 @@ public final class DiskFile extends Description {
 
   private final Disk disk;
 
+  /** The path by which a folder was opened. */
+  final String reachedAt;
+
   DiskFile(Disk disk, OpenFile open, Set<Flag> named, int flags) {
     super(disk.machine, flags);
     this.disk = disk;
     this.open = open;
     this.named = named;
+    this.reachedAt = open.node.kind == Inode.Kind.FOLDER ? open.node.path() : "";
   }
 
   public Inode node() {

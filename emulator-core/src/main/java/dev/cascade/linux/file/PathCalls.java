@@ -124,9 +124,19 @@ public final class PathCalls {
           UnsupportedCall.refuseIf(
               !tree.realPath(path(task, 0)).equals("/"), "another root than /");
         });
-    onDone(Call.CHDIR, task -> enter(task, tree.find(path(task, 0))));
-    onDone(Call.FCHDIR, task -> enter(task, Disk.folderOf(task, task.intArgument(0))));
-    on(Call.GETCWD, PathCalls::putFolder);
+    onDone(
+        Call.CHDIR,
+        task -> {
+          Inode folder = tree.find(path(task, 0));
+          enter(task, folder, folder.path());
+        });
+    onDone(
+        Call.FCHDIR,
+        task -> {
+          DiskFile open = Disk.folderOf(task, task.intArgument(0));
+          enter(task, open.node(), open.reachedAt);
+        });
+    on(Call.GETCWD, this::putFolder);
     onDone(
         Call.TRUNCATE,
         task -> {
@@ -345,15 +355,16 @@ public final class PathCalls {
     return count;
   }
 
-  private void enter(Task task, Inode folder) {
+  private void enter(Task task, Inode folder, String path) {
     ENOTDIR.failIf(folder.kind != Inode.Kind.FOLDER);
-    tree.access(tree.pathTo(folder), 1);
+    tree.access(tree.pathTo(folder, path), 1);
     task.process.folder = folder;
+    task.process.folderPath = path;
   }
 
-  private static long putFolder(Task task) {
+  private long putFolder(Task task) {
     ENOENT.failIf(task.process.folder.linkCount() == 0);
-    byte[] path = Struct.ofText(task.process.folder.path());
+    byte[] path = Struct.ofText(disk.pathTo(task, Disk.CURRENT_FOLDER));
     ERANGE.failIf(path.length > task.argument(1));
     task.memory.put(task.argument(0), path);
     return path.length;

@@ -55,6 +55,9 @@ public final class GuestProcess {
   public int umask = 022;
   public Inode folder;
 
+  /** The path by which it has entered that. */
+  public String folderPath = "/";
+
   /** The real path of its binary. */
   public String binary = "";
 
@@ -116,6 +119,7 @@ public final class GuestProcess {
     this.umask = parent.umask;
     this.declinesHugePages = parent.declinesHugePages;
     this.folder = parent.folder;
+    this.folderPath = parent.folderPath;
     this.binary = parent.binary;
     this.arguments = parent.arguments;
     this.stack = parent.stack;

@@ -17,6 +17,7 @@ import static dev.cascade.os.Errno.EXDEV;
 import static dev.cascade.os.fs.Volume.BLOCK_BYTES;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.cascade.os.Errno;
 import dev.cascade.os.fs.ContainerMounts.Rights;
 import dev.cascade.os.fs.Inode.Folder;
 import dev.cascade.os.fs.OpenFile.Flag;
@@ -224,11 +225,16 @@ public final class FileTree {
   /**
    * Returns a path to a folder. That of a deleted one holds a zero, as no name does, and lasts for
    * one call with two paths.
+   *
+   * @param reachedAt the path by which it was opened, as mounts that overlap give it several
    */
-  public String pathTo(Inode folder) {
+  public String pathTo(Inode folder, String reachedAt) {
     points.enter();
     points.attach();
     if (folder.linkCount() > 0) {
+      if (!points.isEmpty() && !folder.path().equals(reachedAt) && !leadsTo(reachedAt, folder)) {
+        points.attach();
+      }
       return folder.path();
     }
     String name = "\0" + folder.number;
@@ -238,6 +244,15 @@ public final class FileTree {
       deleted.remove(deleted.keySet().iterator().next());
     }
     return "/" + name;
+  }
+
+  /** A walk gives each folder the parent from which it has come. */
+  private boolean leadsTo(String path, Inode folder) {
+    try {
+      return folder.equals(place(path, false, 0).node);
+    } catch (Errno.Failure moved) {
+      return false;
+    }
   }
 
   public static List<String> namesIn(String path) {

@@ -170,7 +170,7 @@ class ComposeScenarioTest {
               web:
                 image: small
                 volumes: [".:/app", "./conf:/conf:ro", "./current:/etc/current:ro"]
-                command: sh -c 'echo /app/r*; echo new >/app/conf/dev; cat /app/conf/../current /etc/current; touch /conf/x 2>&- || echo read-only; echo file >/app/uploads/a; sleep 99'
+                command: sh -c 'echo /app/r*; cd /app/conf; echo new >dev; cat ../current /etc/current; chmod -R u+w /app; cd /conf; touch x 2>&- || echo read-only; echo file >/app/uploads/a; sleep 99'
               proxy:
                 image: small
                 volumes: ["./uploads:/srv/uploads"]

@@ -2,7 +2,9 @@ package dev.cascade.models.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.models.compose.Compose;
 import dev.cascade.models.postgres.Postgres;
+import dev.cascade.oci.ImageStore;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.RunResult;
 import dev.cascade.scenario.Scenario;
@@ -15,6 +17,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Prints the CPU time of each installed server's start and idle minute; see .ci/long servers. */
 class ServerCostsRatio {
@@ -27,10 +30,19 @@ class ServerCostsRatio {
   private static final double TICKS_A_SECOND = 100;
 
   @Test
-  void printsTheCostOfEachServer() throws IOException {
+  void printsTheCostOfEachServer(@TempDir Path folder) throws IOException {
     System.out.println("CPU s of this JVM and the server     start  idle minute");
     if (Postgres.isAvailable()) {
       print("PostgreSQL", Postgres.named("db").entry());
+    }
+    if (System.getenv(ImageStore.VARIABLE) != null) {
+      Path file =
+          Files.writeString(
+              folder.resolve("compose.yaml"),
+              "services: {db: {image: 'postgres:17', environment: [POSTGRES_USER=a, POSTGRES_PASSWORD=b]}}");
+      Scenario system =
+          Emulation.of(Compose.file(file.toString()).system().duration(START)).scenario();
+      print("PostgreSQL from an image", system.topology().getFirst());
     }
     if (Redis.isAvailable()) {
       print(
