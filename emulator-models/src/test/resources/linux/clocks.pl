@@ -75,3 +75,4 @@ probe timer_errors => sub {
   call(283, 2, 0), call(283, 1, 1), set_timer($d, 4, 0, 1), set_timer(fileno file('a'), 0, 0, 1),
     call(286, $d, 0, pack('q4', 0, 0, 0, 1e9), 0);
 };
+probe cpu_clock_of_a_thread => sub { map { call(228, -8 * $_ - 2, my $time = "\0" x 16) } $$, 0, 4_190_000 };

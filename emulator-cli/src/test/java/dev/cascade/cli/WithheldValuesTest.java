@@ -377,7 +377,7 @@ class WithheldValuesTest {
         .allMatch(
             key ->
                 key.matches(
-                    "main|jars|withoutJars|upgradeTo|relativeTo|opens|decoders|dependsOn|app|software|installedIn|database|owner|roles|extensions|joins|store|allow"));
+                    "image|aliases|main|jars|withoutJars|upgradeTo|relativeTo|opens|decoders|dependsOn|app|software|installedIn|database|owner|roles|extensions|joins|store|allow"));
   }
 
   @Test

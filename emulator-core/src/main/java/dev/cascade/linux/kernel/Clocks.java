@@ -263,6 +263,9 @@ public final class Clocks {
     countIfWall(clock);
     if (CPU.contains(clock)) {
       return task.process.cpuNanos;
+    } else if (clock < 0) {
+      EINVAL.failIf(!exists(task, clock));
+      return machine.processes.threadWith(~clock >> 3).orElse(task).process.cpuNanos;
     }
     long sinceTick = isCoarse(clock) ? uptimeNanos() % Vdso.JIFFY_NANOS : 0;
     return machine.nowNanos - sinceTick + offsetOf(clock);

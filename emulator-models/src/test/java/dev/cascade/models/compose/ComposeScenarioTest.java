@@ -9,6 +9,10 @@ import dev.cascade.models.jvm.JvmProgram;
 import dev.cascade.models.linux.SmallImage;
 import dev.cascade.os.fs.ResultFolders;
 import dev.cascade.run.Emulation;
+import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.ScenarioFile;
+import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.Withholding;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -192,6 +196,40 @@ class ComposeScenarioTest {
     }
   }
 
+  @Test
+  void serviceWithABuildKnowsTheCommandThatMakesItsImage() throws IOException {
+    Compose compose = compose("services: {web: {image: server, build: .}}");
+
+    assertThat(system(compose).scenario().topology().getFirst().config().toString())
+        .contains("docker compose -f %s build web".formatted(folder.resolve("compose.yaml")));
+  }
+
+  @Test
+  void scenarioChangesAServiceAndPrintsNoValueOfTheEnvFile() throws IOException {
+    write(".env", "PASSWORD=tulip\n");
+    write(
+        "compose.yaml",
+        "services: {web: {image: small, environment: ['KEY=${PASSWORD}'], command: sh -c 'echo $$KEY; sleep 99'}}");
+    Path file =
+        write(
+            "shop.yaml",
+            """
+            apiVersion: cascade/v1alpha1
+            kind: Scenario
+            metadata: {name: shop}
+            spec:
+              duration: 40s
+              compose: compose.yaml
+              topology: [{name: web, replicas: 2}]
+            """);
+    ScenarioFile shop = new ScenarioReader(ModelCatalog.load()).read(file);
+
+    assertThat(linesOf(Emulation.of(shop, List.of(), 1))).containsExactly("tulip", "tulip");
+    assertThat(Withholding.printed(shop.scenario().merged()))
+        .contains("KEY")
+        .doesNotContain("tulip");
+  }
+
   /** Stands for a service. */
   public static final class Web {
     private Web() {}
@@ -232,7 +270,6 @@ class ComposeScenarioTest {
           image: small, env_file: none.env                   | The env_file of web is missing
           image: "${NO_SUCH_IMAGE:?}"                        | The variable (NO_SUCH_IMAGE) must be set
           image: small                                       | has no command
-          image: small-of-no-tool, build: .                  | build web
           """)
   void refusesWithTheWayOut(String keys, String reason) {
     assertThatThrownBy(() -> system(compose("services: {web: {%s}}".formatted(keys))).run())
