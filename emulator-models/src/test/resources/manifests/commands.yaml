@@ -9,8 +9,9 @@ spec:
     spec:
       volumes: [{name: work, emptyDir: {}}]
       initContainers:
+        - {name: first, image: server, command: [id, -un]}
         - name: migrate
-          image: small
+          image: small:latest
           command: [sh, -c]
           args:
             - |
@@ -19,7 +20,7 @@ spec:
           volumeMounts: [{name: work, mountPath: /work}]
       containers:
         - name: web
-          image: small
+          image: small:latest
           securityContext: {runAsUser: 70}
           command: [sh, -c]
           args:

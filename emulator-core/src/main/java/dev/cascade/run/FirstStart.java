@@ -98,7 +98,7 @@ final class FirstStart {
     return system.build(ModelCatalog.of(List.of()));
   }
 
-  /** A program that ends by itself is left out, as each run would do its work a second time. */
+  /** A program that may be a job is left out, as each run would do its work a second time. */
   private static Maker make(
       Scenario scenario, Map<String, ProgramModel.FirstStart> inputs, BooleanSupplier isStopped) {
     Maker maker = new Maker();
@@ -109,7 +109,7 @@ final class FirstStart {
         var _ = run.execute();
       }
     }
-    if (inputs.keySet().removeAll(maker.finished)) {
+    if (inputs.keySet().removeAll(maker.jobs)) {
       dropDependents(inputs);
       return make(scenario, inputs, isStopped);
     }
@@ -192,7 +192,7 @@ final class FirstStart {
   /** Stops all programs once they are ready, as {@code docker compose stop} does. */
   private static final class Maker implements Run.Witness {
     private final Map<String, Image> disks = new TreeMap<>();
-    private final Set<String> finished = new TreeSet<>();
+    private final Set<String> jobs = new TreeSet<>();
     private boolean isStopping;
 
     @Override
@@ -211,9 +211,9 @@ final class FirstStart {
       List<ProgramLife> programs = inspection.allPrograms();
       if (!isStopping) {
         programs.stream()
-            .filter(ProgramLife::hasFinished)
-            .forEach(one -> finished.add(one.shown().process()));
-        if (!finished.isEmpty()) {
+            .filter(ProgramLife::mayBeJob)
+            .forEach(one -> jobs.add(one.shown().process()));
+        if (!jobs.isEmpty()) {
           return false;
         }
         isStopping = programs.stream().allMatch(one -> one.wasReady() && one.absence().isEmpty());

@@ -67,7 +67,7 @@ public final class ProgramLife {
   private boolean wasReady;
   private boolean hasSign;
   private boolean isComplete;
-  private boolean hasFinished;
+  private boolean mayBeJob;
   private boolean isInfrastructure;
   private final Map<StoreLogin.Kind, StoreLogin> stores = new EnumMap<>(StoreLogin.Kind.class);
 
@@ -316,13 +316,13 @@ public final class ProgramLife {
     ready();
   }
 
-  /** Notes that it has exited with status 0, though nothing has asked it to. */
-  public void finished() {
-    hasFinished = true;
+  /** Notes that it has exited by itself with status 0, or shows no sign of being a server. */
+  public void takeForJob() {
+    mayBeJob = true;
   }
 
-  public boolean hasFinished() {
-    return hasFinished;
+  public boolean mayBeJob() {
+    return mayBeJob;
   }
 
   /** Notes that it stays down by an order. */

@@ -42,6 +42,13 @@ public final class ComposeServices implements ComposeReader {
         continue;
       }
       String model = entry.text("model");
+      List<String> names = namesOf(service);
+      if (model != null && !model.equals(ProgramModel.NAME) && !names.isEmpty()) {
+        problems.error(
+            entry.location(),
+            "The service (%s) has further names (%s), which only a JVM program can take over. Maybe remove them in a compose.override.yaml, or give the service a profile there and this entry another name?"
+                .formatted(name, String.join(", ", names)));
+      }
       services.put(name, model == null ? Trees.merged(service, entry) : inPlaceOf(service, entry));
       if (model != null && !List.of(ProgramModel.NAME, "linux", "postgres").contains(model)) {
         models.add(name);
@@ -63,13 +70,17 @@ public final class ComposeServices implements ComposeReader {
     Node container = config.get("container");
     Mapping inherited = Trees.below(service, "config").only(List.of("environment"));
     List<String> needs = texts(config.items("dependsOn"), container.items("startsAfter"));
-    List<String> names = texts(container.items("aliases"), List.of(container.get("hostname")));
     inherited = Trees.put(inherited, "dependsOn", needs, config);
     if (ProgramModel.NAME.equals(entry.text("model"))) {
-      inherited = Trees.put(inherited, "aliases", names, config);
+      inherited = Trees.put(inherited, "aliases", namesOf(service), config);
     }
     return entry.with(
         "config", entry.location(), Trees.merged(inherited, Trees.below(entry, "config")));
+  }
+
+  private static List<String> namesOf(Mapping service) {
+    Node container = Node.of(service).get("config", "container");
+    return texts(container.items("aliases"), List.of(container.get("hostname")));
   }
 
   private static List<String> texts(List<Node> some, List<Node> more) {

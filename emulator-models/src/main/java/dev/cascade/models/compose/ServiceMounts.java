@@ -185,7 +185,10 @@ final class ServiceMounts {
     List.of("uid", "gid", "mode").stream()
         .filter(one -> item.get(one).exists())
         .forEach(one -> remarks.hasNoEffect(key + "." + one));
-    if (declared.get("file").exists()) {
+    if (declared.get("file").exists() && Files.notExists(Path.of(pathOf(declared.get("file"))))) {
+      remarks.error(
+          declared.get("file"), "The file of (%s) is missing. Maybe create it?".formatted(name));
+    } else if (declared.get("file").exists()) {
       add(new Use(service, hosts, path, Kind.BIND, pathOf(declared.get("file")), "", true, false));
     } else if (text != null) {
       texts.computeIfAbsent(service, _ -> new TreeMap<>()).put(path, text);

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a Deployment, and the objects that select it, as the ordinary keys of a deployment. */
@@ -182,7 +181,7 @@ final class DeploymentReader {
       } else {
         reading.refuse(
             init,
-            "No program stands for the init container (%s). Maybe %s, %s, or %s?",
+            "The init container (%s) needs its image, or a Linux program without a command of its own. Maybe %s, %s, or %s?",
             init.text("name"),
             reading.wording.runsImages(),
             reading.wording.without(init.text("name")),
@@ -209,13 +208,12 @@ final class DeploymentReader {
       Mapping over = index < 0 ? Trees.empty(container) : (Mapping) added.remove(index);
       Mapping read = new ContainerReader(reading, container, over, true).read();
       read = put(read, "name", container.text("name"), container);
-      if (natives.contains(container)) {
-        read =
-            put(
-                read,
-                container.get("restartPolicy").is("Always") ? "endsLast" : "runsOnce",
-                true,
-                container);
+      if (natives.contains(container) && !container.get("restartPolicy").is("Always")) {
+        Mapping config = Trees.below(read, "config"); // a server may have the same image
+        read = put(read, "config", config.without(List.of("httpPort", "readyWhen")), container);
+        read = put(read, "runsOnce", true, container);
+      } else if (natives.contains(container)) {
+        read = put(read, "endsLast", true, container);
       }
       sidecars.add(Trees.withoutNulls(Trees.merged(read, over.without(ContainerReader.MERGED))));
     }
@@ -241,18 +239,13 @@ final class DeploymentReader {
     return kept;
   }
 
-  /** A program with a command or a port of its own is the server that has the same image. */
+  /** A program with a command of its own is the server that has the same image. */
   private boolean canRunOnce(Node init) {
     Node program = reading.program(init.text("image"));
     return program.exists()
         ? program.get("model").is("linux")
-            && Stream.of("command", "script", "httpPort", "readyWhen")
-                .map(key -> program.get("config", key))
-                .allMatch(
-                    value ->
-                        value.text().isEmpty()
-                            && value.items().isEmpty()
-                            && value.entries().isEmpty())
+            && program.text("config", "script").isEmpty()
+            && program.items("config", "command").isEmpty()
         : reading.runsImages();
   }
 

@@ -327,6 +327,9 @@ public final class Supervisor {
   private void becomeReady() {
     ReadyWhen sign = config.sign();
     boolean hasSign = sign != null || guest.givesSign();
+    if (!hasSign && !isServer && !policy.restartsAfter(0)) {
+      life.takeForJob();
+    }
     if (hasSign || config.ofImage() != null) {
       reports.note("is ready");
       life.problems().end();
@@ -665,7 +668,7 @@ public final class Supervisor {
     boolean hasFailed = status != 0 && !isPlanned;
     reports.exited(status, hasFailed);
     if (status == 0 && !isPlanned) {
-      life.finished();
+      life.takeForJob();
     }
     ((LowLevel) env).programEnded();
     if (config.lastCheck()) { // its states stay, for the invariants at the end

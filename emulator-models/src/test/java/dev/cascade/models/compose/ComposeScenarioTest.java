@@ -26,7 +26,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The services of a compose file run as with Docker Compose, or are refused. */
 @EnabledIf("dev.cascade.models.linux.SmallImage#isAvailable")
@@ -122,6 +121,7 @@ class ComposeScenarioTest {
               db:
                 image: small
                 volumes: ["./init:/init:ro"]
+                restart: always
                 command: sh -c '[ -e /made ] || { echo makes; cp /init/latest/schema /made; }; cat /made; sleep 99'
             """);
 
@@ -131,13 +131,14 @@ class ComposeScenarioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"service_completed_successfully", "service_started"})
-  void jobDoesItsWorkOnceThoughTheFirstStartIsKept(String condition) throws IOException {
+  @CsvSource({"service_completed_successfully, 0", "service_started, 0", "service_started, 99"})
+  void jobDoesItsWorkOnceThoughTheFirstStartIsKept(String condition, int seconds)
+      throws IOException {
     String text =
         """
         services:
-          seed: {image: small, volumes: ["data:/d"], command: sh -c 'echo row >>/d/rows'}
-          db: {image: small, volumes: ["data:/d"], command: sleep 99}
+          seed: {image: small, volumes: ["data:/d"], command: sh -c 'echo row >>/d/rows; sleep %d'}
+          db: {image: small, volumes: ["data:/d"], restart: always, command: sleep 99}
           web:
             image: small
             volumes: ["data:/d"]
@@ -146,7 +147,7 @@ class ComposeScenarioTest {
         volumes: {data: }
         """;
 
-    assertThat(linesOf(system(compose(text.formatted(condition))))).containsExactly("row");
+    assertThat(linesOf(system(compose(text.formatted(seconds, condition))))).containsExactly("row");
   }
 
   @Test
@@ -228,6 +229,14 @@ class ComposeScenarioTest {
     assertThat(Withholding.printed(shop.scenario().merged()))
         .contains("KEY")
         .doesNotContain("tulip");
+  }
+
+  @Test
+  void refusesASecretWithoutItsFile() throws IOException {
+    Compose compose =
+        compose("{services: {web: {image: server, secrets: [key]}}, secrets: {key: {file: key}}}");
+
+    assertThatThrownBy(compose::system).hasMessageContaining("The file of (key) is missing");
   }
 
   /** Stands for a service. */

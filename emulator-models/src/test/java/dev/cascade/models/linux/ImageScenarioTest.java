@@ -131,12 +131,17 @@ class ImageScenarioTest {
   @Test
   void podRunsItsInitContainerHooksAndProbes() {
     Deployment web =
-        Deployment.fromManifest("src/test/resources/manifests/commands.yaml").runningImages();
+        Deployment.fromManifest("src/test/resources/manifests/commands.yaml")
+            .runningImages()
+            .image(
+                "small:latest",
+                LinuxProgram.of("web", 1).image("small").httpPort(80).waitingForLine("starts"));
 
     assertThat(
             linesOf(
                 Emulation.of(Scenario.named("pods").duration(ofSeconds(60)).entry(web.entry()))))
         .startsWith(
+            "shop",
             "migration fails",
             "migrated",
             "70 starts with schema",

@@ -69,19 +69,24 @@ final class Calls {
     final @Nullable Hop before;
 
     boolean isOfStory;
+    private boolean isPassedOn;
 
     Hop(ReceivedCalls.Call call, Request request, @Nullable Hop before) {
       this.call = call;
       this.request = request;
       this.before = before;
-      this.isOfStory = RunsStories.isOwnHost(call.clientHost);
+      this.isOfStory = before == null ? RunsStories.isOwnHost(call.clientHost) : !before.isPassedOn;
+      if (before != null) {
+        before.isPassedOn = true;
+      }
     }
   }
 
   private Calls() {}
 
   /**
-   * The story's own requests are no effects, also where proxies pass them on to a tested program.
+   * The story's own requests are no effects, also where a proxy passes them on. A further copy is
+   * one, unless it leads to a tested program.
    *
    * @param isTested whether the program on a host gets faults, so that all its calls count
    */

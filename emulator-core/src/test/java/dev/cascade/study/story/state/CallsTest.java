@@ -30,17 +30,18 @@ class CallsTest {
     post(STORY, "edge", "/api/orders", "curl");
     post("edge", "proxy", "/orders", "curl");
     post("proxy", "web", "/v1/buy", "curl");
+    post("proxy", "web", "/v1/buy", "curl");
 
     assertThat(rows()).isEmpty();
   }
 
   @Test
-  void copiesForOtherProgramsCount() {
+  void furtherCopyForAnotherProgramCounts() {
     post(STORY, "front", "/charges", "curl");
     post("front", "bank", "/v1/charges", "curl");
     post("front", "bank", "/v1/charges", "curl");
 
-    assertThat(rows()).hasSize(2);
+    assertThat(rows()).hasSize(1);
   }
 
   @Test
