@@ -282,7 +282,7 @@ class LinuxProgramScenarioTest {
 
   static Stream<Arguments> mistakes() {
     return Stream.of(
-        Arguments.of(BOX, "needs a command or a script"),
+        Arguments.of(BOX, "needs an image, a command or a script"),
         Arguments.of(BOX.command("no-such-tool"), "(no-such-tool) is not installed"),
         Arguments.of(BOX.command("sleep 5"), "list its arguments one by one"),
         Arguments.of(BOX.command("./server"), "start it as /app/server"),
