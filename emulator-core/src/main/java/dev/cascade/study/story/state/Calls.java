@@ -18,6 +18,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -69,6 +70,7 @@ final class Calls {
     final @Nullable Hop before;
 
     boolean isOfStory;
+    boolean leadsToTested;
     private boolean isPassedOn;
 
     Hop(ReceivedCalls.Call call, Request request, @Nullable Hop before) {
@@ -82,15 +84,18 @@ final class Calls {
     }
   }
 
+  /** The copies of the story's own requests among some calls, and the rows of all others. */
+  record Sorted(List<Row> rows, Forwards forwards) {}
+
   private Calls() {}
 
   /**
-   * The story's own requests are no effects, also where a proxy passes them on. A further copy is
-   * one, unless it leads to a tested program.
+   * The first copy that a program passes on of a story's request is no row. A further one is,
+   * unless it leads to a tested program.
    *
    * @param isTested whether the program on a host gets faults, so that all its calls count
    */
-  static List<Row> rowsOf(List<ReceivedCalls.Call> calls, Predicate<String> isTested) {
+  static Sorted sorted(List<ReceivedCalls.Call> calls, Predicate<String> isTested) {
     Map<String, List<Hop>> ofStory = new TreeMap<>();
     List<Hop> all = new ArrayList<>();
     for (ReceivedCalls.Call call : calls) {
@@ -100,7 +105,7 @@ final class Calls {
             ofStory.getOrDefault(call.clientHost, List.of()).reversed().stream()
                 .filter(_ -> !isTested.test(call.clientHost))
                 .filter(one -> request.passesOn(one.request, isToService))
-                .findFirst()
+                .min(Comparator.comparing(one -> one.isPassedOn))
                 .orElse(null);
         Hop hop = new Hop(call, request, before);
         all.add(hop);
@@ -108,14 +113,21 @@ final class Calls {
           ofStory.computeIfAbsent(call.server.name(), _ -> new ArrayList<>()).add(hop);
           for (Hop on = hop; isToService && on != null; on = on.before) {
             on.isOfStory = true;
+            on.leadsToTested = true;
           }
         }
       }
     }
-    return all.stream()
-        .filter(one -> !one.isOfStory)
-        .map(one -> rowOf(one.call.server.entry(), one.request, one.call.status()))
-        .toList();
+    List<Row> rows = new ArrayList<>();
+    Forwards forwards = new Forwards();
+    for (Hop hop : all) {
+      if (!hop.isOfStory) {
+        rows.add(rowOf(hop.call.server.entry(), hop.request, hop.call.status()));
+      } else if (hop.before != null) {
+        forwards.add(hop.before.call.server.entry(), hop.call.status(), hop.leadsToTested);
+      }
+    }
+    return new Sorted(rows, forwards);
   }
 
   static List<Row> rowsOf(String server, byte[] bytes, int status) {

@@ -55,7 +55,7 @@ public final class EndStates {
    * @param confirmed the number of its attempts that are
    * @param later the work of its later request; none unless that is confirmed
    */
-  private record End(Change change, long confirmed, Change later) {}
+  private record End(Change change, Forwards forwards, long confirmed, Change later) {}
 
   /**
    * The runs without a fault, which must all have {@link #isRead read} their end.
@@ -84,12 +84,12 @@ public final class EndStates {
     stores.addAll(after.stores());
     stores.removeAll(problems.keySet());
     isIgnored = approvals.isIgnored();
-    noise = new Noise(rowsOf(runs.first), rowsOf(runs.varied));
+    noise = new Noise(attemptOf(runs.first).rows(), attemptOf(runs.varied).rows());
     Lens lens = new Lens(noise, isIgnored, before);
     Readings idle = runs.idle.readings();
     idleCalls =
         new IdleCalls(
-            Calls.rowsOf(idle.calls.between(0, idle.calls.count()), isTested).stream()
+            Calls.sorted(idle.calls.between(0, idle.calls.count()), isTested).rows().stream()
                 .map(call -> lens.look(call).item())
                 .toList());
     first = endOf(runs.first);
@@ -117,29 +117,32 @@ public final class EndStates {
     return run.readings().after().isPresent();
   }
 
-  private List<Row> rowsOf(RunningStory run) {
+  private Calls.Sorted attemptOf(RunningStory run) {
     Readings readings = run.readings();
-    return rowsOf(readings, readings.before().orElseThrow(), readings.after().orElseThrow());
+    return between(readings, readings.before().orElseThrow(), readings.after().orElseThrow());
   }
 
-  private List<Row> rowsOf(Readings readings, Reading from, Reading to) {
-    return Stream.concat(
-            Row.between(from, to, stores).stream(),
-            Calls.rowsOf(readings.calls.between(from.calls(), to.calls()), isTested).stream())
-        .toList();
+  /** Returns the calls between two readings, with the rows that have changed in the stores. */
+  private Calls.Sorted between(Readings readings, Reading from, Reading to) {
+    Calls.Sorted calls = Calls.sorted(readings.calls.between(from.calls(), to.calls()), isTested);
+    return new Calls.Sorted(
+        Stream.concat(Row.between(from, to, stores).stream(), calls.rows().stream()).toList(),
+        calls.forwards());
   }
 
   private End endOf(RunningStory run) {
     Readings readings = run.readings();
     Lens lens = new Lens(noise, isIgnored, readings.before().orElseThrow());
     Predicate<Item> counts = idleCalls.negate();
+    Calls.Sorted attempt = attemptOf(run);
     return new End(
-        lens.changeOf(rowsOf(run), counts),
+        lens.changeOf(attempt.rows(), counts),
+        attempt.forwards(),
         run.attempts().stream().filter(Attempt::isConfirmed).count(),
         readings
             .later()
             .filter(_ -> readings.laterRequest().orElseThrow().isConfirmed())
-            .map(later -> rowsOf(readings, readings.after().orElseThrow(), later))
+            .map(later -> between(readings, readings.after().orElseThrow(), later).rows())
             .map(rows -> lens.changeOf(rows, counts))
             .orElse(Change.NONE));
   }
@@ -209,6 +212,7 @@ public final class EndStates {
     List<Difference> nearest = new ArrayList<>();
     for (End other : plain) {
       List<String> lines = new ArrayList<>(Comparison.of(end.change, other.change, isExcused));
+      lines.addAll(end.forwards.unlike(other.forwards));
       if (end.confirmed > other.confirmed) {
         lines.addFirst(
             "story  attempts  %d confirmed, not %d".formatted(end.confirmed, other.confirmed));
@@ -218,9 +222,9 @@ public final class EndStates {
               end.confirmed < other.confirmed ? Kind.UNCONFIRMED : Kind.CONFIRMED, lines));
     }
     if (end.confirmed == 0 && first.confirmed > 0 && !run.plan().has(StoryPlan.Extra.RESENDS)) {
-      nearest.add(
-          new Difference(
-              Kind.UNCONFIRMED_WITH_TRACES, Comparison.of(end.change, Change.NONE, isExcused)));
+      List<String> traces = new ArrayList<>(Comparison.of(end.change, Change.NONE, isExcused));
+      traces.addAll(end.forwards.unlike(Forwards.NONE));
+      nearest.add(new Difference(Kind.UNCONFIRMED_WITH_TRACES, traces));
     }
     Difference least = Collections.min(nearest, Comparator.comparingInt(one -> one.lines().size()));
     return Stream.of(
