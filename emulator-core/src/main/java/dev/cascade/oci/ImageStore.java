@@ -34,7 +34,7 @@ public final class ImageStore {
 
   private static final String CONFIG = "config.json";
 
-  /** By a text that changes with their files. A tool is asked once. */
+  /** The opened images, under keys that change with their files. So a tool is asked once. */
   private static final Map<String, Optional<ContainerImage>> KNOWN = new TreeMap<>();
 
   private final String reference;

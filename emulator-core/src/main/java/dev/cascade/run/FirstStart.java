@@ -6,6 +6,7 @@ import dev.cascade.engine.check.ProgramLife;
 import dev.cascade.engine.check.ProgramModel;
 import dev.cascade.engine.host.HostFiles;
 import dev.cascade.engine.story.RunningStory;
+import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.oci.Digests;
 import dev.cascade.oci.ImageStore;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +46,7 @@ import java.util.stream.Stream;
  * a fixed seed, and stay in the cache until an input changes.
  */
 final class FirstStart {
-  /** No run's seed, or that would draw the ids that are stored already. */
+  /** Unlike the seeds of runs, which would else draw the very ids that are stored already. */
   private static final long SEED = 0x1f57_57a7_7L;
 
   /** Its clocks are behind by this, so that it is over before a run begins. */
@@ -81,7 +83,7 @@ final class FirstStart {
     }
   }
 
-  /** One that needs any other program would lose what it has stored there. */
+  /** Leaves out the programs that need one whose data is not kept. */
   private static void dropDependents(Map<String, ProgramModel.FirstStart> inputs) {
     for (int size = -1; size != inputs.size(); ) {
       size = inputs.size();
@@ -101,7 +103,7 @@ final class FirstStart {
   /** A program that may be a job is left out, as each run would do its work a second time. */
   private static Maker make(
       Scenario scenario, Map<String, ProgramModel.FirstStart> inputs, BooleanSupplier isStopped) {
-    Maker maker = new Maker();
+    Maker maker = new Maker(inputs);
     if (!inputs.isEmpty()) {
       Scenario system = systemOf(scenario, inputs.keySet());
       try (Run run =
@@ -189,11 +191,34 @@ final class FirstStart {
     }
   }
 
-  /** Stops all programs once they are ready, as {@code docker compose stop} does. */
+  /**
+   * Stops the programs once all are ready, each before those it needs, as {@code docker compose
+   * stop} does.
+   */
   private static final class Maker implements Run.Witness {
     private final Map<String, Image> disks = new TreeMap<>();
     private final Set<String> jobs = new TreeSet<>();
+    private final Map<String, ProgramModel.FirstStart> inputs;
+    private final Set<Address> ordered = new LinkedHashSet<>();
     private boolean isStopping;
+
+    Maker(Map<String, ProgramModel.FirstStart> inputs) {
+      this.inputs = inputs;
+    }
+
+    private void stopUnneeded(Engine engine, List<ProgramLife> programs) {
+      List<String> needed =
+          programs.stream()
+              .filter(one -> one.stop() == null)
+              .flatMap(one -> Stream.ofNullable(inputs.get(one.shown().process())))
+              .flatMap(one -> one.needs().stream())
+              .toList();
+      for (ProgramLife one : programs) {
+        if (!needed.contains(one.shown().process()) && ordered.add(one.shown())) {
+          engine.command(one.shown(), new StopOrder(), Duration.ZERO);
+        }
+      }
+    }
 
     @Override
     public long lookNanos() {
@@ -218,10 +243,11 @@ final class FirstStart {
         }
         isStopping = programs.stream().allMatch(one -> one.wasReady() && one.absence().isEmpty());
         if (isStopping) {
-          programs.forEach(one -> engine.command(one.shown(), new StopOrder(), Duration.ZERO));
+          stopUnneeded(engine, programs);
         }
         return timeNanos < RunningStory.PATIENCE.toNanos() && inspection.failingStart().isEmpty();
       } else if (programs.stream().anyMatch(one -> one.stop() == null)) {
+        stopUnneeded(engine, programs);
         return true;
       }
       for (ProgramLife one : programs) {

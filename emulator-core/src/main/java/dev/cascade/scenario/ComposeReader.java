@@ -51,13 +51,16 @@ public interface ComposeReader {
 
   /** Returns the scenario for which a compose file stands; empty for any other text. */
   static Optional<Tree> scenarioFor(ScenarioSource source) {
-    Path folder = source.directory();
-    if (folder == null
-        || !hasKey(source, "services|include")
-        || hasKey(source, "apiVersion|spec")) {
-      return Optional.empty();
-    }
-    return Optional.of(documentOf(String.valueOf(Path.of(source.name()).getFileName()), source));
+    return isComposeFile(source)
+        ? Optional.of(documentOf(String.valueOf(Path.of(source.name()).getFileName()), source))
+        : Optional.empty();
+  }
+
+  /** Whether a text is a compose file, and no scenario. */
+  static boolean isComposeFile(ScenarioSource source) {
+    return source.directory() != null
+        && hasKey(source, "services|include")
+        && !hasKey(source, "apiVersion|spec");
   }
 
   private static boolean hasKey(ScenarioSource source, String names) {

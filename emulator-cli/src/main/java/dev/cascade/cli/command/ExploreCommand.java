@@ -53,6 +53,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -69,6 +70,9 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true,
     sortOptions = false)
 public final class ExploreCommand implements Callable<Integer> {
+  /** A setting, so that the printed commands have it too. */
+  private static final String COMPOSE_FAULTS = "survives.kinds=[{kind: kill}, {kind: partition}]";
+
   @Mixin ScenarioOptions which = new ScenarioOptions();
 
   @Mixin SearchOptions asked = new SearchOptions();
@@ -107,6 +111,10 @@ public final class ExploreCommand implements Callable<Integer> {
     asked.check();
     if (keep != null && resume.isGiven) {
       throw new UsageException("A search with --keep goes on by itself. Maybe leave out --resume?");
+    }
+    if (which.isComposeFile() && which.read(List.of()).scenario(List.of()).faults() == null) {
+      which =
+          which.with(Stream.concat(Stream.of(COMPOSE_FAULTS), which.settings.stream()).toList());
     }
     ScenarioFile file = which.read(output);
     which.warnOfOverridden(mitigations.names, output);

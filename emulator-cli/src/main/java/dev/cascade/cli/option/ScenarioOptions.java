@@ -3,6 +3,7 @@ package dev.cascade.cli.option;
 import dev.cascade.cli.process.Home;
 import dev.cascade.cli.process.Models;
 import dev.cascade.run.Shell;
+import dev.cascade.scenario.ComposeReader;
 import dev.cascade.scenario.Overrides;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioProblem;
@@ -108,6 +109,11 @@ public final class ScenarioOptions {
     for (ScenarioProblem warning : warnings) {
       Wrapping.of(warning.toString(), 2, 80).forEach(output.screen().err()::println);
     }
+  }
+
+  /** Whether the scenario is a compose file. */
+  public boolean isComposeFile() {
+    return ComposeReader.isComposeFile(source());
   }
 
   /** The scenario's file. */

@@ -44,7 +44,7 @@ public final class Inotify extends Description {
 
   private final Disk disk;
 
-  /** By the numbers of their files. */
+  /** The watches, under the inode numbers of their files. */
   private final Map<Long, Watch> watches = new LinkedHashMap<>();
 
   private final Deque<byte[]> queue = new ArrayDeque<>();

@@ -55,7 +55,7 @@ public final class GuestProcess {
   public int umask = 022;
   public Inode folder;
 
-  /** The path by which it has entered that. */
+  /** The path by which it has entered its working folder. */
   public String folderPath = "/";
 
   /** The real path of its binary. */

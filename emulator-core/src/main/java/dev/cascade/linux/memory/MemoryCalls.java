@@ -210,7 +210,8 @@ public final class MemoryCalls {
     ENOMEM.failIf((task.intArgument(3) & HUGE_PAGES) != 0); // none are reserved
     int flags = task.intArgument(3) & ~HARMLESS;
     UnsupportedCall.requireFlags(flags, KIND | Exec.MAP_FIXED | Exec.MAP_ANONYMOUS | MAP_32BIT);
-    ENOMEM.failIf((flags & MAP_32BIT) != 0 && (flags & Exec.MAP_SHARED) != 0); // their area is high
+    // Shared mappings lie above the range that MAP_32BIT allows.
+    ENOMEM.failIf((flags & MAP_32BIT) != 0 && (flags & Exec.MAP_SHARED) != 0);
     long bytes = task.argument(1);
     long offset = task.argument(5);
     EINVAL.failIf(bytes <= 0 || offset < 0 || offset % Memory.PAGE_BYTES != 0);

@@ -246,7 +246,7 @@ public final class FileTree {
     return "/" + name;
   }
 
-  /** A walk gives each folder the parent from which it has come. */
+  /** Whether a path still leads to a folder. The walk also resets the parents on its way. */
   private boolean leadsTo(String path, Inode folder) {
     try {
       return folder.equals(place(path, false, 0).node);

@@ -87,7 +87,7 @@ public final class Compose {
   private List<TopologyEntry<?>> services() {
     Problems problems = new Problems();
     Map<String, Tree.Mapping> found =
-        Services.of(files.stream().map(Path::of).toList(), profiles, problems);
+        Services.of(files.stream().map(Path::of).toList(), profiles, Map.of(), problems);
     problems.throwIfAny();
     for (JvmProgram program : programs) {
       String name = program.entry().name();

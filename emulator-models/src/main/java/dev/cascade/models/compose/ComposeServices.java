@@ -13,8 +13,10 @@ import dev.cascade.scenario.config.Tree.Mapping;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Lets a scenario name compose files, and a compose file stand for a scenario. No API. */
@@ -28,9 +30,17 @@ public final class ComposeServices implements ComposeReader {
     Path folder = Objects.requireNonNull(source.directory());
     Path anchor =
         RealFiles.folderOf(near).equals(folder.normalize()) ? near : folder.resolve("scenario");
+    Map<String, Integer> replicas = new TreeMap<>();
+    Trees.items(spec, Section.TOPOLOGY.key).stream()
+        .map(Node::of)
+        .filter(entry -> entry.get("replicas").exists())
+        .forEach(entry -> replicas.put(entry.text("name"), entry.get("replicas").count(2)));
     SequencedMap<String, Mapping> services =
         Services.of(
-            keys.files().stream().map(anchor::resolveSibling).toList(), keys.profiles(), problems);
+            keys.files().stream().map(anchor::resolveSibling).toList(),
+            keys.profiles(),
+            replicas,
+            problems);
     problems.throwIfAny();
     List<Tree> further = new ArrayList<>();
     List<String> models = new ArrayList<>();
@@ -69,18 +79,27 @@ public final class ComposeServices implements ComposeReader {
     Node config = Node.of(service).get("config");
     Node container = config.get("container");
     Mapping inherited = Trees.below(service, "config").only(List.of("environment"));
+    Mapping joined = Trees.merged(inherited, Trees.below(entry, "config"));
     List<String> needs = texts(config.items("dependsOn"), container.items("startsAfter"));
-    inherited = Trees.put(inherited, "dependsOn", needs, config);
+    joined = withFurther(joined, "dependsOn", needs);
     if (ProgramModel.NAME.equals(entry.text("model"))) {
-      inherited = Trees.put(inherited, "aliases", namesOf(service), config);
+      joined = withFurther(joined, "aliases", namesOf(service));
     }
-    return entry.with(
-        "config", entry.location(), Trees.merged(inherited, Trees.below(entry, "config")));
+    return entry.with("config", entry.location(), joined);
+  }
+
+  private static Mapping withFurther(Mapping config, String key, List<String> names) {
+    Node own = Node.of(config);
+    List<String> all =
+        Stream.concat(names.stream(), own.items(key).stream().map(Node::text)).distinct().toList();
+    return Trees.put(config, key, all, own);
   }
 
   private static List<String> namesOf(Mapping service) {
     Node container = Node.of(service).get("config", "container");
-    return texts(container.items("aliases"), List.of(container.get("hostname")));
+    return texts(container.items("aliases"), List.of(container.get("hostname"))).stream()
+        .filter(name -> !name.equals(service.text("name")))
+        .toList();
   }
 
   private static List<String> texts(List<Node> some, List<Node> more) {

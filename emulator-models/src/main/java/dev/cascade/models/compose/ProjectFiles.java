@@ -37,7 +37,7 @@ public interface ProjectFiles<F> {
     return sibling(file, path);
   }
 
-  /** Notes that one has. */
+  /** Notes that a file was read in place of a missing one. */
   default void stoodIn(F file) {}
 
   /** The variables of Compose's own process; empty to read the files as far as they tell alone. */

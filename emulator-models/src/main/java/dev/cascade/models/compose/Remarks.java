@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What is said about a project: its errors, and once the keys that have no effect. */
+/** Collects a project's errors, and its keys without an effect for one warning. */
 final class Remarks {
   private final Problems problems;
   private final Set<String> withoutEffect = new TreeSet<>();
@@ -17,7 +17,7 @@ final class Remarks {
     this.problems = problems;
   }
 
-  /** By the rule of compose-go's toBoolean. */
+  /** Reads a switch as compose-go's toBoolean does. */
   static boolean isTrue(Node value) {
     return value.text().toLowerCase(Locale.ROOT).matches("true|y|yes|on");
   }

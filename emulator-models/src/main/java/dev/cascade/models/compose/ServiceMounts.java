@@ -205,8 +205,23 @@ final class ServiceMounts {
     return path.startsWith(folder) ? "./" + folder.relativize(path) : realPath;
   }
 
-  Map<String, String> textsOf(String service) {
-    return texts.getOrDefault(service, new TreeMap<>());
+  /** Returns a service's secrets and configs that have no file, once all services are added. */
+  Map<String, String> textsOf(String service, Node place) {
+    Map<String, String> own = texts.getOrDefault(service, new TreeMap<>());
+    for (String path : own.keySet()) {
+      if (uses.stream()
+          .anyMatch(
+              use ->
+                  use.service.equals(service)
+                      && Path.of(path).startsWith(use.path)
+                      && settingsOf(use).containsKey("shared"))) {
+        remarks.error(
+            place,
+            "The secret or config (%s) would lie in a shared volume, where other hosts see it. Maybe give it a file in place of its content?"
+                .formatted(path));
+      }
+    }
+    return own;
   }
 
   /** Returns the settings of a service's mounts, once all services are added. */

@@ -1,6 +1,7 @@
 package dev.cascade.models.compose;
 
 import dev.cascade.engine.check.ProgramModel;
+import dev.cascade.models.linux.LinuxConfig;
 import dev.cascade.models.manifest.Node;
 import dev.cascade.models.manifest.Trees;
 import dev.cascade.node.Suggestion;
@@ -31,16 +32,22 @@ final class Services {
   private static final String STARTED = "service_started";
 
   private final List<Path> files;
+  private final Map<String, Integer> replicas;
   private final ComposeProject<Path> project;
   private final Remarks remarks;
   private final ServiceMounts mounts;
   private final Map<String, Node> active = new LinkedHashMap<>();
 
-  /** By a service: those for which it waits, each with its condition. */
+  /** For each service, those that it waits for, with their conditions. */
   private final Map<String, Map<String, String>> needs = new TreeMap<>();
 
-  private Services(List<Path> files, Map<String, String> variables, Problems problems) {
+  private Services(
+      List<Path> files,
+      Map<String, String> variables,
+      Map<String, Integer> replicas,
+      Problems problems) {
     this.files = files;
+    this.replicas = replicas;
     this.project = new ComposeProject<>(new RealFiles(variables, problems), files);
     this.remarks = new Remarks(problems);
     this.mounts = new ServiceMounts(project, remarks, RealFiles.folderOf(files.getFirst()));
@@ -50,17 +57,18 @@ final class Services {
    * Returns the entries by their names.
    *
    * @param profiles are switched on in place of those in COMPOSE_PROFILES, unless there are none
+   * @param replicas the numbers of hosts that a scenario gives to some entries
    */
   static SequencedMap<String, Tree.Mapping> of(
-      List<Path> files, List<String> profiles, Problems problems) {
+      List<Path> files, List<String> profiles, Map<String, Integer> replicas, Problems problems) {
     Map<String, String> variables = new TreeMap<>();
-    if (System.getProperty(ProgramModel.ONLY_NAMED_JARS) == null) { // else it may be a stranger's
+    if (System.getProperty(ProgramModel.ONLY_NAMED_JARS) == null) { // an audited file gets none
       variables.putAll(System.getenv());
     }
     if (!profiles.isEmpty()) {
       variables.put("COMPOSE_PROFILES", String.join(",", profiles));
     }
-    return new Services(files, variables, problems).entries();
+    return new Services(files, variables, replicas, problems).entries();
   }
 
   /** An entry's name has only small letters, digits and hyphens. */
@@ -87,7 +95,7 @@ final class Services {
                       remarks.error(
                           file,
                           "An env_file with a format is not read. Maybe leave that out, and put the file's values in single quotes?"));
-          mounts.add(name, service, replicasOf(service));
+          mounts.add(name, service, replicas.getOrDefault(entryOf(name), replicasOf(service)));
           needs.put(name, needsOf(service));
         });
     SequencedMap<String, Tree.Mapping> entries = new LinkedHashMap<>();
@@ -211,7 +219,7 @@ final class Services {
     Map<String, String> variables = new TreeMap<>();
     project.environment(name, service).forEach((key, value) -> variables.put(key, value.text()));
     config.put("environment", variables, service.get("environment"));
-    config.put("files", mounts.textsOf(name), service);
+    config.put("files", mounts.textsOf(name, service), service);
     config.put("dependsOn", awaitedBy(name, false), service.get("depends_on"));
     config.put("grace", GRACE, service);
     config.read(
@@ -219,7 +227,7 @@ final class Services {
     config.read(
         "stopSignal",
         service.get("stop_signal"),
-        one -> one.text().toLowerCase(Locale.ROOT).replaceFirst("^(sig)?", "sig"));
+        one -> LinuxConfig.StopSignal.named(one.text()).name().toLowerCase(Locale.ROOT));
     config.put("container", container(name, service), service);
     Keys entry = new Keys(service);
     entry.put("name", entryOf(name), service);
@@ -246,6 +254,12 @@ final class Services {
     keys.put("readOnly", Remarks.isTrue(service.get("read_only")), service);
     keys.put("init", Remarks.isTrue(service.get("init")), service);
     keys.put("job", isAwaitedAs(name, COMPLETED), service);
+    if (isAwaitedAs(name, COMPLETED) && isAwaitedAs(name, HEALTHY)) {
+      remarks.error(
+          service,
+          "One service waits until (%s) is healthy, and another until it has exited. That is not emulated. Maybe give both one condition, in a compose.override.yaml?"
+              .formatted(name));
+    }
     keys.put("startsAfter", awaitedBy(name, true), service.get("depends_on"));
     keys.put("restart", "never", service);
     keys.read("restart", service.get("restart"), this::policyOf);

@@ -38,6 +38,7 @@ final class Words {
       } else if (quote == 0 ? next == '"' || next == '\'' : next == quote) {
         quote = quote == 0 ? next : 0;
       } else if (quote == 0 && ";&|<>".indexOf(next) >= 0) {
+        hasWord &= next != '>' || !word.toString().matches("\\d+"); // the 2 of 2>&1
         break;
       } else if (quote == 0 && Character.isWhitespace(next)) {
         words.addAll(hasWord ? List.of(word.toString()) : List.of());

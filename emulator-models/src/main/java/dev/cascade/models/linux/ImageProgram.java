@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -86,18 +85,10 @@ record ImageProgram(LinuxConfig config, ContainerConfig own, ContainerImage imag
   }
 
   LinuxConfig.StopSignal stopSignal() {
-    String name = image.config.stopSignal().toUpperCase(Locale.ROOT);
-    if (config.stopSignal() != null || name.isEmpty()) {
-      return config.stopSignalOrUsual();
-    }
-    return Stream.of(LinuxConfig.StopSignal.values())
-        .filter(one -> List.of(one.name(), one.name().substring(3), "" + one.number).contains(name))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "The stop signal of the image (%s) is not emulated. Maybe set another stopSignal?"
-                        .formatted(name)));
+    String name = image.config.stopSignal();
+    return config.stopSignal() != null || name.isEmpty()
+        ? config.stopSignalOrUsual()
+        : LinuxConfig.StopSignal.named(name);
   }
 
   /** With all its times; empty if there is none, or another sign takes its place. */
@@ -234,10 +225,19 @@ record ImageProgram(LinuxConfig config, ContainerConfig own, ContainerImage imag
 
   /** Changes with the image, and with the name, mode, size or time of a mounted file. */
   String fingerprint() {
+    return fingerprint("");
+  }
+
+  /** Also sees a file that was replaced with its size and time, but holds on this machine alone. */
+  String localFingerprint() {
+    return fingerprint(",ctime");
+  }
+
+  private String fingerprint(String furtherAttributes) {
     StringBuilder all = new StringBuilder(image.digest);
     for (ImageFiles.Mount mount : mounts(false)) {
       if (mount.source() != null) {
-        all.append(RealTree.stampOf(mount.source()));
+        all.append(RealTree.stampOf(mount.source(), furtherAttributes));
       }
     }
     return Digests.of(all.toString());

@@ -14,6 +14,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -105,6 +106,24 @@ public record LinuxConfig(
 
     StopSignal(int number) {
       this.number = number;
+    }
+
+    /**
+     * Reads a signal as Docker does: SIGTERM, TERM or 15.
+     *
+     * @throws IllegalArgumentException if it is none of these
+     */
+    public static StopSignal named(String text) {
+      String name = text.toUpperCase(Locale.ROOT);
+      return Stream.of(values())
+          .filter(
+              one -> List.of(one.name(), one.name().substring(3), "" + one.number).contains(name))
+          .findFirst()
+          .orElseThrow(
+              () ->
+                  new IllegalArgumentException(
+                      "The stop signal (%s) is not emulated. Maybe set SIGTERM in its place?"
+                          .formatted(text)));
     }
   }
 

@@ -169,6 +169,7 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
     try {
       if (config.image() != null) {
         checkCode(config);
+        requireSharedVolumes(config.ofImage(), others.replicas(entry));
         return;
       }
       HostCommands commands = HostCommands.of(config, entry + "-1", null);
@@ -184,6 +185,21 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
       }
     } catch (IllegalArgumentException wrong) {
       others.problem(entry, "config", String.valueOf(wrong.getMessage()));
+    }
+  }
+
+  /** Compose's replicas share their volumes, which is settled before a --set adds any. */
+  private static void requireSharedVolumes(ContainerConfig own, int replicas) {
+    if (own.literal()
+        && replicas > 1
+        && own.mounts().stream()
+            .anyMatch(
+                one ->
+                    !one.shared()
+                        && !one.readOnly()
+                        && (one.volume() != null || one.source() != null))) {
+      throw new IllegalArgumentException(
+          "The replicas of this service would not share its volumes. Maybe give their number in the compose file, or in the scenario's topology?");
     }
   }
 
@@ -227,7 +243,8 @@ public record LinuxModel(String name, @Nullable Consumer<String> lines)
     return config.ofImage().keepsFirstStart()
             && !config.ofImage().job()
             && config.lifecycle().ofImage() != null
-        ? Optional.of(new FirstStart(config.lifecycle().needs(), fingerprint(config)))
+        ? Optional.of(
+            new FirstStart(config.lifecycle().needs(), ImageProgram.of(config).localFingerprint()))
         : Optional.empty();
   }
 

@@ -18,20 +18,23 @@ final class RealTree extends SimpleFileVisitor<Path> {
   private static final int ENTRIES_MAX = 500_000;
 
   private final Path root;
+  private final String furtherAttributes;
   private long sum;
   private int entries;
 
-  private RealTree(Path root) {
+  private RealTree(Path root, String furtherAttributes) {
+    this.furtherAttributes = furtherAttributes;
     this.root = root;
   }
 
   /**
    * Returns a number that follows the names, modes, owners, sizes and times in it.
    *
+   * @param furtherAttributes of files, in the view "unix", each after a comma
    * @throws IllegalArgumentException if it is too large
    */
-  static long stampOf(Path root) {
-    RealTree tree = new RealTree(root);
+  static long stampOf(Path root, String furtherAttributes) {
+    RealTree tree = new RealTree(root, furtherAttributes);
     try {
       Files.walkFileTree(root, tree);
     } catch (IOException unreadable) {
@@ -52,24 +55,25 @@ final class RealTree extends SimpleFileVisitor<Path> {
 
   @Override
   public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-    add(file, attributes.size() + " " + attributes.lastModifiedTime());
+    add(file, ",size,lastModifiedTime" + furtherAttributes);
     return FileVisitResult.CONTINUE;
   }
 
-  /** A program that looks there ends its run. */
+  /** An unreadable file matters only if a program opens it, which ends its run. */
   @Override
   public FileVisitResult visitFileFailed(Path file, IOException unreadable) {
     return FileVisitResult.CONTINUE;
   }
 
-  private void add(Path path, String state) throws IOException {
+  private void add(Path path, String further) throws IOException {
     if (++entries > ENTRIES_MAX) {
       throw new IllegalArgumentException(
           "The source of a mount (%s) has over %d files. Maybe mount a folder within it?"
               .formatted(root, ENTRIES_MAX));
     }
-    Object mode =
-        new TreeMap<>(Files.readAttributes(path, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS));
-    sum += Hash64.of(root.relativize(path) + " " + mode + " " + state);
+    Object state =
+        new TreeMap<>(
+            Files.readAttributes(path, "unix:mode,uid,gid" + further, LinkOption.NOFOLLOW_LINKS));
+    sum += Hash64.of(root.relativize(path) + " " + state);
   }
 }

@@ -7,7 +7,7 @@ final class RestartPolicy {
   private static final long FIRST_NANOS = 100_000_000;
   private static final long LONGEST_NANOS = 60_000_000_000L;
 
-  /** After a start that has lasted this long, the delay is short again. */
+  /** A program that has run this long is restarted with the shortest delay again. */
   private static final long STEADY_NANOS = 10_000_000_000L;
 
   private final Lifecycle.@Nullable OfImage settings;

@@ -10,13 +10,17 @@ import dev.cascade.models.linux.SmallImage;
 import dev.cascade.os.fs.ResultFolders;
 import dev.cascade.run.Emulation;
 import dev.cascade.scenario.ModelCatalog;
+import dev.cascade.scenario.Overrides;
+import dev.cascade.scenario.Scenario;
 import dev.cascade.scenario.ScenarioFile;
 import dev.cascade.scenario.ScenarioReader;
+import dev.cascade.scenario.ScenarioSource;
 import dev.cascade.scenario.Withholding;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -126,8 +130,9 @@ class ComposeScenarioTest {
             """);
 
     assertThat(linesOf(system(compose))).containsExactly("one");
-    write("init/latest/schema", "second\n");
-    assertThat(linesOf(system(compose))).containsExactly("second");
+    FileTime time = Files.getLastModifiedTime(folder.resolve("init/latest/schema"));
+    Files.setLastModifiedTime(write("init/latest/schema", "two\n"), time);
+    assertThat(linesOf(system(compose))).containsExactly("two");
   }
 
   @ParameterizedTest
@@ -229,6 +234,78 @@ class ComposeScenarioTest {
     assertThat(Withholding.printed(shop.scenario().merged()))
         .contains("KEY")
         .doesNotContain("tulip");
+  }
+
+  private ScenarioFile scenarioWith(String entry, String... settings) throws IOException {
+    String text =
+        "{apiVersion: cascade/v1alpha1, kind: Scenario, metadata: {name: shop}, spec: {duration: 40s, compose: compose.yaml, topology: [%s]}}";
+    return new ScenarioReader(ModelCatalog.load())
+        .read(
+            ScenarioSource.file(write("shop.yaml", text.formatted(entry))),
+            new Overrides(List.of(), List.of(settings)));
+  }
+
+  @Test
+  void replicasThatAScenarioAddsShareTheirVolume() throws IOException {
+    write(
+        "compose.yaml",
+        "{services: {web: {image: small, volumes: ['up:/u'], command: sh -c 'touch /u/$$HOSTNAME; sleep 3; echo /u/*; sleep 99'}}, volumes: {up: }}");
+
+    assertThat(linesOf(Emulation.of(scenarioWith("{name: web, replicas: 2}"), List.of(), 1)))
+        .containsExactly("/u/web-1 /u/web-2", "/u/web-1 /u/web-2");
+    assertThatThrownBy(() -> scenarioWith("", "topology.web.replicas=2"))
+        .message()
+        .containsIgnoringWhitespaces("would not share its volumes");
+  }
+
+  @Test
+  void replacementKeepsTheServicesOrderAndNamesBesideItsOwn() throws IOException {
+    write(
+        "compose.yaml",
+        "services: {web: {build: ., container_name: front, depends_on: [db]}, db: {image: server}, mail: {image: server}, cache: {image: server, hostname: cache}}");
+    write("classes/Web.class", "");
+    String entries =
+        "{name: web, model: jvm, config: {main: Web, jars: [classes], dependsOn: [mail], aliases: [www]}}, {name: cache, model: service, config: {threads: 1, queue: {capacity: 1}, endpoints: [{path: /}]}}";
+
+    Scenario scenario = scenarioWith(entries).scenario(List.of());
+
+    assertThat(scenario.topology().getFirst().config().toString())
+        .contains("[db, mail]", "[front, www]");
+  }
+
+  @Test
+  void firstStartStopsAServiceBeforeThoseThatItNeeds() throws IOException {
+    Compose compose =
+        compose(
+            """
+            services:
+              db:
+                image: small
+                restart: always
+                volumes: ["data:/d"]
+                command: sh -c 'cat /d/order 2>&-; trap "echo db >>/d/order; exit" TERM; sleep 99 & wait'
+              web:
+                image: small
+                restart: always
+                volumes: ["data:/d"]
+                depends_on: [db]
+                stop_signal: "15"
+                command: sh -c 'trap "sleep 2; echo web >>/d/order; exit" TERM; sleep 99 & wait' 2>&1
+            volumes: {data: }
+            """);
+
+    assertThat(linesOf(system(compose))).containsExactly("web", "db");
+    assertThat(system(compose).scenario().topology().getLast().config().toString())
+        .contains("& wait]");
+  }
+
+  @Test
+  void refusesAConfigThatOtherHostsWouldSee() throws IOException {
+    Compose compose =
+        compose(
+            "{services: {web: {image: server, scale: 2, volumes: ['.:/app'], configs: [{source: c, target: /app/c}]}}, configs: {c: {content: x}}}");
+
+    assertThatThrownBy(compose::system).message().containsIgnoringWhitespaces("in a shared volume");
   }
 
   @Test
