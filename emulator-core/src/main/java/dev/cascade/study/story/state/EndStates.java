@@ -55,7 +55,8 @@ public final class EndStates {
    * @param confirmed the number of its attempts that are
    * @param later the work of its later request; none unless that is confirmed
    */
-  private record End(Change change, Forwards forwards, long confirmed, Change later) {}
+  private record End(
+      Change change, Forwards forwards, long confirmed, Change later, Forwards laterForwards) {}
 
   /**
    * The runs without a fault, which must all have {@link #isRead read} their end.
@@ -135,16 +136,18 @@ public final class EndStates {
     Lens lens = new Lens(noise, isIgnored, readings.before().orElseThrow());
     Predicate<Item> counts = idleCalls.negate();
     Calls.Sorted attempt = attemptOf(run);
+    Calls.Sorted later =
+        readings
+            .later()
+            .filter(_ -> readings.laterRequest().orElseThrow().isConfirmed())
+            .map(reading -> between(readings, readings.after().orElseThrow(), reading))
+            .orElse(new Calls.Sorted(List.of(), Forwards.NONE));
     return new End(
         lens.changeOf(attempt.rows(), counts),
         attempt.forwards(),
         run.attempts().stream().filter(Attempt::isConfirmed).count(),
-        readings
-            .later()
-            .filter(_ -> readings.laterRequest().orElseThrow().isConfirmed())
-            .map(later -> between(readings, readings.after().orElseThrow(), later).rows())
-            .map(rows -> lens.changeOf(rows, counts))
-            .orElse(Change.NONE));
+        lens.changeOf(later.rows(), counts),
+        later.forwards());
   }
 
   /** Whether a value has expired, as it does within the time of looking ahead without a fault. */
@@ -262,6 +265,8 @@ public final class EndStates {
       return List.of();
     } else if (!request.isConfirmed()) {
       return List.of("story  request  " + (request.hasEnded() ? "fails" : "never ends"));
+    } else if (!end.laterForwards.unlike(plain.laterForwards).isEmpty()) {
+      return end.laterForwards.unlike(plain.laterForwards);
     } else if (end.confirmed < plain.confirmed
         && end.later.places().containsAll(plain.change.places())) {
       return List.of();

@@ -1,10 +1,9 @@
 package dev.cascade.study.story.state;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * How often each program has passed the story's own requests on. A copy that was not accepted may
@@ -13,19 +12,16 @@ import java.util.TreeSet;
 final class Forwards {
   static final Forwards NONE = new Forwards();
 
-  private static final Counts NO_COPY = new Counts(0, 0, 0);
+  private static final Counts NO_COPY = new Counts(0, 0);
 
-  private final SortedMap<String, Counts> bySender = new TreeMap<>();
+  /** By sender. The own calls and stores of a tested program show what a repeat does to it. */
+  private final SortedMap<String, Counts> toTested = new TreeMap<>();
 
-  /**
-   * The copies of one sender.
-   *
-   * @param certain the accepted ones whose effect nothing else would show
-   */
-  private record Counts(int certain, int accepted, int received) {
+  private final SortedMap<String, Counts> toOthers = new TreeMap<>();
+
+  private record Counts(int accepted, int received) {
     Counts plus(Counts other) {
-      return new Counts(
-          certain + other.certain, accepted + other.accepted, received + other.received);
+      return new Counts(accepted + other.accepted, received + other.received);
     }
   }
 
@@ -33,30 +29,37 @@ final class Forwards {
    * Counts a copy that a server has received.
    *
    * @param status of its response; 0 without one
-   * @param isForTested whether it leads to a tested program, whose own calls and stores show a
-   *     repeat
+   * @param isForTested whether it leads to a tested program
    */
   void add(String sender, int status, boolean isForTested) {
     int accepted = status > 0 && status < 400 ? 1 : 0;
-    bySender.merge(sender, new Counts(isForTested ? 0 : accepted, accepted, 1), Counts::plus);
+    (isForTested ? toTested : toOthers).merge(sender, new Counts(accepted, 1), Counts::plus);
   }
 
-  /** Returns a line for each sender whose copies are too few or too many. */
+  /** Returns a line for each sender whose copies are too few, or too many for a peer. */
   List<String> unlike(Forwards expected) {
-    SortedSet<String> senders = new TreeSet<>(bySender.keySet());
-    senders.addAll(expected.bySender.keySet());
-    return senders.stream()
-        .<String>mapMulti(
-            (sender, lines) -> {
-              Counts own = bySender.getOrDefault(sender, NO_COPY);
-              Counts due = expected.bySender.getOrDefault(sender, NO_COPY);
-              if (own.received < due.accepted) {
-                lines.accept(line(sender, own.received, due.accepted));
-              } else if (own.certain > due.received) {
-                lines.accept(line(sender, own.certain, due.received));
-              }
-            })
-        .toList();
+    List<String> lines = new ArrayList<>();
+    addLacking(toTested, expected.toTested, lines);
+    addLacking(toOthers, expected.toOthers, lines);
+    toOthers.forEach(
+        (sender, own) -> {
+          int due = expected.toOthers.getOrDefault(sender, NO_COPY).received;
+          if (own.accepted > due) {
+            lines.add(line(sender, own.accepted, due));
+          }
+        });
+    return lines;
+  }
+
+  private static void addLacking(
+      SortedMap<String, Counts> own, SortedMap<String, Counts> expected, List<String> lines) {
+    expected.forEach(
+        (sender, due) -> {
+          int received = own.getOrDefault(sender, NO_COPY).received;
+          if (received < due.accepted) {
+            lines.add(line(sender, received, due.accepted));
+          }
+        });
   }
 
   private static String line(String sender, int count, int due) {

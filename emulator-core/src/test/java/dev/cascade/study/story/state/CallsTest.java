@@ -108,6 +108,20 @@ class CallsTest {
   }
 
   @Test
+  void copiesForTheServiceExcuseNoRepeatToAPeer() {
+    Forwards plain = new Forwards();
+    Forwards resent = new Forwards();
+    for (Forwards one : List.of(plain, resent)) {
+      one.add("front", 200, false);
+      one.add("front", 200, true);
+    }
+    resent.add("front", 200, false);
+
+    assertThat(resent.unlike(plain))
+        .containsExactly("front  passes the request on  2 times, not 1");
+  }
+
+  @Test
   void repeatToATestedProgramIsJudgedByWhatThatDoes() {
     assertThat(forwardsTo("web", 200, 200).unlike(forwardsTo("web", 200))).isEmpty();
   }
