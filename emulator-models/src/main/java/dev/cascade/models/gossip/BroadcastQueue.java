@@ -14,7 +14,10 @@ final class BroadcastQueue {
   private static final int BLOCK = 1 << Tiers.BITS;
 
   /** An array with this many times the positions that it needs is rebuilt, to free memory. */
-  private static final int SPARSE = 8;
+  private static final int SPARSE = 2;
+
+  /** Up to this, the positions of a short queue take two bytes in the cells. */
+  private static final int BASE_MAX = Short.MAX_VALUE;
 
   private final Cells cells;
   private Update[] entries = {};
@@ -24,6 +27,7 @@ final class BroadcastQueue {
   /** Added to the positions in the {@link Cells}; lower values there are outdated. */
   private int base = 1;
 
+  private boolean hasNews;
   private int end;
   private int size;
 
@@ -54,7 +58,7 @@ final class BroadcastQueue {
   /** Adds an update. News take the place of older news about the same member; intents do not. */
   void add(Update update) {
     if (!update.isIntent) {
-      int before = cells.get(update.member, Cells.POSITION) - base;
+      int before = cells.positions.get(update.member) - base;
       if (before >= 0) {
         drop(before, tiers.of(before));
       }
@@ -62,7 +66,7 @@ final class BroadcastQueue {
     if (size == 0) {
       restart();
     }
-    if (end == entries.length || entries.length > SPARSE * (size + BLOCK)) {
+    if (end == entries.length || isSparse()) {
       rebuild(tiers.count());
     }
     if (update.isAlive) {
@@ -74,10 +78,25 @@ final class BroadcastQueue {
     append(update, 0);
   }
 
+  private boolean isSparse() {
+    return entries.length > SPARSE * (size + 2 * BLOCK);
+  }
+
   /** Gives up all positions. */
   private void restart() {
-    base = Math.addExact(base, end);
+    base += end;
     end = 0;
+    if (base > BASE_MAX) {
+      forgetPositions();
+    }
+  }
+
+  /** A queue of intents shares the cells, and has no position in them. */
+  private void forgetPositions() {
+    if (hasNews) {
+      cells.positions.clear();
+    }
+    base = 1;
   }
 
   private void append(Update update, int tier) {
@@ -85,7 +104,8 @@ final class BroadcastQueue {
     bytes[end] = (char) Math.min(update.bytes, Character.MAX_VALUE); // no packet is as large
     tiers.insert(tier, end, update.isAlive);
     if (!update.isIntent) {
-      cells.set(update.member, Cells.POSITION, base + end);
+      cells.positions.set(update.member, base + end);
+      hasNews = true;
     }
     end++;
   }
@@ -97,16 +117,17 @@ final class BroadcastQueue {
     }
   }
 
-  /** Closes the gaps, and leaves room for half as many entries again. */
+  /** Closes the gaps, and leaves room for a third more. */
   private void rebuild(int tierCount) {
     Update[] old = entries;
     Tiers oldTiers = tiers;
     int oldEnd = end;
-    int blocks = (size + size / 2) / BLOCK + 2;
+    int blocks = (size + size / 3) / BLOCK + 2;
     entries = new Update[blocks * BLOCK];
     bytes = new char[blocks * BLOCK];
     tiers = new Tiers(tierCount, blocks);
-    restart();
+    end = 0;
+    forgetPositions();
     int[] tierOf = new int[BLOCK];
     for (int block = 0; block * BLOCK < oldEnd; block++) {
       long queued = 0;
@@ -136,8 +157,8 @@ final class BroadcastQueue {
     if (size == 0) {
       return 0;
     }
-    if (limit > tiers.count()) {
-      rebuild(limit);
+    if (limit > tiers.count() || isSparse()) {
+      rebuild(Math.max(limit, tiers.count()));
     }
     int room = cargo.room;
     int tier = tiers.next(0, room >= leastLargeBytes, room >= leastSmallBytes);

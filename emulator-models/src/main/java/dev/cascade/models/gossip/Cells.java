@@ -3,13 +3,13 @@ package dev.cascade.models.gossip;
 import java.util.Arrays;
 
 /**
- * One agent's record of each member, by the member's number. Everything is 0 until it is set. Ranks
- * and flags take 4 bytes for each member of the roster. The columns take 12 more, in pages that are
- * made when the first rumor about one of their members arrives.
+ * One agent's record of each member, by the member's number. Everything is 0 until it is set. A
+ * member that is long dead takes four bytes or little more: its rank with the flags, and its
+ * status.
  */
 final class Cells {
   /** Flag: the member is among the {@link FailedMembers}. */
-  static final int FAILED = 1 << Rank.BITS;
+  static final int FAILED = 1;
 
   /** Flag: the list of the failed still holds the member; removal is lazy. */
   static final int LISTED = FAILED << 1;
@@ -20,59 +20,56 @@ final class Cells {
   /** Flag: the member is known to be dead for so long that it gets no gossip. */
   static final int LONG_DEAD = FAILED << 3;
 
-  /** Column: the position of the latest news about the member in the {@link BroadcastQueue}. */
-  static final int POSITION = 0;
-
-  /**
-   * Column: the slot of a suspect in {@link Suspicions}, or the stamp from {@link Moments} of a
-   * death or of an intent about an unknown member.
-   */
-  static final int TIMER = 1;
-
-  /** Column: the latest intent about the member; see {@link Intents}. */
-  static final int STATUS = 2;
-
-  private static final int COLUMNS = 3;
-  private static final int PAGE_BITS = 8;
-  private static final int PAGE = 1 << PAGE_BITS;
-  private static final int RANK = FAILED - 1;
+  private static final int FLAG_BITS = Integer.SIZE - Rank.BITS;
+  private static final int FLAGS = (1 << FLAG_BITS) - 1;
   private static final int[] EMPTY = {};
 
+  /** The position of the latest news about the member in the {@link BroadcastQueue}. */
+  final Column positions = new Column();
+
+  /**
+   * The slot of a suspect in {@link Suspicions}, or the stamp from {@link Moments} of a recent
+   * death or of an intent about an unknown member.
+   */
+  final Column timers = new Column();
+
+  /** The latest intent about the member; see {@link Intents}. */
+  final Column statuses = new Column();
+
   private final Roster roster;
-  private int[] ranks = EMPTY; // with the flags
+  private final SmallInts ranks = new SmallInts(); // above the flags
   private int[] metadata = EMPTY; // stays empty unless metadata changes
-  private int[][] pages = {};
 
   Cells(Roster roster) {
     this.roster = roster;
   }
 
   private int flaggedRank(int member) {
-    return member < ranks.length ? ranks[member] : 0;
+    return member < ranks.length() ? ranks.get(member) : 0;
   }
 
   private void flaggedRank(int member, int value) {
-    if (member >= ranks.length) {
-      ranks = grown(ranks);
+    if (member >= ranks.length()) {
+      ranks.resize(room());
     }
-    ranks[member] = value;
+    ranks.set(member, value);
   }
 
-  private int[] grown(int[] values) {
-    return Arrays.copyOf(values, roster.size() + roster.size() / 8);
+  private int room() {
+    return roster.size() + roster.size() / 8;
   }
 
   /** See {@link Memberlist#prefetch}. */
   int prefetch() {
-    return ranks.length + pages.length;
+    return ranks.length();
   }
 
   int rank(int member) {
-    return flaggedRank(member) & RANK;
+    return flaggedRank(member) >>> FLAG_BITS;
   }
 
   void rank(int member, int rank) {
-    flaggedRank(member, (flaggedRank(member) & ~(RANK | LONG_DEAD)) | rank);
+    flaggedRank(member, (flaggedRank(member) & FLAGS & ~LONG_DEAD) | rank << FLAG_BITS);
   }
 
   boolean has(int member, int flag) {
@@ -94,42 +91,18 @@ final class Cells {
   void metadata(int member, int version) {
     if (version != metadata(member)) {
       if (member >= metadata.length) {
-        metadata = grown(metadata);
+        metadata = Arrays.copyOf(metadata, room());
       }
       metadata[member] = version;
     }
   }
 
-  int get(int member, int column) {
-    int[] page = page(member);
-    return page.length == 0 ? 0 : page[member % PAGE * COLUMNS + column];
-  }
-
-  void set(int member, int column, int value) {
-    int[] page = page(member);
-    (page.length == 0 ? newPage(member) : page)[member % PAGE * COLUMNS + column] = value;
-  }
-
-  private int[] page(int member) {
-    int index = member >> PAGE_BITS;
-    return index < pages.length ? pages[index] : EMPTY;
-  }
-
-  private int[] newPage(int member) {
-    int index = member >> PAGE_BITS;
-    int length = pages.length;
-    if (index >= length) {
-      pages = Arrays.copyOf(pages, (roster.size() >> PAGE_BITS) + 1);
-      Arrays.fill(pages, length, pages.length, EMPTY);
-    }
-    pages[index] = new int[PAGE * COLUMNS];
-    return pages[index];
-  }
-
   /** Frees the memory. */
   void clear() {
-    ranks = EMPTY;
+    ranks.resize(0);
     metadata = EMPTY;
-    pages = new int[0][];
+    positions.clear();
+    timers.clear();
+    statuses.clear();
   }
 }

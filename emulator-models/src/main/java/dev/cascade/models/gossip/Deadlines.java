@@ -12,22 +12,17 @@ final class Deadlines {
 
   private static final int ROOT = 1;
 
-  private long[] tree = {NEVER, NEVER};
+  private final long[] tree;
   private long firstNanos = NEVER; // the root, without a second cache miss
 
-  /** Number of slots, a power of two. */
-  int slots() {
-    return tree.length / 2;
+  /** Takes the number of its slots, a power of two. None has a deadline yet. */
+  Deadlines(int slots) {
+    tree = new long[2 * slots];
+    Arrays.fill(tree, NEVER);
   }
 
-  void doubleSlots() {
-    long[] old = tree;
-    tree = new long[2 * old.length];
-    Arrays.fill(tree, NEVER);
-    tree[ROOT] = old[ROOT];
-    for (int level = ROOT; level < old.length; level *= 2) { // the old tree becomes the left half
-      System.arraycopy(old, level, tree, 2 * level, level);
-    }
+  int slots() {
+    return tree.length / 2;
   }
 
   long get(int slot) {

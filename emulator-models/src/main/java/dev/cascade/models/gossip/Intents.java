@@ -110,7 +110,7 @@ final class Intents {
   }
 
   private int status(int member) {
-    return cells.get(member, Cells.STATUS);
+    return cells.statuses.get(member);
   }
 
   /** Whether an intent says, later than any other, that this member leaves although it stays. */
@@ -136,7 +136,7 @@ final class Intents {
     if (Intent.time(code) <= Intent.time(before) || (isLeave && Intent.isLeave(before))) {
       return false;
     }
-    cells.set(member, Cells.STATUS, code);
+    cells.statuses.set(member, code);
     if (isLeave && view.failed().contains(member)) {
       view.failed().remove(member);
       left.add(member);
@@ -150,15 +150,15 @@ final class Intents {
     if (Intent.time(recent(member, nowNanos)) >= Intent.time(code)) {
       return false;
     }
-    cells.set(member, Cells.STATUS, -code);
-    cells.set(member, Cells.TIMER, arrivals.stamp(nowNanos));
+    cells.statuses.set(member, -code);
+    cells.timers.set(member, arrivals.stamp(nowNanos));
     return true;
   }
 
   /** The intent that is kept about an unknown member; 0 if there is none, or it is too old. */
   private int recent(int member, long nowNanos) {
     int status = status(member);
-    return status < 0 && !arrivals.isOver(cells.get(member, Cells.TIMER), nowNanos) ? -status : 0;
+    return status < 0 && !arrivals.isOver(cells.timers.get(member), nowNanos) ? -status : 0;
   }
 
   private void prune(long nowNanos) {
@@ -180,9 +180,9 @@ final class Intents {
     left.remove(member);
     int status = status(member);
     if (status < 0) {
-      cells.set(member, Cells.STATUS, recent(member, nowNanos));
+      cells.statuses.set(member, recent(member, nowNanos));
     } else if (Intent.isLeave(status)) {
-      cells.set(member, Cells.STATUS, Intent.code(Intent.time(status), false));
+      cells.statuses.set(member, Intent.code(Intent.time(status), false));
     }
   }
 

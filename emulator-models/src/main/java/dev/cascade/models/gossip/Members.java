@@ -126,7 +126,7 @@ final class Members {
     long sum = 0;
     for (Update rumor : rumors) {
       if (rumor.home == updates && !seen.contains(rumor)) {
-        sum += cells.rank(rumor.member) + cells.get(rumor.member, Cells.POSITION);
+        sum += cells.rank(rumor.member) + cells.positions.get(rumor.member);
       }
     }
     touched += sum;

@@ -1,14 +1,14 @@
 package dev.cascade.models.gossip;
 
-import java.util.Arrays;
-
 /**
  * Gives times a stamp of 32 bits, and tells whether a stamp is older than a fixed period. It keeps
  * only the times within that period, in a ring.
  */
 final class Moments {
+  private static final int TIMES_MIN = 4;
+
   private final long periodNanos;
-  private long[] times = new long[4];
+  private long[] times = new long[TIMES_MIN];
   private int oldest;
   private int next;
 
@@ -20,13 +20,16 @@ final class Moments {
     if (next > oldest && time(next - 1) == nowNanos) {
       return next - 1;
     }
-    int length = times.length;
-    while (next - oldest == length && isOver(oldest, nowNanos)) {
+    while (next > oldest && isOver(oldest, nowNanos)) {
       oldest++;
     }
-    if (next - oldest == length) {
-      times = Arrays.copyOf(times, 2 * length);
-      System.arraycopy(times, 0, times, length, length);
+    int kept = next - oldest;
+    if (kept == times.length || (kept < times.length / 4 && times.length > TIMES_MIN)) {
+      long[] ring = new long[Math.max(TIMES_MIN, 2 * Integer.highestOneBit(kept))];
+      for (int stamp = oldest; stamp < next; stamp++) {
+        ring[stamp & (ring.length - 1)] = time(stamp);
+      }
+      times = ring;
     }
     times[next & (times.length - 1)] = nowNanos;
     next = Math.incrementExact(next);

@@ -1,10 +1,8 @@
 package dev.cascade.models.gossip;
 
-import java.util.Arrays;
-
 /** A growing list of members' numbers. */
 final class Numbers {
-  private int[] members = new int[0];
+  private final SmallInts members = new SmallInts();
   private int size;
 
   int size() {
@@ -13,35 +11,35 @@ final class Numbers {
 
   /** See {@link Memberlist#prefetch}. */
   int prefetch() {
-    return members.length;
+    return members.length();
   }
 
   int get(int index) {
-    return members[index];
+    return members.get(index);
   }
 
   void set(int index, int member) {
-    members[index] = member;
+    members.set(index, member);
   }
 
   void add(int member) {
-    if (size == members.length) {
-      members = Arrays.copyOf(members, size + size / 4 + 8);
+    if (size == members.length()) {
+      members.resize(size + size / 4 + 8);
     }
-    members[size++] = member;
+    members.set(size++, member);
   }
 
   void swap(int index, int other) {
-    int member = members[index];
-    members[index] = members[other];
-    members[other] = member;
+    int member = get(index);
+    set(index, get(other));
+    members.set(other, member);
   }
 
   /** Keeps the first members, and frees the memory if that leaves few. */
   void truncate(int kept) {
     size = kept;
-    if (kept < members.length / 4) {
-      members = Arrays.copyOf(members, kept);
+    if (kept < members.length() / 2) {
+      members.resize(kept);
     }
   }
 }

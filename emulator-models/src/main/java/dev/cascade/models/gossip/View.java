@@ -130,7 +130,7 @@ final class View {
     }
     if (Rank.is(rank, Rank.DEAD)) {
       dead++;
-      cells.set(member, Cells.TIMER, deaths.stamp(nowNanos));
+      cells.timers.set(member, deaths.stamp(nowNanos));
     }
     if (before == Rank.UNKNOWN) {
       order.add(member);
@@ -200,9 +200,9 @@ final class View {
     if (!Rank.is(cells.rank(member), Rank.DEAD)) {
       return false;
     }
-    if (!cells.has(member, Cells.LONG_DEAD)
-        && deaths.isOver(cells.get(member, Cells.TIMER), nowNanos)) {
+    if (!cells.has(member, Cells.LONG_DEAD) && deaths.isOver(cells.timers.get(member), nowNanos)) {
       cells.flag(member, Cells.LONG_DEAD, true);
+      cells.timers.set(member, 0);
     }
     return cells.has(member, Cells.LONG_DEAD);
   }
