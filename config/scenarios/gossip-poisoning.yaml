@@ -371,7 +371,7 @@ spec:
       symptom: "Consul took up to {} to answer Vault"
       always: orElse(quantile(0.99, 'vault_storage_seconds', '1m'), 0) < 10
     - name: deployments-succeed
-      symptom: "20 to {} deployments failed per ten minutes"
+      symptom: "deployments failed, up to {} in 10m"
       always: orElse(sum(increase('deployments_failed_total', '10m')), 0) < 20   # of some 40
     - name: new-key-cures
       description: The Consul servers know only members with the key.
@@ -427,7 +427,7 @@ spec:
       description: Nodes are half as large, and development has twice as many, each with its container daemon.
       set: {configuration.nodes: 16, configuration.cores: 8}
     - name: log-files
-      description: Shippers read log files, without the container daemon.
+      description: shippers read log files, without the container daemon.
       recommended: true
       set: {configuration.readLine: 0s}
     - name: shared-shippers

@@ -218,12 +218,12 @@ spec:
 
   properties:
     - name: small-service-is-not-slowed
-      symptom: "requests to cart waited up to {} for a worker (95th percentile)"
+      symptom: "users of the small service cart waited up to {} (p95)"
       description: Requests to the smallest service find a free worker.
       always: orElse(quantile(0.95, 'http_server_request_queueing_seconds{service="cart",path="/cart"}', '5m'), 0) < 0.05
       for: 1m
     - name: small-service-loses-no-connection
-      symptom: "cart's listen queue overflowed, dropping up to {} connections a minute"
+      symptom: "cart's listen queue lost up to {} connections a minute"
       description: The smallest service takes every connection, of users and of health checks.
       always: orElse(increase('service_rejected_total{service="cart",reason="full"}', '1m'), 0) < 1
     - name: checks-do-not-follow-the-cluster
@@ -257,22 +257,16 @@ spec:
     checks_per_second: sum(rate('lb_health_checks_total{load_balancer="alb-cart"}', '$(window)'))
     checks_per_second_largest: sum(rate('lb_health_checks_total{load_balancer="alb-shop"}', '$(window)'))
     wait_p95_seconds: quantile(0.95, 'http_server_request_queueing_seconds{service="cart",path="/cart"}', '$(window)')
-    added_wait_p95_seconds:      # against the same seed without checks
-      expr: quantile(0.95, 'http_server_request_queueing_seconds{service="cart",path="/cart"}', '$(window)')
-      minus: {configuration.checks: false}
     checks_reaching_pods_per_second: sum(rate('http_server_requests_total{service="cart",path="/health"}', '$(window)'))
     wait_mean_seconds: mean('http_server_request_queueing_seconds{service="cart",path="/cart"}', '$(window)')
     wait_p95_seconds_largest: quantile(0.95, 'http_server_request_queueing_seconds{service="shop",path="/shop"}', '$(window)')
-    added_wait_p95_seconds_largest:
-      expr: quantile(0.95, 'http_server_request_queueing_seconds{service="shop",path="/shop"}', '$(window)')
-      minus: {configuration.checks: false}
     listen_overflows_per_1000_checks: 1000 * orElse(increase('service_rejected_total{service="cart",reason="full"}', '$(window)'), 0) / sum(increase('lb_health_checks_total{load_balancer="alb-cart"}', '$(window)'))
     checks_share_of_requests: ratio('http_server_requests_total{service="cart",path="/health"}', 'http_server_requests_total{service="cart"}', '$(window)')
     nodes: max(gauge('kubernetes_nodes_ready'))
 
   mitigations:
     - name: ingress-group
-      description: only a scaling group of exactly four nodes is registered
+      description: only four nodes are targets of the checks
       recommended: true
       set: {topology.workers.loadBalancers: []}
     - name: longer-interval

@@ -475,7 +475,7 @@ spec:
         configuration.duration: 4h30m
     # In the first act.
     - name: compare-and-set
-      description: only what was worked out from the latest version is committed
+      description: no commit from a stale copy
       recommended: true
       combine: [first-act]
       set: {configuration.commit: compare-and-set}

@@ -21,7 +21,7 @@ properties:
 timeline: []
 mitigations:
   - name: compare-and-set
-    description: only what was worked out from the latest version is committed
+    description: no commit from a stale copy
     recommended: true
     set: {configuration.commit: compare-and-set}
 expect: null   # drops those of the whole incident, with which the next key would be merged

@@ -62,9 +62,11 @@ class OneScreenTest {
         .isLessThanOrEqualTo(22);
     assertThat(screen.lines().filter(line -> !line.contains(folder.toString())))
         .allMatch(line -> line.length() <= 80);
-    assertThat(screen).containsPattern("\n  verdict  .*\n( {11}.*\n)*  (report |results)  \\S+\n$");
+    assertThat(screen)
+        .containsPattern(
+            "\n  verdict  .*\n( {11}.*\n)*  (report |results)  \\S+\n(  remedies .*\n)?$");
     String words = screen.replaceAll("\\s+", " ");
-    assertThat(words).contains("(-v shows all)");
+    assertThat(words).containsAnyOf("(-v shows all)", "; -v shows more");
     return words;
   }
 
@@ -90,8 +92,42 @@ class OneScreenTest {
 
     assertThat(plain)
         .contains("omitted  1 minor fact (-v shows all)", "TOTAL RESULTS")
-        .doesNotContainPattern("\\ds  3 ");
-    assertThat(verbose).containsPattern("\\ds  3 ").doesNotContain("omitted");
+        .doesNotContainPattern("\\ds  4 ");
+    assertThat(verbose).containsPattern("\\ds  4 ").doesNotContain("omitted");
+  }
+
+  @Test
+  void eachOutageHasItsTriggerAnArrowFromItToTheHarmAndItsEnd() {
+    String scenario =
+        """
+        apiVersion: cascade/v1alpha1
+        kind: Scenario
+        metadata: {name: twice}
+        spec:
+          duration: 4m
+          topology:
+            - {name: web, model: service, config: {threads: 4, queue: {capacity: 9}, endpoints: [{path: /, calls: [{target: db, path: /, timeout: 500ms}]}]}}
+            - {name: db, model: service, config: {threads: 4, queue: {capacity: 9}, endpoints: [{path: /}]}}
+          load: [{name: users, executor: constant-arrival-rate, target: web, path: /, rate: 5/s, timeout: 2s}]
+          method:
+            - {name: cut, at: 30s, action: partition, target: db, duration: 50s}
+            - {name: kill, at: 150s, action: crash, target: db/server, duration: 35s}
+            - {name: block, at: 170s, action: change-rate, target: users, rate: 0/s}
+            - {name: admit, at: 200s, action: change-rate, target: users, rate: 5/s}
+          mitigations: [{name: calm, recommended: true, set: {method.cut.duration: 1s}}]
+        """;
+
+    String words = fitting("run --no-report --no-causes", scenario);
+
+    assertThat(words)
+        .containsPattern(
+            "OUTAGE [^←]*←(\\d+) TRIGGER 30s `cut` .* \\1 calls from web to db / time out ←trigger .*END it ends")
+        .containsPattern(
+            "until none is sent ←(\\d+) TRIGGER 2m30s `kill` .* \\1 calls from web to db / are refused ←trigger")
+        // Requests are under way when `block` comes, and the first new one ends within a second.
+        .containsPattern(
+            "no recovery at 2m5[01]s: .* they succeed from 3m2[01]s, after `admit` FIX try calm")
+        .endsWith("--what-helps ");
   }
 
   @Test

@@ -42,10 +42,25 @@ class ReadmeTest {
   @Tag("incident")
   @Test
   void shortRunShowsTheRaceAndItsLoopAndPasses() throws IOException {
-    Matcher command = Pattern.compile("cascade (run version-rollback .*)`").matcher(readme());
+    Matcher command =
+        Pattern.compile("cascade run version-rollback (.*-race.yaml.*)")
+            .matcher(Files.readString(ROOT.resolve("docs/incidents/version-rollback.md")));
     assertThat(command.find()).isTrue();
-    String[] typed = command.group(1).replace("config/", "../config/").split(" ", -1);
-    typed[1] = scenario(typed[1]);
+    showsTheRaceAndItsLoopAndPasses(command.group(1));
+  }
+
+  @Tag("long")
+  @Test
+  void firstActShowsTheRaceAndItsLoopAndPasses() throws IOException {
+    Matcher options =
+        Pattern.compile("`(--seed \\d+ --values .*-first-act.yaml)`").matcher(readme());
+    assertThat(options.find()).isTrue();
+    showsTheRaceAndItsLoopAndPasses(options.group(1));
+  }
+
+  private void showsTheRaceAndItsLoopAndPasses(String options) {
+    String[] typed = ("run SCENARIO " + options.replace("config/", "../config/")).split(" ", -1);
+    typed[1] = scenario("version-rollback");
 
     Cli.Said said = new Cli(folder).atTerminal(typed);
 

@@ -58,15 +58,15 @@ class TerminalTest {
   void blockIsDrawnInItsPlaceAndTakenAway() {
     assertThat(run("--speed", "60x")).isZero(); // a minute in a second: drawn a few times
 
-    List<String> drawn = terminal.screens().stream().filter(s -> s.contains("cascade")).toList();
+    List<String> drawn = terminal.screens().stream().filter(s -> s.contains("speed")).toList();
     assertThat(drawn).hasSizeGreaterThan(1);
     assertThat(drawn)
         .allSatisfy(
             screen -> {
               assertThat(screen).containsOnlyOnce("cascade  queue  seed 42").contains("quick");
-              assertThat(screen).containsPattern("\\[=*>-*\\] +([0-9.]+m?s|1m) / 1m ");
-              assertThat(screen.lines()).hasSizeLessThanOrEqualTo(4);
-              assertThat(screen.lines()).allMatch(line -> line.length() < 60);
+              assertThat(screen).containsPattern("\\[=*>-*\\] +([0-9.]+m?s|1m) of 1m\\b");
+              assertThat(screen.lines()).hasSizeLessThanOrEqualTo(5);
+              assertThat(screen.lines()).allMatch(line -> line.length() < 80);
             });
     assertThat(drawn.get(drawn.size() - 1)).contains("method", "power-cut");
     assertThat(terminal.screen()).as("nothing is left of it").isBlank();

@@ -27,6 +27,7 @@ final class CensusTaker {
   private final CensusPlan plan;
   private final Tallies tallies;
   private @Nullable Lineage lastStep;
+  private final Map<String, Lineage> linkFaults = new LinkedHashMap<>();
 
   /** The events that followed each other since {@link #beginInstant}; each name is there once. */
   private final List<Link> chain = new ArrayList<>();
@@ -57,6 +58,17 @@ final class CensusTaker {
   /** Attributes what the method does at this instant to a step. */
   void beginStep(String name) {
     lastStep = ofStep(name);
+  }
+
+  /** Attributes the time-outs that a fault of links causes to the step of this instant. */
+  void linkFaultBegins(String name) {
+    if (lastStep != null && lastStep.sinceNanos() == shard.nowNanos()) {
+      linkFaults.put(name, lastStep.resumed(true));
+    }
+  }
+
+  @Nullable Lineage ofLinkFault(String name) {
+    return linkFaults.get(name);
   }
 
   /** Begins an entry of the shard's queue, with all turns that follow from it at once. */

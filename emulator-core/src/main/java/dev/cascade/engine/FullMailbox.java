@@ -65,7 +65,7 @@ final class FullMailbox {
     count(message);
     HostRuntime host = mailbox.host();
     if (host != null && message.connection != null) {
-      shard.transport().dropped(host, mailbox, message.connection, message.bill);
+      shard.transport().dropped(host, mailbox, message.connection, message.bill, null);
     }
   }
 

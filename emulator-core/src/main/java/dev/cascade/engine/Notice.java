@@ -26,7 +26,7 @@ final class Notice extends Parcel {
   private final Kind kind;
   private final @Nullable Message cause;
 
-  /** The lineage of a refusal or a reset. */
+  /** The lineage of a refusal, a reset or a drop. */
   @Nullable Lineage lineage;
 
   Notice(ReplyTo connection, Kind kind, @Nullable Message cause) {

@@ -36,7 +36,7 @@ final class OpenRequest {
   private final long turn; // the turn that opened it; cause of time-outs and retransmissions
   private final Tally tally;
   private final @Nullable Lineage lineage;
-  private @Nullable Lineage heard; // of a refusal or a reset
+  private @Nullable Lineage heard; // of a refusal, a reset or a drop
   private long sentNanos; // the last transmission
   private int synsResent;
   private int dataResent;
@@ -123,6 +123,7 @@ final class OpenRequest {
   }
 
   private void transmit() {
+    heard = null; // an earlier drop does not explain what this copy meets
     sentNanos = host.nowNanos();
     host.shard().transport().transmit(this);
   }

@@ -510,7 +510,10 @@ public sealed interface Order<A extends Record> {
     @Override
     public Done perform(ShardGroup group) {
       return group.everyShard(
-          shard -> shard.transport().changeLinks(network -> network.apply(name, fault)));
+          shard -> {
+            shard.census.linkFaultBegins(name);
+            shard.transport().changeLinks(network -> network.apply(name, fault));
+          });
     }
   }
 

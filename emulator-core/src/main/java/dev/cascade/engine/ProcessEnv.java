@@ -334,7 +334,7 @@ final class ProcessEnv<C> implements Env<C>, HostControl, Fleet, LowLevel, Progr
       shard.ledger().dropInside(queue, request, reason, bill);
       shard.work().settle(bill, WorkCounts.End.SHED);
       ProcessQueue taker = bill == null || bill.taker == null ? queue : bill.taker;
-      shard.transport().dropped(host, taker, request.replyTo(), bill);
+      shard.transport().dropped(host, taker, request.replyTo(), bill, shard.census.lineage);
     }
   }
 

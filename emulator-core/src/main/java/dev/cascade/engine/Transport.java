@@ -316,7 +316,8 @@ final class Transport {
       case CUT -> {
         shard.inspection().met(FaultKind.Type.PARTITION);
         shard.ledger().dropAtSender(host, message, "cut");
-        unanswered(message);
+        String fault = network.cutBy(host.linkEnd(), endOf(message.to()), hop);
+        unanswered(message, shard.census.ofLinkFault(fault));
       }
       case REJECTED -> {
         shard.ledger().dropAtSender(host, message, "rejected");
@@ -516,7 +517,7 @@ final class Transport {
 
   /** Notifies the client that a process refused a request after taking it from its mailbox. */
   void refused(HostRuntime host, ReplyTo connection) {
-    notify(host, connection, Notice.Kind.REFUSED, null);
+    notify(host, connection, Notice.Kind.REFUSED, null, shard.census.lineage);
   }
 
   /** Sends the SYN-ACK, which has survived its link, to a client that waits for it. */
@@ -527,10 +528,24 @@ final class Transport {
     shard.carry(here, new Notice(connection, Notice.Kind.CONNECTED, null), fate.delayNanos());
   }
 
-  /** Notifies the client's kernel that a process, or a queue inside it, dropped its request. */
-  void dropped(HostRuntime here, ProcessQueue process, ReplyTo connection, @Nullable Bill bill) {
+  /**
+   * Notifies the client's kernel that a process, or a queue inside it, dropped its request.
+   *
+   * @param why explains a time-out that follows
+   */
+  void dropped(
+      HostRuntime here,
+      ProcessQueue process,
+      ReplyTo connection,
+      @Nullable Bill bill,
+      @Nullable Lineage why) {
     Segment segment = bill == null ? null : bill.takeSegment();
-    notify(here, connection, handshakes.dropped(here, process, connection.client(), segment), null);
+    notify(
+        here,
+        connection,
+        handshakes.dropped(here, process, connection.client(), segment),
+        null,
+        why);
   }
 
   /** Notifies the client, after the return latency, that the receiver refused its request. */
@@ -540,12 +555,16 @@ final class Transport {
 
   /** Handles a silently dropped message: its sender's kernel repeats it if it is a segment. */
   void unanswered(Message message) {
+    unanswered(message, null);
+  }
+
+  private void unanswered(Message message, @Nullable Lineage why) {
     HostRuntime here = shard.currentHost();
     boolean isFin = message.payload instanceof Fin && message.kind != Message.Kind.ORDERED;
     if ((message.kind == Message.Kind.REPLY || isFin) && here != null) {
       resend(here, message);
     } else {
-      notifyFromHere(message, Notice.Kind.UNANSWERED);
+      notifyFromHere(message, Notice.Kind.UNANSWERED, why);
     }
   }
 
@@ -577,7 +596,11 @@ final class Transport {
               here.enter();
               shard.work().fell(reply, WorkCounts.End.LOST);
               Transport.this.notify(
-                  here, Objects.requireNonNull(reply.connection), Notice.Kind.FORGOTTEN, null);
+                  here,
+                  Objects.requireNonNull(reply.connection),
+                  Notice.Kind.FORGOTTEN,
+                  null,
+                  null);
             }
           }
         };
@@ -605,24 +628,33 @@ final class Transport {
 
   /** Resets an accepted connection, for example because its process has stopped. */
   void reset(HostRuntime host, ReplyTo connection) {
-    notify(host, connection, Notice.Kind.RESET, null);
+    notify(host, connection, Notice.Kind.RESET, null, shard.census.lineage);
   }
 
   void notifyFromHere(Message message, Notice.Kind kind) {
+    boolean isAnswer = kind == Notice.Kind.REFUSED || kind == Notice.Kind.RESET;
+    notifyFromHere(message, kind, isAnswer ? shard.census.lineage : null);
+  }
+
+  private void notifyFromHere(Message message, Notice.Kind kind, @Nullable Lineage why) {
     HostRuntime here = shard.currentHost();
     if (message.kind == Message.Kind.REQUEST && message.connection != null && here != null) {
       if (message.bill != null) {
         message.bill.takeSegment();
       }
-      notify(here, message.connection, kind, message);
+      notify(here, message.connection, kind, message, why);
     }
   }
 
   private void notify(
-      HostRuntime here, ReplyTo connection, Notice.Kind kind, @Nullable Message cause) {
+      HostRuntime here,
+      ReplyTo connection,
+      Notice.Kind kind,
+      @Nullable Message cause,
+      @Nullable Lineage why) {
     if (connection.client().hostKey() == here.key()) {
       long delay = network.loopbackNanos(here.networkRandom());
-      shard.carry(here, notice(connection, kind, cause), delay);
+      shard.carry(here, notice(connection, kind, cause, why), delay);
       return;
     }
     LinkEnd end = endOf(connection.client());
@@ -639,14 +671,14 @@ final class Transport {
         heard = Notice.Kind.UNANSWERED; // the client's kernel heard nothing, and sends again
       }
     }
-    shard.carry(here, notice(connection, heard, cause), fate.delayNanos());
+    shard.carry(
+        here, notice(connection, heard, cause, heard == kind ? why : null), fate.delayNanos());
   }
 
-  private Notice notice(ReplyTo connection, Notice.Kind kind, @Nullable Message cause) {
+  private static Notice notice(
+      ReplyTo connection, Notice.Kind kind, @Nullable Message cause, @Nullable Lineage why) {
     Notice notice = new Notice(connection, kind, cause);
-    if (kind == Notice.Kind.REFUSED || kind == Notice.Kind.RESET) {
-      notice.lineage = shard.census.lineage;
-    }
+    notice.lineage = why;
     return notice;
   }
 

@@ -200,6 +200,16 @@ public final class Network {
     return kind;
   }
 
+  /** Names the fault that swallows a message; there must be one. */
+  public String cutBy(LinkEnd from, LinkEnd to, @Nullable Hop hop) {
+    int index = 0;
+    while (!(active.get(index).effect() instanceof LinkFault.Swallow
+        && active.get(index).fits(from.host(), to.host(), hop))) {
+      index++;
+    }
+    return activeNames.get(index);
+  }
+
   /** Whether no link loses anything now. */
   public boolean isLossless() {
     return isUniform() && standard.loss == 0;

@@ -114,6 +114,13 @@ public record MetricInfo(
      * Counts the requests that a proxy has passed on; a label {@code target} may name the callee.
      */
     FORWARDED(null),
+    /**
+     * Counts what makes some work long or costly. The value of a label is the name of the holder
+     * that does this work.
+     */
+    COSTLY_WORK(null),
+    /** Counts the deadlines that a program has missed while other work had its CPU. */
+    STARVED(null),
     /** The size of a process's pool of workers. */
     WORKERS("_threads"),
     /** The busy workers of a pool; several series of one process are added up. */

@@ -163,7 +163,8 @@ class AnswerScenarioTest {
     assertThat(told.text())
         .doesNotContain("incidents")
         .containsOnlyOnce("Trigger at")
-        .contains("It ends 31s after an address of vips is routed to another node.");
+        .contains("change its classifier (recorded)")
+        .contains("It ends 31s after an address of vips is routed to one of its usual nodes.");
   }
 
   @Test

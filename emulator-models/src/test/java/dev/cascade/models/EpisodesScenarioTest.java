@@ -473,7 +473,8 @@ class EpisodesScenarioTest {
         .extracting(Line::text)
         .singleElement()
         .asString()
-        .contains("`lock-out`", "shows no recovery yet");
+        .isEqualTo("no recovery at 1m: the requests stop after `lock-out`");
+    assertThat(answer.lines().getFirst().text()).endsWith("from 30s until none is sent");
   }
 
   @Test
@@ -487,6 +488,9 @@ class EpisodesScenarioTest {
                     "readmit, at: 70s, action: change-rate, target: users, rate: 5/s"));
 
     assertThat(only(answer).end().name()).isEqualTo("lock-out");
+    assertThat(answer.lines())
+        .extracting(Line::text)
+        .anyMatch(text -> text.matches(".* from 1m1\\ds, after `readmit`")); // not before it
   }
 
   @Test

@@ -3,8 +3,11 @@ package dev.cascade.models;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.property.Result;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Episode;
+import dev.cascade.run.result.Fact;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +28,20 @@ class IncidentsScenarioTest {
   @ParameterizedTest
   @MethodSource("incidents")
   void endsAsPinned(PinnedRun pinned) {
-    pinned.check(pinned.run());
+    RunResult result = pinned.run();
+    pinned.check(result);
+
+    Episode first = AnswerSearch.of(result).episodes().getFirst();
+    // A harm that is only a wait has no fact of its own: its way ends at the limit that users wait
+    // for.
+    boolean hasHarmFact = first.mechanism().stream().anyMatch(Fact::harms);
+    assertThat(
+            RecordedWay.to(
+                first,
+                fact ->
+                    hasHarmFact ? fact.harms() : !fact.minor() && fact.kind() == Fact.Kind.LIMIT))
+        .as("links lead from a trigger to the harm of %s", pinned)
+        .anyMatch(fact -> fact.kind() == Fact.Kind.STEP && first.causes().contains(fact.name()));
   }
 
   /** The slowest incident has its own method, which {@code .ci/run --changed} can leave out. */

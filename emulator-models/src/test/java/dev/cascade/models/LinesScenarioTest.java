@@ -127,6 +127,7 @@ class LinesScenarioTest {
         causes,
         null,
         false,
+        0,
         null);
   }
 
@@ -212,6 +213,6 @@ class LinesScenarioTest {
 
     assertThatThrownBy(() -> assertThat(result).doesNoHarm())
         .hasMessageContainingAll(
-            "  OUTAGE   ", "  TRIGGER  30s  `blip` crashed app/server (not tested)");
+            "  OUTAGE   ", "  TRIGGER  30s  `blip` crashed app/server (recorded)");
   }
 }

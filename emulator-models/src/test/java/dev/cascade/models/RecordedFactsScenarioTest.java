@@ -98,7 +98,8 @@ class RecordedFactsScenarioTest {
   void callsThatNeverArriveAreNotBlamedOnTheServersQueue() throws IOException {
     Episode episode = worst("two-callers");
 
-    assertThat(causes(episode, shown(episode, "from far to api / time out"))).isEmpty();
+    assertThat(causes(episode, shown(episode, "from far to api / time out")))
+        .containsExactly("cut the links between far and api");
     assertThat(causes(episode, shown(episode, "from app to api / time out")))
         .containsExactly("the threads of api (2) run out");
   }

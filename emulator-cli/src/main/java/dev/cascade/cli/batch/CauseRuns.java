@@ -19,8 +19,13 @@ public final class CauseRuns {
 
   private CauseRuns() {}
 
-  /** The run's answer, with the causes that a budget of events can prove. */
-  public static Answer answer(RunResult result, long budget, OutputOptions output) {
+  /**
+   * The run's answer, with the causes that a budget of events can prove.
+   *
+   * @param makeRoom ends other progress, before a long wait is announced
+   */
+  public static Answer answer(
+      RunResult result, long budget, OutputOptions output, Runnable makeRoom) {
     Ablation ablation =
         budget == Ablation.UNLIMITED ? Ablation.thorough(result) : Ablation.quick(result, budget);
     if (ablation.leastRuns() == 0) {
@@ -32,6 +37,7 @@ public final class CauseRuns {
           result.end().wallTime().multipliedBy(ablation.leastRuns()).dividedBy(pool.size());
       // Real programs take long for few events, so a budget does not keep the wait short.
       if (!output.quiet && least.compareTo(LONG) >= 0) {
+        makeRoom.run();
         output.progress(
             "Testing causes takes %d runs or more, some %s. Ctrl-C ends it earlier."
                 .formatted(ablation.leastRuns(), DurationText.rounded(least)));

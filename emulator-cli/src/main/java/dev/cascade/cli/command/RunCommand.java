@@ -34,6 +34,7 @@ import dev.cascade.scenario.ScenarioFile;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -125,9 +126,12 @@ public final class RunCommand implements Callable<Integer> {
       try {
         RunFolderWriter begun = how.begin(scenario, Instant.now());
         emulation.jvms(jvms).listener(SavedRun.keeping(begun, command, listener));
+        Consumer<String> phase = output.quiet ? _ -> {} : view::phase;
+        phase.accept("starts its hosts");
         RunResult result = SavedRun.orDiscard(begun, () -> run(emulation));
+        phase.accept("looks for harm and its causes");
+        Answer causes = CauseRuns.answer(result, budget, output, view::done);
         view.done();
-        Answer causes = CauseRuns.answer(result, budget, output);
         Answer answer =
             whatHelps && result.end().ending().isWhole()
                 ? helps.addTo(causes, file, result, command)
@@ -135,17 +139,26 @@ public final class RunCommand implements Callable<Integer> {
         helps.conclude(
             () -> {
               tell(result, answer, which.printed(command));
+              List<String> last =
+                  output.isOneScreen()
+                      ? RunDigest.lastRows(result, answer, which.printed(command))
+                      : List.of();
               if (output.isOneScreen()) {
                 output
                     .screen()
                     .print(
                         RunDigest.of(result, answer, which.printed(command), output.paint()),
-                        begun.path().resolve(RunPage.FILE).toString());
+                        begun.path().resolve(RunPage.FILE).toString(),
+                        last);
               }
-              save(begun, result, answer, command, page);
+              phase.accept("writes its results and its report");
+              save(begun, result, answer, command, page, view);
+              last.forEach(output.screen().out()::println);
+              output.screen().out().flush();
             });
         return ExitCode.of(result);
       } finally {
+        view.done();
         interrupts.close();
       }
     }
@@ -153,11 +166,17 @@ public final class RunCommand implements Callable<Integer> {
 
   /** The JSON says whether there is a folder, so it follows the attempt, however that ends. */
   private void save(
-      RunFolderWriter begun, RunResult result, Answer answer, String command, PageKind page) {
+      RunFolderWriter begun,
+      RunResult result,
+      Answer answer,
+      String command,
+      PageKind page,
+      ProgressView view) {
     SavedRun kept = null;
     try {
       kept = SavedRun.of(begun, result, answer, command, page);
     } finally {
+      view.done();
       if (!output.isText()) {
         output.print(RunJson.summary(result, answer, kept == null ? null : kept.folder()));
       }

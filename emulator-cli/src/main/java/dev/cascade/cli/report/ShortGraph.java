@@ -49,6 +49,7 @@ final class ShortGraph {
         causes,
         harmLink,
         false,
+        fact.place(),
         fact.reading());
   }
 

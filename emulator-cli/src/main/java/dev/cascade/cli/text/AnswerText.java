@@ -57,7 +57,7 @@ final class AnswerText {
       return hints;
     }
     if (hasCandidates) {
-      hints.add(hint("Test the causes:", command + " --causes"));
+      hints.add(causesHint(command));
     }
     if (hasRemedies) {
       hints.add(hint("Test the remedies:", command + " --what-helps"));
@@ -65,7 +65,11 @@ final class AnswerText {
     return hints;
   }
 
-  private static boolean hasRemedies(Answer answer) {
+  static List<String> causesHint(String command) {
+    return hint("Test the causes:", command + " --causes");
+  }
+
+  static boolean hasRemedies(Answer answer) {
     boolean isHurt = answer.harm() != null || answer.violated() != null;
     return isHurt && !answer.untried().isEmpty() && answer.remedies().isEmpty();
   }

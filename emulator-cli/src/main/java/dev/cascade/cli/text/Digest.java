@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -48,6 +50,11 @@ public final class Digest {
   private final List<String> neverShown = new ArrayList<>();
   private List<String> verdict = List.of();
 
+  /**
+   * Whether labelled lines need the room of the blank lines, and of a harmless count of omissions.
+   */
+  private boolean isTight;
+
   private static final class Item {
     final Section section;
     final Priority priority;
@@ -55,6 +62,10 @@ public final class Digest {
     final String sentence;
     final List<String> lines;
     List<Line> labelled = List.of();
+
+    /** Among the items of one priority, the least gets room first. */
+    int turn = Integer.MAX_VALUE;
+
     boolean isShown;
 
     Item(Section section, Priority priority, String noun, String sentence, List<String> lines) {
@@ -91,6 +102,7 @@ public final class Digest {
     private boolean isAttached;
     private boolean isCut;
     private Paint paint = new Paint(false);
+    private UnaryOperator<List<Line>> joining = UnaryOperator.identity();
 
     private Section(int indent, List<String> heading) {
       this.indent = indent;
@@ -100,6 +112,17 @@ public final class Digest {
     /** Omits the blank line before this section. */
     public void attach() {
       isAttached = true;
+    }
+
+    /**
+     * Gives its labelled lines an order in which they get room, and joins those that have some.
+     *
+     * @param turn orders those of one priority
+     * @param joining makes a whole of those that have room
+     */
+    void tell(ToIntFunction<Line> turn, UnaryOperator<List<Line>> joining) {
+      items.forEach(item -> item.turn = turn.applyAsInt(item.labelled.getFirst()));
+      this.joining = joining;
     }
 
     /** Adds a sentence, which forms a paragraph with its neighbours. */
@@ -131,7 +154,7 @@ public final class Digest {
               .flatMap(item -> item.labelled.stream())
               .toList();
       if (!labelled.isEmpty()) {
-        return paint.rows(labelled, indent);
+        return paint.rows(joining.apply(labelled), indent);
       }
       List<String> lines = new ArrayList<>();
       List<String> paragraph = new ArrayList<>();
@@ -262,16 +285,25 @@ public final class Digest {
             .flatMap(section -> section.items.stream())
             .sorted(
                 Comparator.comparing((Item item) -> item.priority)
+                    .thenComparingInt(item -> item.turn)
                     .thenComparing(item -> !item.tellsCourse()))
             .toList();
-    // The count of omissions shrinks as items are shown, which may make room for more.
-    boolean hasGrown = true;
-    while (hasGrown) {
-      hasGrown = showMore(items, rows);
+    showMost(items, rows);
+    if (items.stream().anyMatch(item -> !item.isShown && item.turn < Integer.MAX_VALUE)) {
+      isTight = true;
+      showMost(items, rows);
     }
     return lines(items).stream()
         .map(line -> CONTROL_BUT_COLOUR.matcher(line).replaceAll("?"))
         .toList();
+  }
+
+  /** The count of omissions shrinks as items are shown, which may make room for more. */
+  private void showMost(List<Item> items, int rows) {
+    boolean hasGrown = true;
+    while (hasGrown) {
+      hasGrown = showMore(items, rows);
+    }
   }
 
   private boolean showMore(List<Item> items, int rows) {
@@ -301,12 +333,12 @@ public final class Digest {
     List<String> lines = new ArrayList<>();
     for (Section section : sections) {
       List<String> shown = section.shown();
-      if (!shown.isEmpty() && !lines.isEmpty() && !section.isAttached) {
+      if (!shown.isEmpty() && !lines.isEmpty() && !section.isAttached && !isTight) {
         lines.add("");
       }
       lines.addAll(shown);
     }
-    if (!lines.isEmpty()) {
+    if (!lines.isEmpty() && !isTight) {
       lines.add("");
     }
     Map<String, Long> counts =
@@ -318,7 +350,13 @@ public final class Digest {
     List<String> omitted = new ArrayList<>();
     counts.forEach((noun, count) -> omitted.add(Figures.count(count, noun)));
     omitted.addAll(neverShown);
-    if (!omitted.isEmpty()) {
+    String joined = String.join("", verdict) + "; -v shows more";
+    if (isTight
+        && Wrapping.width(joined) <= Wrapping.COLUMNS
+        && List.of("line", "loop", "hint").containsAll(counts.keySet())) {
+      lines.add(joined);
+      return lines;
+    } else if (!omitted.isEmpty()) {
       lines.addAll(labelled("omitted", String.join(", ", omitted) + " (-v shows all)"));
     }
     lines.addAll(verdict);

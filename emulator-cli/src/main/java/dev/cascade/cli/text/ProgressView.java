@@ -7,11 +7,14 @@ import dev.cascade.run.Progress;
 import dev.cascade.run.RunListener;
 import dev.cascade.run.Slowdown;
 import dev.cascade.run.folder.RunLog;
+import dev.cascade.text.Wrapping;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +23,15 @@ import org.jspecify.annotations.Nullable;
 public final class ProgressView implements RunListener {
   private static final long LINE_EVERY_NANOS = Duration.ofSeconds(10).toNanos();
   private static final long DRAW_EVERY_NANOS = Duration.ofMillis(200).toNanos();
+
+  private static final long PHASE_EVERY_MILLIS = 1_000;
+
+  /**
+   * No time left is given before this share of a run and this time, as a start is slow; guesses.
+   */
+  private static final double PART_TO_ESTIMATE = 0.02;
+
+  private static final long TIME_TO_ESTIMATE_NANOS = Duration.ofSeconds(3).toNanos();
 
   /** Leaves room in 80 columns for the figures beside it. */
   private static final int BAR = 20;
@@ -35,6 +47,7 @@ public final class ProgressView implements RunListener {
   private boolean control;
   private long lastEvents;
   private @Nullable JournalEntry lastStep;
+  private @Nullable Timer phase;
 
   public ProgressView(Screen screen, boolean verbose, String title) {
     this(screen, verbose, title, () -> System.nanoTime()); // the agent warns of a reference
@@ -57,7 +70,7 @@ public final class ProgressView implements RunListener {
   }
 
   @Override
-  public void onProgress(Progress progress) {
+  public synchronized void onProgress(Progress progress) {
     long now = nanoTime.getAsLong();
     if (progress.control() && !control) { // the control run has just started
       startNanos = now;
@@ -74,9 +87,10 @@ public final class ProgressView implements RunListener {
     lastNanos = now;
     lastEvents = progress.events();
     if (live) {
+      endPhase();
       draw(progress, rate, now);
     } else {
-      err.println(line(progress, rate, now));
+      Wrapping.of(line(progress, now), 2, Wrapping.COLUMNS).forEach(err::println);
       err.flush();
     }
   }
@@ -107,22 +121,65 @@ public final class ProgressView implements RunListener {
     };
   }
 
+  /** Shows at a terminal what the command does, with its seconds, until other progress comes. */
+  public synchronized void phase(String words) {
+    endPhase();
+    if (!live) {
+      return;
+    }
+    long sinceNanos = nanoTime.getAsLong();
+    Timer own = new Timer("cascade-phase", true);
+    phase = own;
+    own.schedule(
+        new TimerTask() {
+          @Override
+          public void run() {
+            drawPhase(own, words, sinceNanos);
+          }
+        },
+        DRAW_EVERY_NANOS / 1_000_000,
+        PHASE_EVERY_MILLIS);
+  }
+
+  private synchronized void drawPhase(Timer own, String words, long sinceNanos) {
+    if (own.equals(phase)) {
+      long seconds = Duration.ofNanos(nanoTime.getAsLong() - sinceNanos).toSeconds();
+      screen.showProgress(
+          List.of("  cascade  " + title, "  %s, for %d s".formatted(words, seconds)));
+    }
+  }
+
+  private void endPhase() {
+    if (phase != null) {
+      phase.cancel();
+      phase = null;
+    }
+  }
+
   /** Erases the progress block. */
-  public void done() {
+  public synchronized void done() {
+    endPhase();
     screen.eraseProgress();
   }
 
-  private String line(Progress progress, double rate, long now) {
-    return "%s: %s of %s%s, %s events/s%s"
-            .formatted(
-                title,
-                brief(progress.time()),
-                brief(progress.duration()),
-                progress.control() ? " (control run)" : "",
-                count(rate),
-                stateWords(progress.properties()))
-        + ", "
-        + factor(progress, now);
+  private String line(Progress progress, long now) {
+    return "%s: %s%s%s"
+        .formatted(
+            title,
+            times(progress, now),
+            progress.control() ? " (control run)" : "",
+            stateWords(progress.properties()));
+  }
+
+  /** The time left supposes that the rest of the run is as fast as its past. */
+  private String times(Progress progress, long now) {
+    String times = brief(progress.time()) + " of " + brief(progress.duration());
+    double part = (double) progress.time().toNanos() / progress.duration().toNanos();
+    if (part < PART_TO_ESTIMATE || now - startNanos < TIME_TO_ESTIMATE_NANOS) {
+      return times;
+    }
+    long seconds = Math.max(1, Math.round((now - startNanos) / 1e9 * (1 - part) / part));
+    return times + ", about %s left".formatted(DurationText.rounded(Duration.ofSeconds(seconds)));
   }
 
   private void draw(Progress progress, double rate, long now) {
@@ -130,14 +187,13 @@ public final class ProgressView implements RunListener {
     double part = (double) progress.time().toNanos() / progress.duration().toNanos();
     int full = (int) Math.min(BAR, Math.round(part * BAR));
     block.append(
-        "  cascade  %s%s%n  [%s>%s]  %s / %s  %s  %s events/s  %s%n"
+        "  cascade  %s%s%n  [%s>%s]  %s%n  speed      %s real time, %s events/s, %s%n"
             .formatted(
                 title,
                 progress.control() ? "  (control run)" : "",
                 "=".repeat(full),
                 "-".repeat(BAR - full),
-                brief(progress.time()),
-                brief(progress.duration()),
+                times(progress, now),
                 factor(progress, now),
                 count(rate),
                 Figures.count(progress.hosts(), "host")));
@@ -174,7 +230,7 @@ public final class ProgressView implements RunListener {
             .map(Map.Entry::getKey)
             .toList();
     if (violated.size() > 1) {
-      return ", %d properties violated".formatted(violated.size());
+      return ", %d violations".formatted(violated.size());
     }
     return violated.isEmpty() ? "" : ", violated: " + violated.get(0);
   }

@@ -1,5 +1,6 @@
 package dev.cascade.cli.text;
 
+import dev.cascade.analysis.words.ScreenLines;
 import dev.cascade.cli.report.Marks;
 import dev.cascade.cli.report.RealTimeWords;
 import dev.cascade.cli.report.ScenarioUnits;
@@ -16,12 +17,19 @@ import dev.cascade.run.RunResult;
 import dev.cascade.run.diagram.FaultWords;
 import dev.cascade.run.result.Answer;
 import dev.cascade.run.result.Line;
+import dev.cascade.run.result.Line.Label;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Ranks the parts of a run's {@link Summary} for one screen. */
 public final class RunDigest {
+  /** A fix or a loop gets room after this many facts of each incident. */
+  private static final int FIX_TURN = 6;
+
+  /** After all facts with a place come the steps that are not ruled out, and then other facts. */
+  private static final int OTHER_STEPS_TURN = 100;
+
   private final Digest digest = new Digest();
   private final RunResult result;
   private final Paint paint;
@@ -41,14 +49,19 @@ public final class RunDigest {
   public static Digest of(RunResult result, Answer answer, String command, Paint paint) {
     RunDigest run = new RunDigest(result, paint);
     Digest digest = run.digest;
-    digest.section(2, answer.lines(), RunDigest::priority, paint);
+    ScreenLines lines = new ScreenLines(answer);
+    boolean hasActs = answer.lines().stream().anyMatch(line -> !isOfWorst(line));
+    digest
+        .section(2, answer.lines(), line -> priority(line, hasActs), paint)
+        .tell(line -> turn(line, lines), shown -> lines.joined(shown, 2));
     run.checks();
     Section faults = digest.section(4, "  " + paint.bold("DRAWN FAULTS"));
     FaultWords.ofDrawn(result)
         .forEach(fault -> faults.row(Priority.EXPLANATION, "drawn fault", "    " + fault));
     Section next = digest.section(2);
-    AnswerText.hints(answer, command, result.isOpenToTrials())
-        .forEach(hint -> next.lines(Priority.RESULT, "hint", hint));
+    if (result.isOpenToTrials() && answer.hasUntestedCauses()) {
+      next.lines(Priority.RESULT, "hint", AnswerText.causesHint(command));
+    }
     run.notes();
     digest.omit("details");
     digest.verdict(
@@ -56,6 +69,13 @@ public final class RunDigest {
             + ": "
             + Summary.reason(result, answer));
     return digest;
+  }
+
+  /** Returns the row with which a screen ends, if the scenario has mitigations to try. */
+  public static List<String> lastRows(RunResult result, Answer answer, String command) {
+    return result.isOpenToTrials() && AnswerText.hasRemedies(answer)
+        ? List.of("  remedies " + command + " --what-helps")
+        : List.of();
   }
 
   private void checks() {
@@ -130,15 +150,16 @@ public final class RunDigest {
       if (probe.result() == Result.HOLDS) {
         continue;
       }
+      boolean isExpected = Summary.isExpected(result, when, probe);
       rows.row(
-          Priority.DOUBT,
-          "deviation",
+          isExpected ? Priority.DETAIL : Priority.DOUBT,
+          isExpected ? "line" : "deviation",
           "  %s steady state %s: %s  %s%s"
               .formatted(
-                  paint.mark(probe.result()),
+                  isExpected ? paint.mark(probe.result(), Match.MET) : paint.mark(probe.result()),
                   when,
                   probe.name(),
-                  probe.result().word(),
+                  probe.result().word() + (isExpected ? Summary.EXPECTED : ""),
                   Summary.measured(probe, units)));
     }
   }
@@ -147,17 +168,34 @@ public final class RunDigest {
     return line.episodes().isEmpty() || line.episodes().contains(0);
   }
 
-  /** Further incidents get room after the worst one's mechanism, and their own mechanisms last. */
-  private static Priority priority(Line line) {
-    if (isOfWorst(line)) {
+  /** Several incidents share the rows, so no loop may take them all. */
+  private static Priority priority(Line line, boolean hasActs) {
+    boolean isOfChain =
+        line.number() > 0 || line.label() == Label.CHAIN || line.label() == Label.LOOP;
+    if (isOfWorst(line) && !(hasActs && isOfChain)) {
       return Digest.priority(line);
+    } else if (line.rank() == Line.Rank.MINOR) {
+      return Priority.DETAIL;
     }
-    return switch (line.rank()) {
-      case ESSENTIAL, CAVEAT ->
-          line.label() == Line.Label.NOTE ? Priority.EXPLANATION : Priority.RESULT;
-      case MAJOR -> Priority.EXPLANATION;
-      case MINOR -> Priority.DETAIL;
-    };
+    return line.label() == Label.NOTE ? Priority.EXPLANATION : Priority.RESULT;
+  }
+
+  /** First the frame of each incident, then their facts in turns. Other lines have no turn. */
+  private static int turn(Line line, ScreenLines lines) {
+    if (line.rank() == Line.Rank.MINOR || line.episodes().isEmpty()) {
+      return line.label() == Label.FIX && line.rank() == Line.Rank.MAJOR
+          ? FIX_TURN
+          : Integer.MAX_VALUE;
+    }
+    if (line.number() == 0 && line.label() == Label.LOOP) {
+      return FIX_TURN; // beside a single incident, it always has room
+    }
+    boolean isFrame =
+        line.rank() != Line.Rank.MAJOR || line.label() == Label.CHAIN || line.label() == Label.END;
+    if (line.number() > 0) {
+      return lines.placeOf(line) > 0 ? lines.placeOf(line) : OTHER_STEPS_TURN + 1;
+    }
+    return isFrame ? 0 : line.label() == Label.TRIGGER ? OTHER_STEPS_TURN : Integer.MAX_VALUE;
   }
 
   private void notes() {

@@ -58,12 +58,18 @@ public record Screen(
 
   /** Prints a digest in the rows between earlier warnings and the report's path, which follows. */
   public void print(Digest digest, String report) {
+    print(digest, report, List.of());
+  }
+
+  /** The same, with room for rows that follow that path. */
+  public void print(Digest digest, String report, List<String> last) {
     eraseProgress();
     int warnings =
         errIsTerminal && err instanceof PrintableWriter printable
             ? printable.progress().textRows()
             : 0;
-    int rows = ROWS - warnings - Wrapping.rows(List.of("  report   " + report));
+    int rows =
+        ROWS - warnings - Wrapping.rows(List.of("  report   " + report)) - Wrapping.rows(last);
     digest.fit(Math.max(MIN_ROWS, rows)).forEach(out::println);
     out.flush();
   }

@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints a run summary in the style of k6. */
 public final class Summary {
+  static final String EXPECTED = " (expected)";
+
   /** Sentences are wrapped for a terminal of the usual width. */
   private static final int TERMINAL_COLUMNS = 80;
 
@@ -236,13 +238,14 @@ public final class Summary {
 
   private void probes(String when, List<ProbeResult> probes) {
     for (ProbeResult probe : probes) {
+      boolean isExpected = isExpected(result, when, probe);
       out.println(
           "    %s %s  %s  %s%s"
               .formatted(
-                  paint.mark(probe.result()),
+                  isExpected ? paint.mark(probe.result(), Match.MET) : paint.mark(probe.result()),
                   pad(when, 6),
                   probe.name(),
-                  probe.result().word(),
+                  probe.result().word() + (isExpected ? EXPECTED : ""),
                   measured(probe, units)));
     }
   }
@@ -396,13 +399,20 @@ public final class Summary {
     };
   }
 
+  private static boolean isReproduced(RunResult result) {
+    return result.verdict() == Verdict.PASS
+        && result.findings().properties().stream()
+            .anyMatch(property -> property.result().result() == Result.VIOLATED);
+  }
+
+  /** Whether a probe fails at the end of a run whose harm the scenario expects. */
+  static boolean isExpected(RunResult result, String when, ProbeResult probe) {
+    return when.equals("after") && probe.result() == Result.VIOLATED && isReproduced(result);
+  }
+
   static String reason(RunResult result, Answer answer) {
-    boolean isReproduced =
-        result.verdict() == Verdict.PASS
-            && result.findings().properties().stream()
-                .anyMatch(property -> property.result().result() == Result.VIOLATED);
     String reproduced = (answer.harm() == null ? "violation" : "outage") + " reproduced, ";
-    return (isReproduced ? reproduced : "") + Reasons.of(result);
+    return (isReproduced(result) ? reproduced : "") + Reasons.of(result);
   }
 
   private void verdict(Answer answer) {

@@ -369,6 +369,7 @@ class AuditFolderTest {
                 List.of(),
                 Fact.Evidence.WAIT,
                 false,
+                0,
                 null));
     audit.findings =
         List.of(

@@ -30,6 +30,7 @@ class GraphDrawingTest {
         List.of(causes),
         kind == Fact.Kind.LIMIT ? Evidence.WAIT : kind == Fact.Kind.EVENT ? Evidence.STATE : null,
         false,
+        0,
         null);
   }
 
@@ -92,6 +93,7 @@ class GraphDrawingTest {
                 List.of(new Cause(0, Evidence.STATE)),
                 Evidence.MESSAGE,
                 true,
+                0,
                 null),
             fact(Fact.Kind.LOAD, Fact.Part.CHAIN, "reconnects", new Cause(1, Evidence.MESSAGE)));
     Html html = new Html();

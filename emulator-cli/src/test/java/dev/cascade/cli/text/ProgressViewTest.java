@@ -52,9 +52,9 @@ class ProgressViewTest {
 
     assertThat(err.toString().lines())
         .containsExactly(
-            "storm  seed 1: 5m of 1h, 1k events/s, 30x",
-            "storm  seed 1: 10m of 1h, 1k events/s, 30x",
-            "storm  seed 1: 15m of 1h, 1k events/s, violated: quick, 30x");
+            "storm  seed 1: 5m of 1h, about 1m50s left",
+            "storm  seed 1: 10m of 1h, about 1m40s left",
+            "storm  seed 1: 15m of 1h, about 1m30s left, violated: quick");
   }
 
   @Test

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param without the steps that the other run left out; empty for a healthy period
  * @param window the episode's time in the other run, or the healthy period, which may be empty
+ * @param calmFromNanos the end of the run's previous episode, whose changes need no remark; or 0
  */
-record Baseline(Records records, List<String> without, Window window) {
+record Baseline(Records records, List<String> without, Window window, long calmFromNanos) {
   /** Share of a value from which its baseline counts as the same. */
   private static final double ALIKE = 0.8;
 
@@ -51,13 +52,13 @@ record Baseline(Records records, List<String> without, Window window) {
             : period(sort, contrast);
     Change change = period == null ? null : measure(signal, own, contrast, period);
     if (change != null && differs(change)) {
-      Window before = new Window(window.toNanos(), time.fromNanos());
+      Window before = new Window(Math.max(window.toNanos(), calmFromNanos), time.fromNanos());
       if (!before.isEmpty() && period(sort, new Contrast(course, before, usual, window)) != null) {
         change.remark = EARLIER;
       } else if (sort == Sort.LIMIT
           && contrast.isNew()
           && course.active(new Window(time.fromNanos(), change.period.fromNanos()))
-              > Contrast.FEW) {
+              > Math.max(Contrast.FEW, MessageLinks.SHARE * course.active(change.period))) {
         change.remark = EARLIER;
       }
       return change;
@@ -70,8 +71,8 @@ record Baseline(Records records, List<String> without, Window window) {
             ? contrast.occurrences()
             : course.where(wanted, value -> value > 0);
     change = measure(signal, own, contrast, Objects.requireNonNull(period));
-    change.remark =
-        course.active(new Window(window.fromNanos(), period.fromNanos())) > 0 ? EARLIER : "";
+    boolean wasBefore = course.active(new Window(window.fromNanos(), period.fromNanos())) > 0;
+    change.remark = wasBefore && change.isNew() ? EARLIER : ""; // else its figure says so
     return change;
   }
 

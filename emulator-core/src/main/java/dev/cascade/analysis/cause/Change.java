@@ -73,6 +73,12 @@ final class Change {
     }
   }
 
+  /** The part of it for which a cause was recorded, 0 to 1. */
+  double shareOf(Change cause) {
+    Link link = causes.get(cause);
+    return link == null ? 0 : link.share();
+  }
+
   /** The changes that are the harm or lead to it. */
   static Set<Change> harming(List<Change> changes) {
     Set<Change> harming = new LinkedHashSet<>();

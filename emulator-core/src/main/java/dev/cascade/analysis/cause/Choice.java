@@ -20,9 +20,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Chooses the changes that an answer keeps, and the few for the screen. This is a heuristic: a poor
@@ -31,8 +33,8 @@ import java.util.TreeSet;
 final class Choice {
   private static final int KEPT = 50;
 
-  /** Rows of a screen for facts. */
-  private static final int ROWS = 14;
+  /** Rows for the main facts, of which a terminal may show fewer. */
+  private static final int ROWS = 16;
 
   /** Columns that a row has for a fact's words, beside a usual figure. */
   private static final int COLUMNS = 66;
@@ -62,6 +64,13 @@ final class Choice {
   private final Set<String> path;
   private final Set<Change> kept = new LinkedHashSet<>();
   private final Set<Change> main = new LinkedHashSet<>();
+  private final Trail trail;
+
+  /** The changes from the trigger, or from the first recorded one, to the harm. */
+  private final List<Change> way = new ArrayList<>();
+
+  /** Those of the way without whose rows its arrows would have a gap. */
+  private final Set<Change> needed = new LinkedHashSet<>();
 
   Choice(
       Records records,
@@ -104,7 +113,9 @@ final class Choice {
                 && ((isElsewhere(one, connected, records) && !harming.contains(one))
                     || isDrain(one)
                     || (!causes.contains(one) && isAside(one))));
-    int rows = loop.isEmpty() ? 0 : 1;
+    this.trail = new Trail(this::isTrigger, List.copyOf(left));
+    lastLink().ifPresent(this::takeWayToHarm);
+    left.removeAll(main);
     while (!left.isEmpty() && kept.size() < KEPT) {
       Map<Change, Integer> worths = new LinkedHashMap<>();
       left.forEach(one -> worths.put(one, worth(one)));
@@ -113,13 +124,78 @@ final class Choice {
               left,
               Comparator.comparingInt((Change one) -> worths.getOrDefault(one, 0))
                   .thenComparingDouble(Choice::occurrences));
-      if (loop.contains(best) || (worth(best) >= WORTH_A_ROW && rows + rows(best) <= ROWS)) {
+      if (loop.contains(best) || (worth(best) >= WORTH_A_ROW && hasRoomFor(best))) {
         main.add(best);
-        rows += rows(best);
+        kept.addAll(trail.standingFor(best));
       }
       left.remove(best);
       kept.add(best);
     }
+  }
+
+  private boolean hasRoomFor(Change one) {
+    return main.stream().mapToInt(this::rows).sum() + (loop.isEmpty() ? 0 : 1) + rows(one) <= ROWS;
+  }
+
+  /**
+   * The harm with a recorded cause: the commonest failure of users' calls, or else the change with
+   * the longest history. Without any, a limit that the chain names.
+   */
+  private Optional<Change> lastLink() {
+    return changes.stream()
+        .filter(one -> !one.causes.isEmpty() && (one.harmLink != null || named.contains(one)))
+        .max(
+            Comparator.comparing((Change one) -> one.harmLink != null)
+                .thenComparing(trail::reachesTrigger)
+                .thenComparingDouble(one -> isOfUsers(one) ? amount(one) : trail.to(one).size())
+                .thenComparingDouble(Choice::amount));
+  }
+
+  /** Keeps the whole way, and gives rows to the changes on it that no arrow can pass. */
+  private void takeWayToHarm(Change harm) {
+    way.addAll(trail.to(harm));
+    kept.addAll(way);
+    way.stream()
+        .filter(one -> !isOfUsers(one) && (one.equals(harm) || !Trail.isPassed(one, way)))
+        .forEach(main::add);
+    needed.addAll(main);
+    way.stream().filter(one -> isKeyEvent(one) || one.is(Sort.LIMIT)).forEach(main::add);
+  }
+
+  private boolean isOfUsers(Change one) {
+    return one.harmLink != null && loads.contains(one.signal.node());
+  }
+
+  /** The main changes that tell how the harm came about, those first that a screen needs most. */
+  List<Change> mainByNeed() {
+    Set<Change> order = new LinkedHashSet<>(needed);
+    List<Predicate<Change>> tiers =
+        List.of(
+            one -> way.contains(one) && isKeyEvent(one),
+            one -> harming.contains(one) && isKeyEvent(one),
+            one -> harming.contains(one) && one.is(Sort.LIMIT),
+            loop::contains,
+            one -> isKeyEvent(one) && !one.causes.isEmpty(),
+            way::contains);
+    for (Predicate<Change> tier : tiers) {
+      for (Change one : main) {
+        if (tier.test(one)
+            && !isOfUsers(one)
+            && (loop.contains(one) || order.stream().noneMatch(told -> isTwin(one, told)))) {
+          order.add(one);
+        }
+      }
+    }
+    order.removeIf(this::isTrigger);
+    return List.copyOf(order);
+  }
+
+  private boolean isKeyEvent(Change one) {
+    return one.is(Sort.EVENT) && isKey(one);
+  }
+
+  private static boolean isTwin(Change one, Change told) {
+    return one.is(Sort.EVENT) && one.signal.name().equals(told.signal.name());
   }
 
   private static boolean isElsewhere(Change one, Set<String> connected, Records records) {
@@ -223,6 +299,7 @@ final class Choice {
             ? 1
             : 0;
     worth -= isAftermath(one) ? 6 : 0;
+    worth += way.contains(one) && one.is(Sort.EVENT, Sort.LIMIT, Sort.MORE) ? 3 : 0;
     int repeated = 0;
     for (Change told : main) {
       repeated += isAlike(one, told) ? isEcho(one, told) ? 8 : 4 : 0;

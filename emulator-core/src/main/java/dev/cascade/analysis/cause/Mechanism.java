@@ -33,6 +33,8 @@ public final class Mechanism {
   /** Share of a change that may be left in a run that counts as having lost it. */
   private static final double LOST = 0.5;
 
+  private static final double MOST = 0.5;
+
   /** Occurrences of an event up to which those after an operator's step are counted apart. */
   private static final int FEW = 5;
 
@@ -108,6 +110,13 @@ public final class Mechanism {
         Comparator.comparingLong((Change one) -> one.atNanos)
             .thenComparing(one -> depths.getOrDefault(one, 0))
             .thenComparing(one -> !one.is(Sort.WAITER)));
+    for (int i = 1; i < changes.size(); i++) { // the members of a loop are equally deep
+      Change first = changes.get(i - 1);
+      Change second = changes.get(i);
+      if (first.atNanos == second.atNanos && first.shareOf(second) > second.shareOf(first)) {
+        Collections.swap(changes, i - 1, i);
+      }
+    }
   }
 
   /**
@@ -235,20 +244,19 @@ public final class Mechanism {
 
   /** The episode with its facts, and with their loop at the end of its chain. */
   public Episode told() {
+    Loop loop = Loop.strongest(changes, Change.harming(changes));
+    changes.forEach(one -> one.causes.keySet().removeIf(cause -> !isInTime(cause, one, loop)));
+    linkStart();
     Set<Change> harming = Change.harming(changes);
-    Loop loop = Loop.strongest(changes, harming);
     Choice choice = new Choice(records, episode, focus, changes, named, harming, loop.members());
     List<Change> kept = choice.kept();
+    List<Change> order = choice.mainByNeed();
     List<Fact> facts = new ArrayList<>();
     for (Change one : kept) {
       List<Fact.Cause> causes = new ArrayList<>();
       one.causes.forEach(
           (cause, link) -> {
-            // Outside a cycle, a cause that came later has only added to an effect.
-            boolean isInTime =
-                cause.atNanos <= one.atNanos + 2 * records.run().tickLength().toNanos();
-            if (kept.contains(cause)
-                && (isInTime || (loop.members().contains(cause) && loop.members().contains(one)))) {
+            if (kept.contains(cause)) {
               causes.add(new Fact.Cause(kept.indexOf(cause), link.evidence(), link.share()));
             }
           });
@@ -272,12 +280,42 @@ public final class Mechanism {
               causes,
               one.harmLink,
               !choice.isMain(one),
+              order.indexOf(one) + 1,
               one.reading));
     }
     List<ChainLink> chain = new ArrayList<>(episode.chain());
     chain.removeIf(link -> link.kind() == ChainLink.Kind.LOOP);
     loop.asLink().ifPresent(chain::add);
     return EpisodeCopy.of(episode).mechanism(facts).chain(chain).build();
+  }
+
+  /** Follows the first occurrence of the earliest change that leads to the harm back to a step. */
+  private void linkStart() {
+    MessageLinks messages = new MessageLinks(records, changes, window);
+    for (int known = -1; known < Change.harming(changes).size(); ) {
+      Set<Change> harming = Change.harming(changes);
+      known = harming.size();
+      if (harming.stream().noneMatch(this::isTrigger)) {
+        harming.stream()
+            .filter(one -> one.is(Sort.EVENT))
+            .min(Comparator.comparingLong(one -> one.atNanos))
+            .ifPresent(messages::linkStart);
+      }
+    }
+  }
+
+  private boolean isTrigger(Change one) {
+    return one.is(Sort.STEP) && episode.causes().contains(one.signal.name());
+  }
+
+  /**
+   * Outside a cycle, a cause that came later has only added to an effect, unless it made most of
+   * it.
+   */
+  private boolean isInTime(Change cause, Change effect, Loop loop) {
+    return cause.atNanos <= effect.atNanos + 2 * records.run().tickLength().toNanos()
+        || (effect.shareOf(cause) > MOST && effect.is(Sort.EVENT, Sort.FAILURE))
+        || (loop.members().contains(cause) && loop.members().contains(effect));
   }
 
   private String figure(Change change) {

@@ -60,10 +60,16 @@ public final class Mechanisms {
         told.putIfAbsent(step.name(), step);
       }
     }
+    long calmFrom =
+        episodes.stream()
+            .filter(other -> other.to().compareTo(window.from()) < 0)
+            .mapToLong(other -> (other.to().toNanos() / bin + 1) * bin)
+            .max()
+            .orElse(0);
     Baseline baseline =
         twin == null
-            ? new Baseline(records, List.of(), healthy)
-            : new Baseline(Records.of(twin), episode.causes(), window);
+            ? new Baseline(records, List.of(), healthy, calmFrom)
+            : new Baseline(Records.of(twin), episode.causes(), window, calmFrom);
     return new Mechanism(
         records, signals, episode, window, baseline, List.copyOf(told.values()), focus);
   }

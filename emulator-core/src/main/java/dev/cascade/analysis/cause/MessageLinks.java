@@ -21,6 +21,9 @@ final class MessageLinks {
   /** Share of an effect for which a cause must have been recorded. */
   static final double SHARE = 0.2;
 
+  /** Shares are stored in hundredths, and 0 means that one is unknown. */
+  private static final double LEAST_SHARE = 0.01;
+
   /** The events of a full store. The message that took its last byte did not fill it. */
   static final List<String> OF_FULL_STORES =
       List.of(ResourceMetrics.OOM_KILLED_EVENT, ResourceMetrics.DISK_FULL, ResourceMetrics.PAUSES);
@@ -86,6 +89,22 @@ final class MessageLinks {
     List<Row> rows = effect.signal.rows();
     long led = effect.period.count(rows.stream().filter(row -> ids.contains(row.cause())).toList());
     return led > SHARE * Math.max(effect.period.count(rows), window.count(cause.rows()));
+  }
+
+  /**
+   * Links a change to the cause of its very first occurrence. What has started a loop is soon a
+   * small share of it.
+   */
+  void linkStart(Change effect) {
+    Window first = new Window(effect.atNanos, effect.atNanos + 1);
+    for (Row row : effect.signal.rows()) {
+      Change cause = carried(row, effect);
+      if (cause != null && first.count(row) > 0 && !OF_FULL_STORES.contains(effect.signal.name())) {
+        double share =
+            (double) effect.period.count(row) / effect.period.count(effect.signal.rows());
+        effect.follows(cause, Evidence.MESSAGE, 1, Math.max(LEAST_SHARE, share));
+      }
+    }
   }
 
   /** An attempt after a failure meets that failure's cause again, and does not make it. */

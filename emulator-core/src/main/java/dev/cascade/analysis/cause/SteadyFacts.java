@@ -101,6 +101,7 @@ final class SteadyFacts {
         causes,
         change.harmLink,
         isMinor,
+        0,
         change.reading);
   }
 }

@@ -12,6 +12,7 @@ import dev.cascade.engine.census.Sign.Place;
 import dev.cascade.engine.census.Sign.What;
 import dev.cascade.node.Awaited;
 import dev.cascade.node.Holder;
+import dev.cascade.node.MetricInfo.Role;
 import dev.cascade.node.Occupancy;
 import dev.cascade.node.OccupancyMeter.Measure;
 import dev.cascade.node.OccupancyMeter.SampleKey;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** Reads the links that samples have shown: who held a limited thing, and who waited for what. */
 final class WaitLinks {
@@ -90,8 +92,11 @@ final class WaitLinks {
     }
   }
 
-  /** Whether a signal counts the waiters of a thing, or the engine's answer to a full store. */
-  private static boolean isMetBy(LimitedThing thing, Signal signal) {
+  /**
+   * Whether a signal counts the waiters of a thing, the engine's answer to a full store, or what a
+   * program missed for lack of CPU.
+   */
+  private boolean isMetBy(LimitedThing thing, Signal signal) {
     if (signal.source() instanceof Signal.Queueing queueing) {
       return queueing.thing().equals(thing);
     }
@@ -104,6 +109,7 @@ final class WaitLinks {
         && switch (use.kind()) {
           case MEMORY -> signal.name().equals(ResourceMetrics.OOM_KILLED_EVENT);
           case DISK_SPACE -> signal.name().equals(ResourceMetrics.DISK_FULL);
+          case CPU, CPU_LIMIT -> hasRole(signal.name(), Role.STARVED);
           default -> false;
         };
   }
@@ -136,7 +142,7 @@ final class WaitLinks {
     if (use.kind() != Occupancy.Kind.MEMORY && use.share(key -> key.awaited() != null) > MOST) {
       return;
     }
-    for (Holder holder : use.holders()) {
+    for (Holder holder : use.works()) {
       if (use.shareOf(holder) > MessageLinks.SHARE && isSent(holder)) {
         List<Row> work =
             requests(
@@ -144,8 +150,47 @@ final class WaitLinks {
                 holder.name());
         messages.linkWork(
             limit, work.isEmpty() && use.shareOf(holder) > MOST ? kills(limit) : work);
+        linkCostlyWork(limit, holder, use.shareOf(holder));
+      } else if (fillsQueue(use, holder) && isSent(holder)) {
+        messages.linkWork(limit, requests(use.node(), holder.name()));
       }
     }
+  }
+
+  /** Short work that comes in bursts holds little, but the others wait behind it. */
+  private static boolean fillsQueue(LimitUse use, Holder holder) {
+    ToLongFunction<Predicate<SampleKey>> queued =
+        test -> use.sum(Measure.WAITING, test) + use.sum(Measure.REFUSED, test);
+    return queued.applyAsLong(key -> key.holder().equals(holder))
+        > MOST * queued.applyAsLong(_ -> true);
+  }
+
+  /**
+   * Links a limit to what a model has counted as making a holder's work costly, or to its cause.
+   */
+  private void linkCostlyWork(Change limit, Holder holder, double share) {
+    records
+        .flows()
+        .kinds()
+        .forEach(
+            (kind, rows) -> {
+              if (kind.what() == What.EVENT
+                  && hasRole(kind.subject(), Role.COSTLY_WORK)
+                  && records.flows().node(rows.getFirst().sign().at()).equals(limit.signal.node())
+                  && rows.getFirst().bins().getFirst().about().contains(holder.name())) {
+                changes.stream()
+                    .filter(one -> one.isNew() && one.signal.rows().equals(rows))
+                    .findFirst()
+                    .ifPresentOrElse(
+                        counted -> add(counted, limit, share),
+                        () -> messages.linkWork(limit, rows));
+              }
+            });
+  }
+
+  private boolean hasRole(String counter, Role role) {
+    return records.run().metrics().metrics(role).stream()
+        .anyMatch(one -> one.name().equals(counter));
   }
 
   /**

@@ -411,7 +411,9 @@ public final class Aftermath {
     double shareLeft = rate(afterwards()) / usual;
     int width = run.ticksIn(RATE_SECONDS);
     for (int after = span.last(); after + width <= run.measured().last(); after++) {
-      if (rate(new Span(after, after + width)) >= BACK * usual) {
+      // The first tick counts too, or a window would date the return before its requests.
+      if (rate(new Span(after, after + width)) >= BACK * usual
+          && rate(new Span(after, after + 1)) >= BACK * usual) {
         return new Episode.LoadCut(shareLeft, run.time(after));
       }
     }

@@ -121,7 +121,7 @@ public record LimitUse(String node, Fullness fullness, Span span) {
   }
 
   /** All that ever held it or waited for it. */
-  List<Holder> works() {
+  public List<Holder> works() {
     return series().keySet().stream().map(SampleKey::holder).distinct().toList();
   }
 

@@ -380,7 +380,9 @@ final class LimitWords {
           case OTHER ->
               name.isEmpty()
                   ? "other work"
-                  : name.equals("/") ? "work in progress" : "work" + forName;
+                  : name.equals("/")
+                      ? "work in progress"
+                      : name.startsWith("/") ? "work" + forName : name;
         };
     return nodeOf(holder).equals(use.node())
         ? words

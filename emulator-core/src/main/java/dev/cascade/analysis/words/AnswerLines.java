@@ -25,6 +25,8 @@ public final class AnswerLines {
   /** Incidents that are told in full. */
   private static final int INCIDENTS_TOLD = 3;
 
+  static final String UNTESTED = "not tested";
+
   private final RunSeries run;
   private final StepReach reach;
   private final PropertyWords properties;
@@ -108,8 +110,15 @@ public final class AnswerLines {
     lines.addAll(MechanismLines.of(incident.worst()));
     Episode last = incident.last();
     if (last.kind() == Episode.Kind.VIOLATION) {
-      EndLines.ofViolation(last, reach.steps())
-          .filter(any -> !properties.mayEndByClock(last))
+      Duration to =
+          violated.stream()
+              .map(one -> one.lastsToEnd() || one.to() == null ? last.to() : one.to())
+              .max(Duration::compareTo)
+              .orElse(last.to());
+      boolean isKnown =
+          !last.lastsToEnd() || violated.stream().anyMatch(properties::isStillViolated);
+      EndLines.ofViolation(last, to, reach.steps())
+          .filter(any -> isKnown && !properties.mayEndByClock(last))
           .ifPresent(lines::add);
     } else {
       String subject =
@@ -117,7 +126,7 @@ public final class AnswerLines {
                   == 1
               ? "it"
               : "the last episode";
-      lines.addAll(EndLines.of(run, last, aftermath.apply(last), subject));
+      lines.addAll(EndLines.of(run, last, aftermath.apply(last), reach.steps(), subject));
     }
     return lines;
   }
@@ -143,7 +152,7 @@ public final class AnswerLines {
             one ->
                 one.name()
                     + (one.description() == null ? "" : ": " + Words.clause(one.description())))
-        .map(text -> Line.of(Label.FIX, Rank.MAJOR, text).withFigure("not tested"))
+        .map(text -> Line.of(Label.FIX, Rank.MAJOR, text).withFigure(UNTESTED))
         .toList();
   }
 

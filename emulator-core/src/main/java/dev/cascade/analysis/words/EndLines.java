@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +49,8 @@ final class EndLines {
    *
    * @param subject the episode in a word or two
    */
-  static List<Line> of(RunSeries run, Episode episode, Aftermath aftermath, String subject) {
+  static List<Line> of(
+      RunSeries run, Episode episode, Aftermath aftermath, List<DoneStep> steps, String subject) {
     DoneStep lastCause = aftermath.lastCause();
     List<Line> lines = new ArrayList<>();
     Episode.LoadCut cut = episode.loadCut();
@@ -65,7 +67,13 @@ final class EndLines {
     } else if (cut == null) {
       Optional<Line> event = lastEvent(run, episode, subject);
       event.ifPresent(lines::add);
-      if (event.isEmpty() || episode.end().kind() != End.Reason.UNKNOWN) {
+      List<String> repairs = namesOf(steps, step -> step.intervenesIn(episode));
+      if (event.isEmpty()
+          && episode.end().kind() == End.Reason.STEP
+          && !episode.end().proved()
+          && repairs.size() > 1) {
+        lines.add(after(subject, repairs).withTime(episode.to()));
+      } else if (event.isEmpty() || episode.end().kind() != End.Reason.UNKNOWN) {
         String text =
             (event.isEmpty() ? subject + " ends " : "that is ")
                 + when(episode)
@@ -75,16 +83,7 @@ final class EndLines {
                 .withTime(episode.to()));
       }
     } else {
-      Duration until = cut.until();
-      String text =
-          "%s ends %s, which shows no recovery yet: %s of the usual requests follow within %ds%s"
-              .formatted(
-                  subject,
-                  when(episode),
-                  cut.shareLeft() == 0 ? "none" : "only " + Words.percent(cut.shareLeft()),
-                  Aftermath.RATE_SECONDS,
-                  until == null ? "" : "; the usual load is back at about " + Words.time(until));
-      lines.add(Line.of(Label.END, Rank.CAVEAT, text).withTime(episode.to()));
+      lines.addAll(ofCutLoad(run, episode, cut, steps));
     }
     if (lastCause != null && !episode.sustainedBy().isEmpty()) {
       List<String> signs =
@@ -121,25 +120,80 @@ final class EndLines {
     return due >= FAILURES_DUE ? "; the failures end before, at " + Words.time(run.time(last)) : "";
   }
 
-  /** Names the operators' steps during a violation that passed; empty if there were none. */
-  static Optional<Line> ofViolation(Episode episode, List<DoneStep> steps) {
+  /** Requests that are no longer sent cannot fail, so the end is when they succeed again. */
+  private static List<Line> ofCutLoad(
+      RunSeries run, Episode episode, Episode.LoadCut cut, List<DoneStep> steps) {
+    End end = episode.end();
+    boolean isByStep = end.kind() == End.Reason.LOAD_STOPPED && end.name() != null;
+    boolean isStopped = cut.shareLeft() == 0;
+    String step = isByStep ? " after `%s`".formatted(end.name()) : "";
+    String text =
+        isStopped
+            ? "no recovery at %s: the requests stop%s".formatted(Words.time(episode.to()), step)
+            : "it ends at %s, as the load falls to %s%s; that shows no recovery"
+                .formatted(Words.time(episode.to()), Words.percent(cut.shareLeft()), step);
+    Line first = Line.of(Label.END, Rank.CAVEAT, text).withTime(episode.to());
+    Duration until = cut.until();
+    if (until == null) {
+      return List.of(first);
+    }
+    Span back = run.span(until, until.plusSeconds(Aftermath.RATE_SECONDS));
+    UserRequests requests = run.requests(episode.loads());
+    List<String> repairs =
+        namesOf(
+            steps,
+            one ->
+                !one.isFault()
+                    && !one.name().equals(end.name())
+                    && one.at().compareTo(episode.to()) > 0
+                    && one.at().compareTo(until) <= 0);
+    String second =
+        "%s from %s%s"
+            .formatted(
+                isStopped && requests.failed(back.after(), back.last()) == 0
+                    ? "they succeed"
+                    : "the load is back",
+                Words.time(until),
+                repairs.isEmpty()
+                    ? ""
+                    : ", after `%s`%s"
+                        .formatted(
+                            repairs.getFirst(),
+                            repairs.size() == 1
+                                ? ""
+                                : " and %d more".formatted(repairs.size() - 1)));
+    return List.of(first, Line.of(Label.END, Rank.CAVEAT, second));
+  }
+
+  /**
+   * Tells the end of some violations: that there is none, or the operators' steps before it.
+   *
+   * @param to the end of those that are told, which may lie before the episode's
+   */
+  static Optional<Line> ofViolation(Episode episode, Duration to, List<DoneStep> steps) {
+    if (episode.lastsToEnd() && to.equals(episode.to())) {
+      return Optional.of(Line.of(Label.END, Rank.MAJOR, "no recovery by the end of the run"));
+    }
     List<String> names =
-        steps.stream()
-            .filter(step -> step.intervenesIn(episode))
-            .map(DoneStep::name)
-            .distinct()
-            .toList();
+        namesOf(steps, step -> step.intervenesIn(episode) && step.at().compareTo(to) <= 0);
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    Line line = after("it", names);
+    return Optional.of(to.equals(episode.to()) ? line.withTime(to) : line);
+  }
+
+  private static List<String> namesOf(List<DoneStep> steps, Predicate<DoneStep> isMeant) {
+    return steps.stream().filter(isMeant).map(DoneStep::name).distinct().toList();
+  }
+
+  private static Line after(String subject, List<String> steps) {
     String listed =
-        names.size() <= STEPS_TOLD
-            ? Words.names(names, "and")
+        steps.size() <= STEPS_TOLD
+            ? Words.names(steps, "and")
             : "`%s`, %d more steps and `%s`"
-                .formatted(names.get(0), names.size() - 2, names.get(names.size() - 1));
-    return episode.lastsToEnd() || names.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            Line.of(Label.END, Rank.MAJOR, "it ends after " + listed)
-                .withTime(episode.to())
-                .withFigure("not tested"));
+                .formatted(steps.getFirst(), steps.size() - 2, steps.getLast());
+    return Line.of(Label.END, Rank.MAJOR, "%s ends after %s".formatted(subject, listed));
   }
 
   private static String measured(Episode.Sustainer sign, Aftermath aftermath) {

@@ -31,6 +31,9 @@ final class HarmLines {
   /** A mean share of failures from which it hides no total outage. */
   private static final double NEARLY_ALL = 0.8;
 
+  /** A total outage for less than this share of an episode is no headline. */
+  private static final double BRIEF = 0.05;
+
   /** A usual share of failures from which it is shown. */
   private static final double NOTABLE = 0.01;
 
@@ -68,7 +71,14 @@ final class HarmLines {
   private String period(Duration from, Duration to) {
     return episode.lastsToEnd() && to.equals(episode.to())
         ? "from %s, with no recovery".formatted(Words.time(from))
-        : Words.period(from, to, false);
+        : isStoppedAt(to)
+            ? "from %s until none is sent".formatted(Words.time(from))
+            : Words.period(from, to, false);
+  }
+
+  private boolean isStoppedAt(Duration time) {
+    Episode.LoadCut cut = episode.loadCut();
+    return cut != null && cut.shareLeft() == 0 && time.equals(episode.to());
   }
 
   private List<Line> messages(Episode.Messages messages) {
@@ -362,10 +372,13 @@ final class HarmLines {
       return Optional.empty();
     }
     Optional<DoneStep> step = stepAt(run.time(longest.after()));
+    boolean isMinor =
+        step.filter(one -> one.intervenesIn(episode)).isPresent()
+            || longest.ticks() < BRIEF * span.ticks();
     return Optional.of(
         Line.of(
             Label.OUTAGE,
-            step.filter(one -> one.intervenesIn(episode)).isPresent() ? Rank.MINOR : Rank.ESSENTIAL,
+            isMinor ? Rank.MINOR : Rank.ESSENTIAL,
             "all %ss%s fail %s%s"
                 .formatted(
                     HarmWords.noun(run),

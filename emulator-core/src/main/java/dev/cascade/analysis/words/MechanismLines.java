@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A mechanism as numbered lines in the order of time, with its loop and the cuts that were tried.
@@ -25,14 +26,25 @@ public final class MechanismLines {
 
   /** The lines of an episode, without the steps that its lines of triggers name. */
   static List<Line> of(Episode episode) {
-    List<Line> lines =
-        of(
-            episode.mechanism(),
-            step ->
-                episode.causes().contains(step.name())
-                    || episode.worsenedBy().contains(step.name()));
+    List<Line> lines = of(episode.mechanism(), step -> isTrigger(step, episode));
     episode.cuts().forEach(cut -> lines.add(line(cut, episode.kind())));
     return lines;
+  }
+
+  static boolean isTrigger(Fact step, Episode episode) {
+    return episode.causes().contains(step.name()) || episode.worsenedBy().contains(step.name());
+  }
+
+  /** The indexes of the facts that get a line, whose number is one more than their place here. */
+  static List<Integer> told(List<Fact> facts, Predicate<Fact> isCovered) {
+    return IntStream.range(0, facts.size())
+        .filter(at -> facts.get(at).kind() != Fact.Kind.STEP || !isCovered.test(facts.get(at)))
+        .boxed()
+        .toList();
+  }
+
+  static String loopOf(List<String> numbers) {
+    return Words.listed(numbers, "and") + " feed each other, again and again";
   }
 
   /**
@@ -41,12 +53,7 @@ public final class MechanismLines {
    * @param isCovered the steps to leave out
    */
   public static List<Line> of(List<Fact> facts, Predicate<Fact> isCovered) {
-    List<Integer> told = new ArrayList<>();
-    for (int at = 0; at < facts.size(); at++) {
-      if (facts.get(at).kind() != Fact.Kind.STEP || !isCovered.test(facts.get(at))) {
-        told.add(at);
-      }
-    }
+    List<Integer> told = told(facts, isCovered);
     List<Line> lines = new ArrayList<>();
     for (int at : told) {
       Fact fact = facts.get(at);
@@ -87,7 +94,8 @@ public final class MechanismLines {
       Reading.Baseline baseline = fact.reading() == null ? null : fact.reading().baseline();
       if (baseline != null) {
         return baseline.without().isEmpty()
-            ? "%s to %s → then".formatted(Words.time(baseline.from()), Words.time(baseline.to()))
+            ? "before (%s to %s) → during"
+                .formatted(Words.time(baseline.from()), Words.time(baseline.to()))
             : "without the trigger → with it";
       }
     }
@@ -107,10 +115,7 @@ public final class MechanismLines {
     return numbers.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            Line.of(
-                    Label.LOOP,
-                    Rank.ESSENTIAL,
-                    Words.listed(numbers, "and") + " feed each other, again and again")
+            Line.of(Label.LOOP, Rank.ESSENTIAL, loopOf(numbers))
                 .withFigure(isTested ? "tested" : "recorded"));
   }
 

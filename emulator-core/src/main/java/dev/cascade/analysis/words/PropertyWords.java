@@ -55,16 +55,20 @@ public final class PropertyWords {
 
   /**
    * The violations that head the lines of an incident, in the order of time: the longest and, if
-   * the incident is no more than violations, the next longest that has a symptom.
+   * the incident is no more than violations, the one with a symptom that the scenario lists first.
    */
   List<Violated> leading(Incident incident, @Nullable Violated first) {
     List<Violated> leading = new ArrayList<>();
+    List<String> names = result.scenario().properties().stream().map(PropertySpec::name).toList();
     int most = incident.episodes().size() == 1 ? 2 : 1;
     for (Episode episode : incident.episodes()) {
       if (first == null || episode.kind() != Episode.Kind.VIOLATION) {
         continue;
       }
-      for (Violated one : violations.longestFirst(episode, first)) {
+      List<Violated> all = new ArrayList<>(violations.longestFirst(episode, first));
+      all.subList(1, all.size())
+          .sort(Comparator.comparingInt(one -> names.indexOf(one.property())));
+      for (Violated one : all) {
         boolean hasSymptom = result.property(one.property()).spec().symptom() != null;
         if (leading.isEmpty() || (hasSymptom && leading.size() < most)) {
           leading.add(one);
@@ -73,6 +77,11 @@ public final class PropertyWords {
     }
     leading.sort(Comparator.comparing(one -> Objects.requireNonNull(one.from())));
     return leading;
+  }
+
+  /** Whether the system is still unwell at the end. A missed deadline or total does not tell. */
+  boolean isStillViolated(Violated violated) {
+    return violated.lastsToEnd() && violations.passing().contains(violated);
   }
 
   /** Whether an episode ends at a time that a violated property names. */

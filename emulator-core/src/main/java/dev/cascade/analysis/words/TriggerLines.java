@@ -11,13 +11,17 @@ import dev.cascade.run.result.Fact;
 import dev.cascade.run.result.Line;
 import dev.cascade.run.result.Line.Label;
 import dev.cascade.run.result.Line.Rank;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /** The causes of an episode as labelled lines, each with the strength of its evidence. */
 final class TriggerLines {
+  static final String RECORDED = "recorded";
+
   private static final int STEPS_TOLD = 3;
 
   /** A risen load is measured over this first part of an episode. */
@@ -54,7 +58,31 @@ final class TriggerLines {
       }
     }
     return (episode.proved() || reached.isEmpty() ? episode.causes() : reached)
-        .stream().limit(STEPS_TOLD).toList();
+        .stream()
+            .filter(name -> episode.proved() || !repeatsDeed(name, reached))
+            .limit(STEPS_TOLD)
+            .toList();
+  }
+
+  /** Whether an earlier one of some steps has done the same. */
+  private boolean repeatsDeed(String name, List<String> steps) {
+    String deed = reach.step(name, episode.from()).deed();
+    return steps.stream()
+        .takeWhile(other -> !other.equals(name))
+        .anyMatch(other -> reach.step(other, episode.from()).deed().equals(deed));
+  }
+
+  /** Whether recorded links lead from a step to the harm. */
+  private boolean leadsToHarm(String step) {
+    List<Fact> facts = episode.mechanism();
+    List<Fact> found = new ArrayList<>(facts.stream().filter(Fact::harms).toList());
+    for (int i = 0; i < found.size(); i++) {
+      found.get(i).causes().stream()
+          .map(cause -> facts.get(cause.fact()))
+          .filter(cause -> !found.contains(cause))
+          .forEach(found::add);
+    }
+    return found.stream().anyMatch(one -> one.kind() == Fact.Kind.STEP && one.name().equals(step));
   }
 
   List<Line> lines() {
@@ -67,7 +95,7 @@ final class TriggerLines {
         lines.add(risen(rise));
       }
     }
-    told.forEach(name -> lines.add(step(name, Rank.ESSENTIAL).withFigure(evidence())));
+    told.forEach(name -> lines.add(step(name, Rank.ESSENTIAL).withFigure(evidence(name))));
     List<String> others = episode.causes().stream().filter(name -> !told.contains(name)).toList();
     if (!others.isEmpty()) {
       String names =
@@ -75,7 +103,7 @@ final class TriggerLines {
       lines.add(
           episode.proved()
               ? Line.of(Label.TRIGGER, Rank.ESSENTIAL, "further causes: " + names)
-              : Line.of(Label.TRIGGER, Rank.MAJOR, "not ruled out: " + names));
+              : Line.of(Label.TRIGGER, Rank.MAJOR, "not ruled out: " + names + since(others)));
     }
     if (episode.proved() && episode.causes().size() > 1) {
       lines.add(
@@ -98,6 +126,12 @@ final class TriggerLines {
         .forEach(name -> lines.add(step(name, Rank.MAJOR).withFigure("makes it worse")));
     chance().or(this::withoutCauses).ifPresent(lines::add);
     return lines;
+  }
+
+  private String since(List<String> steps) {
+    Duration first =
+        Collections.min(steps.stream().map(name -> reach.step(name, episode.from()).at()).toList());
+    return (steps.size() == 1 ? ", at " : ", from ") + Words.time(first);
   }
 
   private Line risen(Episode.LoadRise rise) {
@@ -151,6 +185,11 @@ final class TriggerLines {
         runs.size() == 1
             ? step.deed()
             : "%s, %d times in all".formatted(DeedWords.of(step.step()), runs.size());
+    // The harm of a fault's end would else seem to come from nowhere.
+    Duration undone = step.undone();
+    if (runs.size() == 1 && undone != null && undone.compareTo(episode.from()) < 0) {
+      text += " until " + Words.time(undone);
+    }
     return Line.of(Label.TRIGGER, rank, "`%s` %s".formatted(name, text)).withTime(step.at());
   }
 
@@ -165,9 +204,11 @@ final class TriggerLines {
         : "no earlier step was aimed at anything that it is known to use";
   }
 
-  private String evidence() {
-    if (!episode.proved()) {
-      return episode.trials().isEmpty() ? "not tested" : "not proved";
+  private String evidence(String step) {
+    if (!episode.proved() && episode.trials().isEmpty()) {
+      return leadsToHarm(step) ? RECORDED : "not tested";
+    } else if (!episode.proved()) {
+      return "not proved";
     }
     return episode.trials().stream().allMatch(trial -> trial.seeds() == 1) ? "1 seed" : "proved";
   }

@@ -2,9 +2,12 @@ package dev.cascade.run.result;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param causes the facts that led to it
  * @param harmLink the evidence that it led directly to the episode's harm; null if it did not
  * @param minor whether a short account may leave it out; never true in a loop
+ * @param place when a screen that lacks room gives it a row, from 1; 0 if it has no such place
  * @param reading null for a step, and in answers of 0.5
  */
 public record Fact(
@@ -32,6 +36,7 @@ public record Fact(
     List<Cause> causes,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Evidence harmLink,
     boolean minor,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) int place,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reading reading) {
   public Fact {
     causes = List.copyOf(causes);
@@ -44,30 +49,36 @@ public record Fact(
 
   /**
    * Replaces each minor cause by the main fact that leads to nearly all of it, or else drops it.
+   * The shares of several steps are added up for that.
    */
   public static List<Cause> nearestMain(List<Cause> causes, List<Fact> facts) {
+    return nearest(causes, facts, index -> !facts.get(index).minor);
+  }
+
+  /** The same for any choice of facts, by their indexes. */
+  public static List<Cause> nearest(List<Cause> causes, List<Fact> facts, IntPredicate isShown) {
     Map<Integer, Cause> found = new TreeMap<>();
-    for (Cause direct : causes) {
-      Cause cause = direct;
+    for (Deque<Cause> open = new ArrayDeque<>(causes); !open.isEmpty(); ) {
+      Cause cause = open.remove();
       // A folder may have been edited, and minor facts may form a cycle.
-      for (int hops = 0;
-          hops < facts.size() && cause.fact >= 0 && cause.fact < facts.size();
-          hops++) {
-        Fact fact = facts.get(cause.fact);
-        if (!fact.minor) {
-          found.putIfAbsent(cause.fact, cause);
+      if (cause.fact >= 0
+          && cause.fact < facts.size()
+          && found.putIfAbsent(cause.fact, cause) == null
+          && !isShown.test(cause.fact)) {
+        List<Cause> own = facts.get(cause.fact).causes;
+        List<Cause> steps = own.stream().filter(one -> one.isStepIn(facts)).toList();
+        boolean isOfSteps = steps.stream().mapToDouble(Cause::share).sum() >= Cause.NEARLY_ALL;
+        for (Cause next : own) {
+          if (next.isNearlyAll() || (isOfSteps && steps.contains(next))) {
+            open.add(
+                next.evidence.compareTo(cause.evidence) > 0
+                    ? next
+                    : new Cause(next.fact, cause.evidence));
+          }
         }
-        Cause next = fact.causes.stream().filter(Cause::isNearlyAll).findFirst().orElse(null);
-        if (!fact.minor || next == null) {
-          break;
-        }
-        cause =
-            next.evidence.compareTo(cause.evidence) > 0
-                ? next
-                : new Cause(next.fact, cause.evidence);
       }
     }
-    return List.copyOf(found.values());
+    return found.values().stream().filter(cause -> isShown.test(cause.fact)).toList();
   }
 
   /** Kinds of facts. */
@@ -124,10 +135,14 @@ public record Fact(
    */
   public record Cause(int fact, Evidence evidence, double share) {
     /** Share from which an effect stands for its cause. */
-    private static final double NEARLY_ALL = 0.8;
+    public static final double NEARLY_ALL = 0.8;
 
     public Cause(int fact, Evidence evidence) {
       this(fact, evidence, 0);
+    }
+
+    private boolean isStepIn(List<Fact> facts) {
+      return fact >= 0 && fact < facts.size() && facts.get(fact).kind == Kind.STEP;
     }
 
     boolean isNearlyAll() {

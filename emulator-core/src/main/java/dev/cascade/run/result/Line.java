@@ -29,6 +29,9 @@ public record Line(
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) int number,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> causes) {
 
+  /** Stands for the trigger among the causes of a line on a screen. */
+  public static final int TRIGGER = 0;
+
   public Line {
     episodes = List.copyOf(episodes);
     causes = List.copyOf(causes);
@@ -95,7 +98,10 @@ public record Line(
   public String textWithCauses() {
     return causes.isEmpty()
         ? text
-        : text + " ←" + String.join(",", causes.stream().map(String::valueOf).toList());
+        : text
+            + " ←"
+            + String.join(
+                ",", causes.stream().map(one -> one == TRIGGER ? "trigger" : "" + one).toList());
   }
 
   public Line withTime(Duration time) {

@@ -48,7 +48,7 @@ public enum LineLayout {
         addFact(line, indent, rows);
         continue;
       }
-      texts.addAll(wrapped(line, line.text(), columns));
+      texts.addAll(wrapped(line, line.textWithCauses(), columns));
       if (i + 1 < lines.size()
           && line.label() != Line.Label.NOTE
           && lines.get(i + 1).continues(line)) {

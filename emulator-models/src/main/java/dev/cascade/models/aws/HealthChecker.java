@@ -3,6 +3,7 @@ package dev.cascade.models.aws;
 import dev.cascade.models.http.HttpChecker;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.node.Address;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Env;
 import dev.cascade.node.Metrics;
 import dev.cascade.node.Outcome;
@@ -28,6 +29,7 @@ final class HealthChecker extends HttpChecker<HealthChecker.CheckDue, HealthChec
   record Duty(String loadBalancer, String targetGroup, Address target, long phaseNanos) {}
 
   private final Duty duty;
+  private final Cause addedBy;
   private final HealthCheckConfig config;
   private final Consumer<TargetHealth.State> verdict;
 
@@ -43,6 +45,7 @@ final class HealthChecker extends HttpChecker<HealthChecker.CheckDue, HealthChec
       TimerScheduler<Command> timers) {
     super(env, CheckDue.class, Checked.class);
     this.duty = duty;
+    this.addedBy = env.cause();
     this.config = config;
     this.verdict = verdict;
     this.health = new TargetHealth(config);
@@ -77,6 +80,7 @@ final class HealthChecker extends HttpChecker<HealthChecker.CheckDue, HealthChec
 
   @Override
   protected Behavior<Command> onDue(CheckDue due) {
+    env.resume(addedBy);
     checks.increment();
     check(duty.target(), config.path(), config.timeout(), Checked::new);
     return this;

@@ -1,6 +1,7 @@
 package dev.cascade.models.classifier;
 
 import dev.cascade.models.files.DiskConfig;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Env;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.random.RandomStream;
@@ -42,6 +43,8 @@ public final class UpdateJob extends AbstractBehavior<UpdateJob.Command> {
   private final RandomStream waits;
   private final RandomStream choices;
   private boolean working;
+  private Cause askedBy = Cause.NONE;
+  private Cause changesBy = Cause.NONE;
   private boolean wanted;
 
   private UpdateJob(
@@ -83,6 +86,7 @@ public final class UpdateJob extends AbstractBehavior<UpdateJob.Command> {
 
   private Behavior<Command> onChangeNow() {
     wanted = working;
+    askedBy = env.cause();
     if (!working) {
       change();
     }
@@ -97,6 +101,9 @@ public final class UpdateJob extends AbstractBehavior<UpdateJob.Command> {
   }
 
   private Behavior<Command> onGoOn(GoOn goOn) {
+    if (!changesBy.equals(Cause.NONE)) {
+      env.resume(changesBy); // the engine ends a lineage at a second request of one kind
+    }
     goOn.next().run();
     return this;
   }
@@ -108,6 +115,8 @@ public final class UpdateJob extends AbstractBehavior<UpdateJob.Command> {
 
   private void change() {
     working = true;
+    changesBy = askedBy;
+    askedBy = Cause.NONE;
     watch.working(1);
     updates.change(env, disk, choices, GoOn::new, this::changed);
   }

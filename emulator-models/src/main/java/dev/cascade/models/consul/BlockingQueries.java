@@ -127,10 +127,10 @@ final class BlockingQueries {
     long nanos = state.catalog.nodesOf(service).size() * instanceNanos;
     if (query.listIndex > query.call.index()) {
       open.remove(number);
-      threads.run(
+      threads.begin(
           new ListThreads.Job(query.call.replyTo(), new ConsulReply.Index(query.listIndex), nanos));
     } else {
-      threads.run(new ListThreads.Job(null, new Built(number), nanos));
+      threads.begin(new ListThreads.Job(null, new Built(number), nanos));
     }
   }
 

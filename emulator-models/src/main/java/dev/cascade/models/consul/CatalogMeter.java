@@ -27,12 +27,14 @@ final class CatalogMeter {
     this.locks = metrics.gauge("consul_locks", "service", service);
   }
 
-  void show(ServerState state, boolean hasLed) {
+  /** Returns whether it has counted a growth. */
+  boolean show(ServerState state, boolean hasLed) {
     if (state.version() == shown) {
-      return;
+      return false;
     }
     shown = state.version();
-    if (hasLed && state.catalog.size() > size) {
+    boolean hasGrown = hasLed && state.catalog.size() > size;
+    if (hasGrown) {
       added.add(state.catalog.size() - size);
     }
     size = state.catalog.size();
@@ -41,6 +43,7 @@ final class CatalogMeter {
     sessions.set(state.sessions.size());
     locks.set(state.sessions.locks());
     state.catalog.takeHealthyChanges().forEach((name, number) -> of(name).set(number));
+    return hasGrown;
   }
 
   private Metrics.Gauge of(String name) {

@@ -11,6 +11,7 @@ import dev.cascade.models.raft.RaftNode;
 import dev.cascade.models.raft.RaftSetup;
 import dev.cascade.models.raft.SlowFlushes;
 import dev.cascade.node.Address;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
@@ -69,6 +70,17 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
               "consul_catalog_growth_total",
               "Nodes by which a server's catalog grew while it led.",
               "service"),
+          MetricInfo.counter(
+                  "consul_heartbeats_late_total",
+                  "Times that a leader sent its heartbeats late, as lists had all its cores.",
+                  "service")
+              .role(MetricInfo.Role.STARVED),
+          MetricInfo.counter(
+                  "consul_lists_total",
+                  "Lists of the catalog that a server has begun to build.",
+                  "service",
+                  "work")
+              .role(MetricInfo.Role.COSTLY_WORK),
           MetricInfo.gauge("consul_sessions", "Sessions that a server knows.", "service"),
           MetricInfo.gauge("consul_locks", "Keys that a session holds.", "service"),
           MetricInfo.counter(
@@ -150,7 +162,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
                     service,
                     event -> note(event, setup.members())))
             : null;
-    this.listThreads = new ListThreads(env, cores);
+    this.listThreads = new ListThreads(env, service, cores);
     this.blockingQueries =
         new BlockingQueries(env, timers, state, catalogConfig, listThreads, config.openCalls());
     this.node = new RaftNode(env, timers, exec, setup, state);
@@ -283,6 +295,12 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
   }
 
   private Behavior<WireMessage> onDue(RaftNode.Due due) {
+    boolean isStarved = node.missesHeartbeat() && listThreads.hasWork();
+    if (isStarved) {
+      env.resume(Cause.NONE);
+      env.metrics().counter("consul_heartbeats_late_total", "service", service).increment();
+    }
+    node.heldUpBy(isStarved ? env.cause() : Cause.NONE);
     node.due();
     return show();
   }
@@ -339,7 +357,9 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
       catalogMeter = new CatalogMeter(env.metrics(), service);
     }
     if (catalogMeter != null) {
-      catalogMeter.show(state, hasLed);
+      if (catalogMeter.show(state, hasLed)) {
+        listThreads.catalogGrew();
+      }
     }
     return this;
   }
@@ -397,7 +417,7 @@ public final class ConsulServer extends AbstractBehavior<WireMessage> {
       }
       long nanos = call instanceof ConsulCall.Query query ? listNanos(query) : 0;
       if (nanos > 0) {
-        listThreads.run(new ListThreads.Job(call.replyTo(), answer, nanos));
+        listThreads.begin(new ListThreads.Job(call.replyTo(), answer, nanos));
       }
       return nanos > 0;
     }

@@ -1,8 +1,10 @@
 package dev.cascade.models.consul;
 
+import dev.cascade.node.Cause;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.Holder;
+import dev.cascade.node.Metrics;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * time slice, and while all cores are busy the server takes no message, not even Raft's.
  */
 final class ListThreads {
+  private static final String WORK = "lists of the catalog";
+
   /**
    * The share of a host that lists can have.
    *
@@ -35,16 +39,44 @@ final class ListThreads {
   record Job(@Nullable ReplyTo client, WireMessage answer, long workNanos) implements WireMessage {}
 
   private final Env<WireMessage> server;
+  private final String service;
   private final int cores;
   private final long sliceNanos;
   private final ArrayDeque<ActorRef<Job>> idle = new ArrayDeque<>();
   private int threads;
+  private int unfinished;
+  private Metrics.@Nullable Counter begun;
+  private Cause growth = Cause.NONE;
   private @Nullable Runnable releaseServer;
 
-  ListThreads(Env<WireMessage> server, Cores cores) {
+  ListThreads(Env<WireMessage> server, String service, Cores cores) {
+    this.service = service;
     this.server = server;
     this.cores = cores.count();
     this.sliceNanos = cores.timeSlice().toNanos();
+  }
+
+  /** Keeps the growth that this turn has counted: a list takes as long as the catalog is large. */
+  void catalogGrew() {
+    growth = server.cause();
+  }
+
+  /** Whether lists are being built, or wait for a core. */
+  boolean hasWork() {
+    return unfinished > 0;
+  }
+
+  /** Counts a new list, and runs its first slice. */
+  void begin(Job job) {
+    if (begun == null) {
+      begun = server.metrics().counter("consul_lists_total", "service", service, "work", WORK);
+    }
+    Cause asked = server.cause();
+    server.resume(growth);
+    begun.increment();
+    server.resume(asked);
+    unfinished++;
+    run(job);
   }
 
   /** Runs a job's next slice. Call it in a turn of the server, which it may block. */
@@ -70,8 +102,7 @@ final class ListThreads {
         "list-" + ++threads,
         ProcessSpec.<Job>of(
                 env -> {
-                  env.worksFor(
-                      new Holder(env.host().entry(), Holder.Kind.OTHER, "lists of the catalog"));
+                  env.worksFor(new Holder(env.host().entry(), Holder.Kind.OTHER, WORK));
                   return Behaviors.receiveMessage(job -> afterSlice(env, job, queue));
                 })
             .cost(job -> new Cost(Math.min(job.workNanos(), sliceNanos), 0)));
@@ -85,6 +116,7 @@ final class ListThreads {
     } else {
       thread.reply(job.client(), job.answer());
     }
+    unfinished -= job.workNanos() > sliceNanos ? 0 : 1;
     idle.push(thread.context().getSelf());
     if (releaseServer != null) {
       releaseServer.run();

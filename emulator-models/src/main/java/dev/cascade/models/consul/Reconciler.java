@@ -16,7 +16,9 @@ import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -84,6 +86,10 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
 
   private final ArrayDeque<Sighting> events = new ArrayDeque<>();
   private final ArrayDeque<Sighting> pass = new ArrayDeque<>();
+
+  /** The causes of joins that it has not written; a later leader may have to. */
+  private final Map<String, Cause> joins = new LinkedHashMap<>();
+
   private boolean isLeader;
   private boolean isPassDue;
   private boolean isPassing;
@@ -153,6 +159,11 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
 
   private Behavior<WireMessage> onEvent(MemberEvent event) {
     observer.accept(event);
+    if (event.kind() == MemberEvent.Kind.JOINED && !env.cause().equals(Cause.NONE)) {
+      joins.put(Agents.name(event.member()), env.cause());
+    } else if (event.kind() == MemberEvent.Kind.REAPED) {
+      joins.remove(Agents.name(event.member()));
+    }
     if (!isLeader) {
       return this;
     }
@@ -240,8 +251,9 @@ final class Reconciler extends AbstractBehavior<WireMessage> {
 
   /** Writes a node's gossip state to the catalog if it differs. */
   private void write(Sighting about) {
-    env.resume(about.cause());
     Catalog.Health health = catalog.health(about.node());
+    Cause join = joins.remove(about.node());
+    env.resume(health == null && join != null ? join : about.cause());
     String node = about.node();
     switch (about.seen()) {
       case ALIVE -> {

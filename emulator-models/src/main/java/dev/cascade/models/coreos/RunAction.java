@@ -68,8 +68,9 @@ final class RunAction implements Action<MachineConfig, RunAction.Parameters> {
                 parameters.commands().get(0),
                 more == 0
                     ? ""
-                    : (more == 1 ? " and `%s`" : " to `%s`")
-                        .formatted(parameters.commands().get(more)),
+                    : more == 1
+                        ? " and `%s`".formatted(parameters.commands().get(1))
+                        : " and further commands",
                 parameters.hosts().isEmpty()
                     ? target
                         + (parameters.except().isEmpty()

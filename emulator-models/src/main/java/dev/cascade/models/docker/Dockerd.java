@@ -4,6 +4,7 @@ import dev.cascade.models.machine.Exec;
 import dev.cascade.models.machine.Program;
 import dev.cascade.models.machine.Terminate;
 import dev.cascade.node.Address;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.ReplyTo;
@@ -65,6 +66,9 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
 
   private final TreeMap<String, List<ReplyTo>> attached = new TreeMap<>();
   private final TreeSet<String> missing = new TreeSet<>();
+
+  /** For each container that an earlier daemon has left, the cause of that daemon's end. */
+  private final TreeMap<String, Cause> leftBy = new TreeMap<>();
 
   private Dockerd(
       Env<WireMessage> env,
@@ -141,6 +145,7 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
   /** Without live-restore, kills containers found running, as they cannot be reattached. */
   private Behavior<WireMessage> onLoad() {
     for (Container container : containers.all()) {
+      leftBy.put(container.name(), env.cause());
       if (container.isRunning()
           && !(config.liveRestore() && env.control().isRunning(container.name()))) {
         env.control().kill(container.name());
@@ -213,6 +218,7 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
   private int create(DockerCall.Create create) {
     Container taken = containers.get(create.name());
     if (taken != null) {
+      env.resume(leftBy.getOrDefault(create.name(), env.cause()));
       log.conflict(taken);
       return 409;
     }
@@ -285,6 +291,7 @@ public final class Dockerd extends AbstractBehavior<WireMessage> {
   private void forget(String name) {
     if (containers.get(name) != null) {
       containers.remove(name);
+      leftBy.remove(name);
       env.event("container-removed", "container", name);
     }
   }

@@ -113,6 +113,7 @@ public final class FileSystem extends AbstractBehavior<WireMessage> {
     }
     String bytes = inodes.read(read.file(), read.offset(), read.length());
     if (bytes.length() < read.length() && inodes.isWrittenByOther(read.file(), reader)) {
+      env.resume(inodes.whyWritten(read.file()));
       env.event(OVERLAP.name(), "bytes", Integer.toString(read.offset() + bytes.length()));
     }
     return reply(read, new FileReply.Bytes(bytes));
@@ -121,7 +122,7 @@ public final class FileSystem extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onWrite(FileCall.Write write) {
     boolean open = inodes.isOpen(write.file(), write.replyTo().client());
     if (open) {
-      inodes.writtenBy(write.file(), write.replyTo().client());
+      inodes.writtenBy(write.file(), write.replyTo().client(), env.cause());
       inodes.write(write.file(), write.offset(), write.bytes());
     }
     return reply(write, done(open));
@@ -130,7 +131,7 @@ public final class FileSystem extends AbstractBehavior<WireMessage> {
   private Behavior<WireMessage> onTruncate(FileCall.Truncate truncate) {
     boolean open = inodes.isOpen(truncate.file(), truncate.replyTo().client());
     if (open) {
-      inodes.writtenBy(truncate.file(), truncate.replyTo().client());
+      inodes.writtenBy(truncate.file(), truncate.replyTo().client(), env.cause());
       inodes.truncate(truncate.file());
     }
     return reply(truncate, done(open));

@@ -1,6 +1,7 @@
 package dev.cascade.models.files;
 
 import dev.cascade.node.Address;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Disk;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ final class Inodes {
   private final Map<Long, String> contents = new TreeMap<>();
   private final Map<Long, List<Address>> users = new TreeMap<>();
   private final Map<Long, Address> writers = new TreeMap<>(); // until they close the file
+  private final Map<Long, Cause> causes = new TreeMap<>();
   private long next = 1;
 
   /** Loads the existing files from the disk. */
@@ -55,8 +57,15 @@ final class Inodes {
   }
 
   /** Notes who is changing an open file. */
-  void writtenBy(long file, Address user) {
-    writers.put(file, user);
+  void writtenBy(long file, Address user, Cause cause) {
+    if (!user.equals(writers.put(file, user))) {
+      causes.put(file, cause);
+    }
+  }
+
+  /** The cause with which its last writer began. */
+  Cause whyWritten(long file) {
+    return causes.getOrDefault(file, Cause.NONE);
   }
 
   boolean isWrittenByOther(long file, Address user) {
@@ -86,6 +95,7 @@ final class Inodes {
       users.remove(file);
       if (!names.containsValue(file)) {
         contents.remove(file);
+        causes.remove(file);
       }
     }
   }

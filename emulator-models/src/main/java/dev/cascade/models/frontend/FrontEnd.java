@@ -6,6 +6,7 @@ import dev.cascade.models.etcd.EtcdReply;
 import dev.cascade.models.http.HttpRequest;
 import dev.cascade.models.http.HttpResponse;
 import dev.cascade.node.Address;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.MetricInfo;
@@ -53,6 +54,10 @@ final class FrontEnd extends AbstractBehavior<WireMessage> {
   private final EtcdClient etcd;
   private final Backends backends = new Backends();
   private final Metrics.Gauge known;
+
+  /** For each service, the failure of its last try: that explains why it then has no backend. */
+  private final TreeMap<String, Cause> lastFailures = new TreeMap<>();
+
   private int open;
 
   private FrontEnd(
@@ -94,7 +99,12 @@ final class FrontEnd extends AbstractBehavior<WireMessage> {
       return this;
     }
     open++;
-    ask(request, backends.next(Backends.service(request.path()), config.tries()));
+    String service = Backends.service(request.path());
+    List<Address> chosen = backends.next(service, config.tries());
+    if (chosen.isEmpty()) {
+      env.resume(lastFailures.getOrDefault(service, Cause.NONE));
+    }
+    ask(request, chosen);
     return this;
   }
 
@@ -113,9 +123,12 @@ final class FrontEnd extends AbstractBehavior<WireMessage> {
 
   private Behavior<WireMessage> onAnswered(Answered answered) {
     HttpResponse response = response(answered.outcome());
+    String service = Backends.service(answered.request().path());
     if (response == null) {
+      lastFailures.put(service, env.cause());
       ask(answered.request(), answered.left());
     } else {
+      lastFailures.remove(service);
       answer(answered.request(), response);
     }
     return this;

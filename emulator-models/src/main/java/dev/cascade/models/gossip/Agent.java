@@ -39,6 +39,7 @@ final class Agent implements Memberlist.Port {
   final MemberLock lock = new MemberLock();
   final Socket socket;
   final Backlog backlog;
+  final Cause startedBy;
 
   private final Env<WireMessage> env;
   private final ActorRef<WireMessage> worker;
@@ -50,7 +51,16 @@ final class Agent implements Memberlist.Port {
   private boolean isAlone;
   private boolean isLeaving;
   private @Nullable Address lastDeclared;
+
+  // Causes of one kind are equal, so the last one stands for each member's: every declaration
+  // follows a suspicion, and every resurrection a declaration.
   private Cause declaration = Cause.NONE;
+  private Cause suspicion = Cause.NONE;
+
+  private @Nullable Address refuser;
+  private Cause refusal = Cause.NONE;
+  private @Nullable Address pusher;
+  private Cause pushedBy = Cause.NONE;
   private Stalls stalls = Stalls.NONE;
   private final List<Runnable> held = new ArrayList<>();
   private @Nullable Worker timers; // null until the worker has started
@@ -121,6 +131,7 @@ final class Agent implements Memberlist.Port {
   Agent(Env<WireMessage> env, GossipConfig config, Pool pool) {
     this.env = env;
     this.config = config;
+    this.startedBy = env.cause();
     this.costs = new Costs(config);
     this.keys = pool.keys();
     this.meter = new GossipMeter(env);
@@ -353,6 +364,18 @@ final class Agent implements Memberlist.Port {
     }
   }
 
+  /** Keeps the cause for which a member has refused a probe, for the suspicion that follows. */
+  void refusedBy(Address member, Cause cause) {
+    refuser = member;
+    refusal = cause;
+  }
+
+  /** Keeps the cause for which a member's thread has sent its table, in case that is its join. */
+  void merges(Address thread, Cause cause) {
+    pusher = thread;
+    pushedBy = cause;
+  }
+
   // ---- protocol callbacks
 
   @Override
@@ -392,7 +415,10 @@ final class Agent implements Memberlist.Port {
       env.resume(
           kind == MemberEvent.Kind.FAILED && Objects.equals(member, lastDeclared)
               ? declaration
-              : Cause.NONE);
+              : kind == MemberEvent.Kind.JOINED
+                      && Objects.equals(member.child(Exchanges.NAME), pusher)
+                  ? pushedBy
+                  : Cause.NONE);
       audience.processes().forEach(process -> env.send(process, event));
       env.resume(Cause.NONE);
     }
@@ -407,15 +433,16 @@ final class Agent implements Memberlist.Port {
 
   @Override
   public void suspected(Address member) {
-    env.resume(Cause.NONE);
+    env.resume(Objects.equals(member, refuser) ? refusal : Cause.NONE);
     meter.suspected(member);
+    suspicion = env.cause();
     env.resume(Cause.NONE);
     report(Report.Kind.SUSPECTED, member);
   }
 
   @Override
   public void declared(Address member) {
-    env.resume(Cause.NONE);
+    env.resume(suspicion);
     meter.declared(member);
     lastDeclared = member;
     declaration = env.cause();
@@ -424,7 +451,7 @@ final class Agent implements Memberlist.Port {
 
   @Override
   public void resurrected() {
-    env.resume(Cause.NONE);
+    env.resume(declaration);
     meter.resurrected();
     env.resume(Cause.NONE);
   }

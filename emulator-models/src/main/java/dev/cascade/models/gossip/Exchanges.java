@@ -1,6 +1,7 @@
 package dev.cascade.models.gossip;
 
 import dev.cascade.node.Address;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Env;
 import dev.cascade.node.Outcome;
 import dev.cascade.node.ProcessSpec;
@@ -49,11 +50,13 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
   private int answering;
   private int busyLoops;
   private boolean isJoining;
+  private final Cause joinsBy;
 
   private Exchanges(Env<WireMessage> env, Agent agent) {
     super(env.context());
     this.env = env;
     this.agent = agent;
+    this.joinsBy = agent.startedBy;
     this.timeout = Duration.ofNanos(agent.config.protocol().streamTimeoutNanos());
   }
 
@@ -93,6 +96,7 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
         agent.joined();
       }
     } else {
+      env.resume(joinsBy);
       exchange(seeds.get(0), isDone -> join(seeds.subList(1, seeds.size()), hasMerged || isDone));
     }
   }
@@ -180,6 +184,7 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
    */
   private void answer(Wire.Push push) {
     long untilNanos = agent.nowNanos() + timeout.toNanos();
+    Cause cause = env.cause();
     TableThread thread = takeThread();
     answering++;
     deadlines.add(new Deadline(untilNanos, thread));
@@ -194,6 +199,7 @@ final class Exchanges extends AbstractBehavior<WireMessage> {
     Consumer<Wire.Table> send =
         mine -> {
           env.reply(push.replyTo(), mine);
+          agent.merges(push.replyTo().client(), cause);
           thread.merge(push.table(), end);
         };
     Runnable fail =

@@ -30,7 +30,7 @@ final class Worker extends ExtensibleBehavior<WireMessage> {
    */
   private static final Duration UNTIL_TOLD = Duration.ofSeconds(5);
 
-  private record Connected(long number, Outcome outcome) implements WireMessage {}
+  private record Connected(Address member, long number, Outcome outcome) implements WireMessage {}
 
   private final Env<WireMessage> env;
   private final TimerScheduler<WireMessage> timers;
@@ -97,7 +97,7 @@ final class Worker extends ExtensibleBehavior<WireMessage> {
         member.child(NAME),
         replyTo -> new Wire.Ping(agent.keys.outgoing(), replyTo),
         Duration.ofNanos(timeoutNanos),
-        outcome -> new Connected(number, outcome));
+        outcome -> new Connected(member, number, outcome));
   }
 
   private void onConnected(Connected connected) {
@@ -107,6 +107,7 @@ final class Worker extends ExtensibleBehavior<WireMessage> {
       agent.memberlist.connected(connected.number());
     } else if (connected.outcome() instanceof Outcome.Refused) {
       env.metrics().counter("gossip_phantom_probes_total", "entry", env.host().entry()).increment();
+      agent.refusedBy(connected.member(), env.cause());
     }
   }
 

@@ -95,8 +95,10 @@ final class VirtualIp extends AbstractBehavior<WireMessage> {
     toTarget = counterOf(env, target);
     swallowsUntilNanos = env.monotonicNanos() + set.swallowNanos();
     away.set(first.contains(target.host()) ? 0 : 1);
-    env.event("vip-moved", "vip", env.host().name(), "to", target.host());
-    movedAway = first.contains(target.host()) ? Cause.NONE : env.cause();
+    boolean isBack = first.contains(target.host());
+    env.event(
+        "vip-moved", "vip", env.host().name(), "to", target.host(), "back", String.valueOf(isBack));
+    movedAway = isBack ? Cause.NONE : env.cause();
     env.reply(set.replyTo(), new RouterCall.Route(target));
     return this;
   }

@@ -71,8 +71,8 @@ public final class VirtualIpModel implements Model<VirtualIpConfig> {
     return List.of(
         new EventInfo(
             "vip-moved",
-            List.of("vip", "to"),
-            "The route of a virtual address changed to this host."));
+            List.of("vip", "to", "back"),
+            "The route of a virtual address changed to this host. It is back if that is one of its first targets."));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.cascade.models.raft;
 
 import dev.cascade.node.Address;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Env;
 import dev.cascade.node.Guess;
 import dev.cascade.node.Outcome;
@@ -72,13 +73,15 @@ public final class Calls {
 
   private static final class Open {
     final LeaderCall call;
+    final Cause cause;
     long deadlineNanos;
     boolean handedOn;
     @Nullable Address forwardedTo;
     long forwardedNanos;
     long index;
 
-    Open(LeaderCall call, long deadlineNanos) {
+    Open(LeaderCall call, Cause cause, long deadlineNanos) {
+      this.cause = cause;
       this.call = call;
       this.deadlineNanos = deadlineNanos;
     }
@@ -133,6 +136,7 @@ public final class Calls {
   /** Takes a client's call. */
   public void take(LeaderCall call) {
     if (call.forwarded() && !node.isReady()) {
+      env.resume(node.whyLeaderless());
       env.reply(call.replyTo(), new NotLeader());
       return;
     }
@@ -142,7 +146,7 @@ public final class Calls {
       return;
     }
     long number = ++lastNumber;
-    open.put(number, new Open(call, env.monotonicNanos() + hold.toNanos()));
+    open.put(number, new Open(call, env.cause(), env.monotonicNanos() + hold.toNanos()));
     attempt(number);
   }
 
@@ -174,6 +178,7 @@ public final class Calls {
     long leftNanos = call.deadlineNanos - env.monotonicNanos();
     Address leader = node.leader();
     if (leftNanos <= 0) {
+      env.resume(node.whyLeaderless());
       fail(number, "no cluster leader");
     } else if (node.isReady()) {
       answerAsLeader(number, call);
@@ -214,7 +219,9 @@ public final class Calls {
 
   private void onApplied(long index, WireMessage answer) {
     Long number = byIndex.remove(index);
-    if (number != null) {
+    Open call = number == null ? null : open.get(number);
+    if (number != null && call != null) {
+      env.resume(call.cause);
       answer(number, answer);
     }
   }
@@ -242,6 +249,7 @@ public final class Calls {
     } else if (notice instanceof TryDue due) {
       attempt(due.call());
     } else if (notice instanceof HoldOver over && !Objects.equals(over.leader(), node.leader())) {
+      env.resume(node.whyLeaderless());
       fail(over.call(), LEADER_LOST);
     }
   }

@@ -5,6 +5,7 @@ import dev.cascade.models.machine.Exec;
 import dev.cascade.models.recovery.Recovery;
 import dev.cascade.models.recovery.StateConfig;
 import dev.cascade.node.Address;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Env;
 import dev.cascade.node.EventInfo;
 import dev.cascade.node.MetricInfo;
@@ -86,6 +87,8 @@ public final class RaftNode {
   private boolean leadsNow;
   private boolean isStarting;
   private String lastLine = "";
+  private Cause heldUpBy = Cause.NONE;
+  private Cause leaderLostBy = Cause.NONE;
 
   /** Starts a member with what its storage has kept. */
   public RaftNode(
@@ -156,6 +159,22 @@ public final class RaftNode {
       raft.due(now);
     }
     arm();
+  }
+
+  /** Whether it leads, and its timer is later than the longest time between two heartbeats. */
+  public boolean missesHeartbeat() {
+    return leadsNow
+        && env.monotonicNanos() - armedForNanos > setup.timing().heartbeatMax().toNanos();
+  }
+
+  /** Takes the cause of missed heartbeats, which is that of a loss of leadership; or none. */
+  public void heldUpBy(Cause cause) {
+    heldUpBy = cause;
+  }
+
+  /** The cause for which this member has last lost its leader. */
+  Cause whyLeaderless() {
+    return leaderLostBy;
   }
 
   /** Makes a follower forget its leader, and stand after a wait unless it hears of one. */
@@ -308,7 +327,14 @@ public final class RaftNode {
       }
       if (leadsNow && raft.role() != Raft.Role.LEADER) {
         leadsNow = false;
+        if (!heldUpBy.equals(Cause.NONE)) {
+          env.resume(heldUpBy);
+          heldUpBy = Cause.NONE;
+        }
         tell("raft-leader-lost");
+      }
+      if (raft.leader() < 0) {
+        leaderLostBy = env.cause();
       }
       log();
       if (listener != null) {

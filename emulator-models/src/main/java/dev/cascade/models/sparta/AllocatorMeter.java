@@ -23,6 +23,12 @@ final class AllocatorMeter {
               "Requests that a recovery policy held, as their client had a newer version.",
               "cluster",
               "recovery"),
+          MetricInfo.counter(
+                  "sparta_spins_total",
+                  "Requests whose handlers began a tight loop.",
+                  "cluster",
+                  "request")
+              .role(MetricInfo.Role.COSTLY_WORK),
           MetricInfo.counter("sparta_commits_total", "Commits by allocation workers.", "cluster"),
           MetricInfo.counter(
               "sparta_stale_commits_total",

@@ -7,6 +7,8 @@ import dev.cascade.node.Address;
 import dev.cascade.node.HostInfo;
 import dev.cascade.node.Operation;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -48,15 +50,14 @@ final class DeployAction implements Action<SpartaConfig, DeployAction.Parameters
 
   @Override
   public Optional<String> describe(String target, Parameters parameters) {
-    return Optional.of(
-        "deployed a new %s to %s"
-            .formatted(
-                parameters.commit() == null
-                    ? "recovery policy"
-                    : parameters.recovery() == null
-                        ? "commit policy"
-                        : "commit and recovery policy",
-                target));
+    List<String> parts = new ArrayList<>();
+    if (parameters.commit() != null) {
+      parts.add("the commit policy " + AllocatorMeter.word(parameters.commit()));
+    }
+    if (parameters.recovery() != null) {
+      parts.add("the recovery " + AllocatorMeter.word(parameters.recovery()));
+    }
+    return Optional.of("gave %s %s".formatted(target, String.join(" and ", parts)));
   }
 
   @Override

@@ -103,6 +103,14 @@ final class Handlers implements WorkerPool.Service<WireRequest> {
                 AllocatorMeter.word(behind.recovery()))
             .increment();
       }
+      if (turn == 0 && behind.recovery() == Recovery.TIGHT_LOOP) {
+        String kind = KINDS.get(kindOf(request)).name();
+        worker
+            .env()
+            .metrics()
+            .counter("sparta_spins_total", "cluster", entry, "request", kind)
+            .increment();
+      }
       log.write(Level.WARN, "older_than_client", behind.recovery().lines());
       behind
           .recovery()

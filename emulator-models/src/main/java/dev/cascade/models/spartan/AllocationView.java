@@ -5,6 +5,8 @@ import dev.cascade.models.sparta.Share;
 import dev.cascade.models.sparta.Wire;
 import dev.cascade.node.Cause;
 import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A service's local copy of the allocation, shared by all its threads. */
 final class AllocationView {
@@ -20,6 +22,7 @@ final class AllocationView {
 
   private final int self;
   private final int[] shares;
+  private final @Nullable Cause[] changedBy;
   private long version;
   private boolean inRing;
 
@@ -31,6 +34,7 @@ final class AllocationView {
   AllocationView(int self, int services) {
     this.self = self;
     this.shares = new int[services];
+    this.changedBy = new Cause[services];
   }
 
   /** Sets the listener for all changes; there is none by default. */
@@ -58,13 +62,20 @@ final class AllocationView {
     return owned(self);
   }
 
+  /** The cause of the update that has last changed a service's share. */
+  Cause changedBy(int service) {
+    return Objects.requireNonNullElse(changedBy[service], Cause.NONE);
+  }
+
   Fit apply(Wire.Snapshot snapshot) {
     Allocation allocation = snapshot.allocation();
     if (allocation.version() < version) {
       return Fit.OLDER;
     }
     for (int service = 0; service < shares.length; service++) {
-      shares[service] = allocation.shares().get(service);
+      int share = allocation.shares().get(service);
+      changedBy[service] = share == shares[service] ? changedBy[service] : null;
+      shares[service] = share;
     }
     version = allocation.version();
     inRing = true;
@@ -72,14 +83,17 @@ final class AllocationView {
     return Fit.APPLIED;
   }
 
-  Fit apply(Wire.Delta delta) {
+  Fit apply(Wire.Delta delta, Cause cause) {
     if (delta.version() < version) {
       return Fit.OLDER;
     }
     if (delta.base() != version) {
       return Fit.GAP;
     }
-    delta.changes().forEach(change -> shares[change.service()] = change.share());
+    for (Wire.Changed change : delta.changes()) {
+      shares[change.service()] = change.share();
+      changedBy[change.service()] = cause;
+    }
     version = delta.version();
     whenChanged.run();
     return Fit.APPLIED;

@@ -49,7 +49,8 @@ final class ReconnectAction implements Action<SpartanConfig, ReconnectAction.Par
   @Override
   public Optional<String> describe(String target, Parameters parameters) {
     int hosts = parameters.hosts().size();
-    String clients = (hosts == 0 ? "" : hosts + " of ") + target;
+    String clients =
+        (hosts == 0 ? "" : hosts + (hosts == 1 ? " client in " : " clients in ")) + target;
     return Optional.of(
         parameters.from() == null
             ? "made %s reconnect".formatted(clients)

@@ -6,6 +6,7 @@ import dev.cascade.models.logs.Log;
 import dev.cascade.models.records.Level;
 import dev.cascade.models.ring.Ring;
 import dev.cascade.node.Address;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Cost;
 import dev.cascade.node.Env;
 import dev.cascade.node.Metrics;
@@ -130,6 +131,7 @@ final class ServiceHandlers implements WorkerPool.Service<HttpRequest> {
   private void pass(HttpRequest request, Env<?> env, Routes to) {
     int owner = to.ring().ownerOf(request.key());
     if (owner < 0 || !view.owned(to.first() + owner)) {
+      env.resume(owner < 0 ? Cause.NONE : view.changedBy(to.first() + owner));
       drop(request, env, "null-allocation");
     } else {
       done();

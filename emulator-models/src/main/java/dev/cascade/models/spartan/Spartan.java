@@ -285,7 +285,7 @@ final class Spartan extends AbstractBehavior<WireMessage> {
   }
 
   private void take(Wire.Delta delta) {
-    AllocationView.Fit fit = view.apply(delta);
+    AllocationView.Fit fit = view.apply(delta, env.cause());
     if (fit != AllocationView.Fit.APPLIED) {
       if (fit == AllocationView.Fit.OLDER) {
         meter.sawOlder(view.version(), delta.version());

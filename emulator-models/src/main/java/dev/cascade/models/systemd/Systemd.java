@@ -6,6 +6,7 @@ import dev.cascade.models.machine.UnitCall;
 import dev.cascade.models.machine.UnitReply;
 import dev.cascade.models.machine.UnitState;
 import dev.cascade.node.Address;
+import dev.cascade.node.Cause;
 import dev.cascade.node.Env;
 import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.WireMessage;
@@ -209,6 +210,9 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
       activated(unit, false);
       return;
     }
+    if (!unit.endedBy.equals(Cause.NONE) && env.cause().equals(Cause.NONE)) {
+      env.resume(unit.endedBy);
+    }
     unit.life = ++lives;
     unit.step = 0;
     unit.waits = false; // ignore dependencies' state changes until all have been started
@@ -239,6 +243,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
       return;
     }
     run(unit, unit.file.main(), true);
+    unit.endedBy = Cause.NONE;
     log.started(unit);
     become(unit, UnitState.ACTIVE);
     activated(unit, true);
@@ -375,6 +380,7 @@ public final class Systemd extends AbstractBehavior<WireMessage> {
       case ACTIVATING -> stepEnded(unit, exit);
       case ACTIVE -> {
         log.ended(unit, exit);
+        unit.endedBy = env.cause();
         settle(unit, exit);
         stopBound(unit);
       }

@@ -1,6 +1,7 @@
 package dev.cascade.models.systemd;
 
 import dev.cascade.models.machine.UnitState;
+import dev.cascade.node.Cause;
 
 /** A unit that is loaded: its state, and what is known of its processes. */
 final class Unit {
@@ -13,6 +14,9 @@ final class Unit {
 
   /** Unique number of the current start, used to ignore stale exits and timers. */
   long life;
+
+  /** The cause of its last exit, until it runs again. A start by its socket follows from that. */
+  Cause endedBy = Cause.NONE;
 
   /** The {@code life} whose process was missing at the last poll; 0 if none. */
   long missed;

@@ -102,6 +102,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
   private boolean isActivating;
   private boolean isLockLost;
   private int open;
+  private Cause inactiveBy = Cause.NONE;
 
   private VaultServer(
       Env<WireMessage> env,
@@ -210,6 +211,9 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
   }
 
   private void serve(String path, ReplyTo client) {
+    if (state != State.ACTIVE) {
+      env.resume(inactiveBy);
+    }
     if (state == State.SEALED) {
       answer(client, HttpResponse.SERVICE_UNAVAILABLE);
     } else if (state == State.STANDBY) { // "active cluster node not found"
@@ -307,6 +311,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
 
     @Override
     public void failed(String reason) {
+      inactiveBy = env.cause();
       timers.startSingleTimer(LockRetryDue.INSTANCE, LOCK_RETRY);
     }
 
@@ -359,6 +364,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
     if (step.isAboutKeys && config.onReloadError() == VaultConfig.OnReloadError.SEAL) {
       become(State.SEALED);
       meter.sealed();
+      inactiveBy = env.cause();
     } else {
       tryLock();
     }
@@ -372,6 +378,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
       env.resume(failure);
       become(State.SEALED);
       meter.sealed();
+      inactiveBy = env.cause();
     } else {
       stepDown();
     }
@@ -381,6 +388,7 @@ final class VaultServer extends AbstractBehavior<WireMessage> {
   private void stepDown() {
     become(State.STANDBY);
     meter.deposed();
+    inactiveBy = env.cause();
     storage.ask(
         ConsulStorage.Operation.DELETE,
         ActivationStep.LEADER,

@@ -2,11 +2,14 @@ package dev.cascade.models.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.cascade.analysis.AnswerSearch;
 import dev.cascade.models.PinnedRun;
+import dev.cascade.models.RecordedWay;
 import dev.cascade.models.world.Slow;
 import dev.cascade.run.Emulation;
 import dev.cascade.run.JournalEntry;
 import dev.cascade.run.RunResult;
+import dev.cascade.run.result.Fact;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,6 +52,19 @@ class GossipPoisoningScenarioTest {
   @Test
   void endsAsPinned() {
     PINNED.check(result);
+  }
+
+  @Test
+  void recordedLinksLeadFromNewPodsToTheSealedVault() {
+    List<Fact> way =
+        RecordedWay.to(
+            AnswerSearch.of(result).episodes().getFirst(),
+            fact -> fact.name().equals("vault-sealed"));
+
+    assertThat(way)
+        .as(REPEAT)
+        .map(Fact::name)
+        .contains("consul_catalog_growth_total", "scheduler_pods_bound_total", "network-upgrade");
   }
 
   @Test

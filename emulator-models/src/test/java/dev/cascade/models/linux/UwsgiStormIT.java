@@ -44,13 +44,9 @@ class UwsgiStormIT {
               "path", "/ready",
               "rate", "1.99/s"));
 
-  /** These need the model's own metrics, or a second run. */
+  /** These need the model's own metrics. */
   private static final List<String> UNMEASURED =
-      List.of(
-          "added_wait_p95_seconds",
-          "added_wait_p95_seconds_largest",
-          "checks_reaching_pods_per_second",
-          "checks_share_of_requests");
+      List.of("checks_reaching_pods_per_second", "checks_share_of_requests");
 
   private static Map<String, Double> measuredInAPass(String... mitigations) {
     // Debian's uWSGI would need a plug-in for Python, so the PATH is not searched.

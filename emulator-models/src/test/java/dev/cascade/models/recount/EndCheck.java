@@ -24,6 +24,8 @@ import java.util.stream.Stream;
 
 /** Recounts a line about the end of an episode. */
 final class EndCheck {
+  private static final Duration WIDTH = Duration.ofSeconds(15);
+
   private final StoredRun run;
   private final Episode episode;
   private final Line line;
@@ -50,8 +52,10 @@ final class EndCheck {
     if (text.says("\\d replicas")) {
       replicas();
     }
-    if (text.says("usual requests")) {
+    if (text.says("^(no recovery|it ends) at")) {
       loadCut();
+    } else if (text.says("^(they succeed|the load is back) from")) {
+      loadBack();
     }
     if (text.says("failures end")) {
       text.expect(requests.lastFailure(period));
@@ -190,29 +194,43 @@ final class EndCheck {
 
   /** The usual rate is that of the calm or, without one, of the episode. */
   private void loadCut() {
-    Duration width = Duration.ofSeconds(15);
-    text.expect(width);
-    double left =
-        requests.rate(
-            new Period(
-                episode.to(), Collections.min(List.of(run.end(), episode.to().plus(width)))));
+    text.expect(episode.to());
+    Duration end = Collections.min(List.of(run.end(), episode.to().plus(WIDTH)));
+    double left = requests.rate(new Period(episode.to(), end));
     require(text.has(Unit.SHARE) == (left > 0), "%s requests follow per second", left);
     requireAny(
         new Calm(run, episode).periods(),
         calm -> {
+          double share = left / requests.rate(calm.seconds() > 0 ? calm : period);
+          require(left == 0 || text.accept(Unit.SHARE, share), "the share is %s", share);
+        });
+  }
+
+  private void loadBack() {
+    requireAny(
+        new Calm(run, episode).periods(),
+        calm -> {
           double usual = requests.rate(calm.seconds() > 0 ? calm : period);
-          require(
-              left == 0 || text.open(Unit.SHARE).get(0).rounds(left / usual),
-              "the share is %s",
-              left / usual);
-          for (Period tick :
-              run.ticks(new Period(episode.to(), run.end().minus(width).plus(run.tick())))) {
-            if (requests.rate(new Period(tick.from(), tick.from().plus(width))) >= 0.9 * usual) {
-              text.expect(tick.from());
-              break;
-            }
+          Period back =
+              run.ticks(new Period(episode.to(), run.end().minus(WIDTH).plus(run.tick()))).stream()
+                  .filter(tick -> requests.rate(tick) >= 0.9 * usual)
+                  .map(tick -> new Period(tick.from(), tick.from().plus(WIDTH)))
+                  .filter(one -> requests.rate(one) >= 0.9 * usual)
+                  .findFirst()
+                  .orElseThrow(() -> new Mismatch("the load is never back"));
+          require(!text.says("succeed") || requests.failedShare(back) == 0, "some fail");
+          text.expect(back.from());
+          if (text.says("more$|more ")) {
+            Period pause = new Period(episode.to(), back.from());
+            long steps =
+                run.steps().stream()
+                    .filter(step -> pause.contains(step.timeNanos() - 1))
+                    .map(JournalEntry::name)
+                    .filter(name -> !name.equals(episode.end().name()))
+                    .distinct()
+                    .count();
+            text.expect(Unit.PLAIN, steps - 1);
           }
-          text.accept(Unit.SHARE, left / usual);
         });
   }
 

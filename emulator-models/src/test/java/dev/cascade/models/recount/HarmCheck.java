@@ -182,7 +182,11 @@ record HarmCheck(StoredRun run, Episode episode, Line line) {
       return new Period(
           episode.from(), Objects.requireNonNullElse(episode.lastFailure(), episode.to()));
     }
-    return new Period(exact(times.get(0)), times.size() > 1 ? exact(times.get(1)) : run.end());
+    return new Period(
+        exact(times.get(0)),
+        times.size() > 1
+            ? exact(times.get(1))
+            : text().says("until none is sent") ? episode.to() : run.end());
   }
 
   /** The times that {@link #bounds} has checked. */

@@ -41,6 +41,9 @@ record TriggerCheck(StoredRun run, Episode episode) {
     text.expectBefore(
         "times in all",
         run.steps().stream().filter(one -> one.name().equals(entry.name())).toList().size());
+    if (text.says(" until \\d")) {
+      text.expect(run.times(JournalEntry.Kind.UNDO, entry.name()).getFirst());
+    }
     settings(run, entry.name()).forEach(text::quote);
     text.requireNoneOpen();
   }
@@ -84,16 +87,29 @@ record TriggerCheck(StoredRun run, Episode episode) {
       withoutCauses(text);
     } else if (rise != null && text.has(Unit.RATE)) {
       risen(new Requests(run, List.of(rise.load()), null), text);
-    } else if (text.has(Unit.PLAIN)) {
+    } else {
       List<String> untold = new ArrayList<>(episode.causes());
       for (Line other : incident) {
         if (other.label() == Label.TRIGGER && other.at() != null) {
           untold.removeIf(new Printed(other.text())::names);
         }
       }
-      text.expect(Unit.PLAIN, untold.size());
+      if (text.has(Unit.PLAIN)) {
+        text.expect(Unit.PLAIN, untold.size());
+      }
+      if (text.says("^not ruled out")) {
+        text.expect(Collections.min(untold.stream().map(this::timeOf).toList()));
+      }
     }
     text.requireNoneOpen();
+  }
+
+  /** A step's last run up to the episode's start, or else its first. */
+  private Duration timeOf(String step) {
+    List<Duration> times = run.times(JournalEntry.Kind.STEP, step);
+    return times.stream()
+        .filter(time -> time.compareTo(episode.from().plus(run.tick())) <= 0)
+        .reduce(times.getFirst(), (_, later) -> later);
   }
 
   private static void seeds(Episode.Trial trial, Printed text) {

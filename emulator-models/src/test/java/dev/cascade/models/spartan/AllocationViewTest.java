@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.cascade.models.sparta.Allocation;
 import dev.cascade.models.sparta.Wire;
+import dev.cascade.node.Cause;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,19 +27,19 @@ class AllocationViewTest {
   void aChangeFitsOnlyOnItsBase() {
     assertThat(view.allocated()).isFalse();
     view.apply(snapshot(5, OWNED, OWNED));
-    assertThat(view.apply(delta(5, 9, 1, 0))).isEqualTo(AllocationView.Fit.APPLIED);
+    assertThat(view.apply(delta(5, 9, 1, 0), Cause.NONE)).isEqualTo(AllocationView.Fit.APPLIED);
     assertThat(view.version()).isEqualTo(9);
     assertThat(view.owned(0)).isTrue();
     assertThat(view.owned(1)).isFalse();
 
-    assertThat(view.apply(delta(8, 10, 1, OWNED))).isEqualTo(AllocationView.Fit.GAP);
+    assertThat(view.apply(delta(8, 10, 1, OWNED), Cause.NONE)).isEqualTo(AllocationView.Fit.GAP);
     assertThat(view.owned(1)).isFalse();
   }
 
   @Test
   void nothingOlderIsTakenInAndTheSameVersionIs() {
     view.apply(snapshot(5, OWNED, OWNED));
-    assertThat(view.apply(delta(5, 4, 1, 0))).isEqualTo(AllocationView.Fit.OLDER);
+    assertThat(view.apply(delta(5, 4, 1, 0), Cause.NONE)).isEqualTo(AllocationView.Fit.OLDER);
     assertThat(view.apply(snapshot(4, 0, 0))).isEqualTo(AllocationView.Fit.OLDER);
     assertThat(view.owned(1)).isTrue();
     assertThat(view.apply(snapshot(5, OWNED, 0))).isEqualTo(AllocationView.Fit.APPLIED);
@@ -60,11 +61,11 @@ class AllocationViewTest {
     int[] told = {0};
     view.whenChanged(() -> told[0]++);
     view.apply(snapshot(5, OWNED, OWNED));
-    view.apply(delta(5, 6, 1, 0));
+    view.apply(delta(5, 6, 1, 0), Cause.NONE);
     assertThat(told[0]).isEqualTo(2);
 
-    view.apply(delta(6, 4, 1, OWNED)); // older
-    view.apply(delta(8, 9, 1, OWNED)); // a gap
+    view.apply(delta(6, 4, 1, OWNED), Cause.NONE); // older
+    view.apply(delta(8, 9, 1, OWNED), Cause.NONE); // a gap
     view.apply(snapshot(4, 0, 0));
     assertThat(told[0]).isEqualTo(2);
 
