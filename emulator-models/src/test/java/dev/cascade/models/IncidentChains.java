@@ -23,7 +23,7 @@ final class IncidentChains {
           "torn-classifier",
               "while it is being rewritten; decides to move; 2×, 1 after `restart`; drops the traffic; page is lost",
           "gossip-poisoning",
-              "read their backlog; daemon lags; is not ready; evicts; catalog of consul grows; lists of the catalog; phantoms; daemon lags; seals itself; for alive again; restarted consul");
+              "read their backlog; daemon lags; is not ready; evicts; catalog of consul gets one more node; lists of the catalog; phantoms; daemon lags; seals itself; for alive again; restarted consul");
 
   private static final Map<String, List<String>> LOOPS =
       Map.of(

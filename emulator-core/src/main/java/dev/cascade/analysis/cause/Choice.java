@@ -133,8 +133,11 @@ final class Choice {
     }
   }
 
+  /** A long way to one harm does not crowd out the key events that lead to another. */
   private boolean hasRoomFor(Change one) {
-    return main.stream().mapToInt(this::rows).sum() + (loop.isEmpty() ? 0 : 1) + rows(one) <= ROWS;
+    boolean isUntold = main.stream().noneMatch(told -> isTwin(one, told));
+    int taken = main.stream().mapToInt(this::rows).sum() + (loop.isEmpty() ? 0 : 1);
+    return (isKeyEvent(one) && harming.contains(one) && isUntold) || taken + rows(one) <= ROWS;
   }
 
   /**
@@ -171,7 +174,7 @@ final class Choice {
     Set<Change> order = new LinkedHashSet<>(needed);
     List<Predicate<Change>> tiers =
         List.of(
-            one -> way.contains(one) && isKeyEvent(one),
+            one -> way.contains(one) && (isKeyEvent(one) || one.is(Sort.LIMIT)),
             one -> harming.contains(one) && isKeyEvent(one),
             one -> harming.contains(one) && one.is(Sort.LIMIT),
             loop::contains,
