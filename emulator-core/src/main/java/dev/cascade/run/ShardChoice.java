@@ -21,7 +21,10 @@ final class ShardChoice {
   /** With fewer, chance alone leaves one of two shards over 60 % of a window's events. */
   static final int EVENTS_OF_SHARD_MIN = 8;
 
-  /** The fewest with which two shards were faster; with the gossip mesh's 19 they were slower. */
+  /**
+   * The fewest with which two shards were faster. Long events do not make up for that: with the 22
+   * of a gossip storm, which take 300 µs, two were slower (docs/evidence/performance.md).
+   */
   static final int WINDOW_EVENTS_MIN = 80;
 
   /** Until about this many events, their time tells more about the JIT than about them; a guess. */

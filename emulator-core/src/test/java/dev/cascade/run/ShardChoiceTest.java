@@ -42,7 +42,7 @@ class ShardChoiceTest {
     // events before, events and microseconds of a window, shards
     "2000000, 100, 100, 2",
     "2000000, 100, 20, 1",
-    "2000000, 19, 100, 1",
+    "2000000, 22, 300, 1",
     "50000, 100, 100, 1"
   })
   void countsTheTimeOfAWindowOnceTheCodeIsCompiled(

@@ -164,7 +164,7 @@ class AnswerScenarioTest {
         .doesNotContain("incidents")
         .containsOnlyOnce("Trigger at")
         .contains("change its classifier (recorded)")
-        .contains("It ends 31s after an address of vips is routed to one of its usual nodes.");
+        .contains("It ends 31s after an address of vips is routed back for the last time.");
   }
 
   @Test

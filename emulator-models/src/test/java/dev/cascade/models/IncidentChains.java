@@ -15,13 +15,13 @@ final class IncidentChains {
   private static final Map<String, String> CHAINS =
       Map.of(
           "healthcheck-storm",
-              "for more nodes; more health checks; a new target to check; threads of cluster/cart",
+              "for more nodes; more health checks; a new target to check; threads of cluster/cart (5), mostly /health",
           "version-rollback",
               "commits from a stale copy; goes back to an older version; leaves the ring; drops requests",
           "journald-restart",
               "stops systemd-journald; dies of SIGPIPE; holds the name; no settings from Consul; cannot pull an image",
           "torn-classifier",
-              "while it is being rewritten; decides to move; 2×, 1 after `restart`; drops the traffic; page is lost",
+              "while it is being rewritten; decides to move; drops the traffic; nobody is paged; decides to move addresses back",
           "gossip-poisoning",
               "read their backlog; daemon lags; is not ready; evicts; catalog of consul gets one more node; lists of the catalog; phantoms; daemon lags; seals itself; for alive again; restarted consul");
 

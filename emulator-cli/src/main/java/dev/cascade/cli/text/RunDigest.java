@@ -27,8 +27,8 @@ public final class RunDigest {
   /** A fix or a loop gets room after this many facts of each incident. */
   private static final int FIX_TURN = 6;
 
-  /** After all facts with a place come the steps that are not ruled out, and then other facts. */
-  private static final int OTHER_STEPS_TURN = 100;
+  /** Further victims and candidates follow all facts with a place, and precede the other facts. */
+  private static final int FURTHER_TURN = 100;
 
   private final Digest digest = new Digest();
   private final RunResult result;
@@ -193,9 +193,10 @@ public final class RunDigest {
     boolean isFrame =
         line.rank() != Line.Rank.MAJOR || line.label() == Label.CHAIN || line.label() == Label.END;
     if (line.number() > 0) {
-      return lines.placeOf(line) > 0 ? lines.placeOf(line) : OTHER_STEPS_TURN + 1;
+      return lines.placeOf(line) > 0 ? lines.placeOf(line) : FURTHER_TURN + 1;
     }
-    return isFrame ? 0 : line.label() == Label.TRIGGER ? OTHER_STEPS_TURN : Integer.MAX_VALUE;
+    boolean isFurther = line.label() == Label.TRIGGER || line.label().isHarm();
+    return isFrame ? 0 : isFurther ? FURTHER_TURN : Integer.MAX_VALUE;
   }
 
   private void notes() {

@@ -72,7 +72,8 @@ record Baseline(Records records, List<String> without, Window window, long calmF
             : course.where(wanted, value -> value > 0);
     change = measure(signal, own, contrast, Objects.requireNonNull(period));
     boolean wasBefore = course.active(new Window(window.fromNanos(), period.fromNanos())) > 0;
-    change.remark = wasBefore && change.isNew() ? EARLIER : ""; // else its figure says so
+    // The figure of a rise says that by itself.
+    change.remark = wasBefore && (change.isNew() || !differs(change)) ? EARLIER : "";
     return change;
   }
 

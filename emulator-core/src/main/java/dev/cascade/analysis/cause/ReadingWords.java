@@ -19,7 +19,7 @@ final class ReadingWords {
         switch (statistic) {
           case COUNT -> outOf == null ? "×" : " of " + Words.count(outOf);
           case MEAN -> " at once";
-          case FULL -> " of ticks";
+          case FULL -> " of the time";
           case RATE, DURATION, HIGHEST, LOWEST -> "";
         };
     boolean isTotal = statistic == Statistic.COUNT && outOf == null;
@@ -28,7 +28,7 @@ final class ReadingWords {
     return (baseline == null ? "" : number(statistic, baseline.value()) + " → ")
         + number(statistic, reading.value())
         + unit
-        + (endsEarly && !isTotal ? " to " + Words.time(reading.to()) : "");
+        + (endsEarly && !isTotal ? " until " + Words.time(reading.to()) : "");
   }
 
   private static String number(Statistic statistic, double value) {

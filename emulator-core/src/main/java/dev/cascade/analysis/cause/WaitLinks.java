@@ -24,10 +24,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 
 /** Reads the links that samples have shown: who held a limited thing, and who waited for what. */
 final class WaitLinks {
@@ -151,18 +151,11 @@ final class WaitLinks {
         messages.linkWork(
             limit, work.isEmpty() && use.shareOf(holder) > MOST ? kills(limit) : work);
         linkCostlyWork(limit, holder, use.shareOf(holder));
-      } else if (fillsQueue(use, holder) && isSent(holder)) {
+      } else if (isSent(holder) && use.mostOfQueue().equals(Optional.of(holder))) {
+        // Short work that comes in bursts holds little, but the others wait behind it.
         messages.linkWork(limit, requests(use.node(), holder.name()));
       }
     }
-  }
-
-  /** Short work that comes in bursts holds little, but the others wait behind it. */
-  private static boolean fillsQueue(LimitUse use, Holder holder) {
-    ToLongFunction<Predicate<SampleKey>> queued =
-        test -> use.sum(Measure.WAITING, test) + use.sum(Measure.REFUSED, test);
-    return queued.applyAsLong(key -> key.holder().equals(holder))
-        > MOST * queued.applyAsLong(_ -> true);
   }
 
   /**

@@ -11,6 +11,7 @@ import dev.cascade.node.OccupancyMeter.SampleKey;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -118,6 +119,18 @@ public record LimitUse(String node, Fullness fullness, Span span) {
 
   public double shareOf(Holder holder) {
     return share(key -> key.holder().equals(holder));
+  }
+
+  /** The work that was most of what waited for it, or was turned away. */
+  public Optional<Holder> mostOfQueue() {
+    long all = queued(_ -> true);
+    return works().stream()
+        .filter(one -> 2 * queued(key -> key.holder().equals(one)) > all)
+        .findFirst();
+  }
+
+  private long queued(Predicate<SampleKey> test) {
+    return sum(Measure.WAITING, test) + sum(Measure.REFUSED, test);
   }
 
   /** All that ever held it or waited for it. */

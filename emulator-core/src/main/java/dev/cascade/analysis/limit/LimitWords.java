@@ -10,6 +10,7 @@ import dev.cascade.node.Reference;
 import dev.cascade.run.result.ChainLink;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,10 @@ final class LimitWords {
           case QUEUE, BULKHEAD, LEVEL -> thing + size + " is full";
           case THREADS, EVENT_LOOPS, CONNECTIONS, PORTS -> thing + size + " run out";
         };
+    Optional<Holder> burst = burst();
+    if (burst.isPresent()) {
+      return "work queues for %s%s, mostly %s".formatted(thing, size, shortHolder(burst.get()));
+    }
     if (isCounted() && use.heldShareWhileAwaited() < LimitDetector.BUSY) {
       return "work waits for " + thing + size;
     }
@@ -87,6 +92,13 @@ final class LimitWords {
         + waiting(largest, awaited)
         + second()
         + starved();
+  }
+
+  /** Short work that is most of the queue of a thing whose holders wait for nothing else. */
+  private Optional<Holder> burst() {
+    return use.mostOfQueue()
+        .filter(one -> isCounted() && use.share(key -> key.awaited() != null) < NAMED)
+        .filter(one -> use.shareOf(one) < SECOND);
   }
 
   /** The largest of a few small holders is not what fills a CPU, and a lone "/" says nothing. */

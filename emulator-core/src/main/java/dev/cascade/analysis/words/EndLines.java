@@ -262,7 +262,13 @@ final class EndLines {
               episode.kind() == Episode.Kind.LATENCY
                   && episode.failed() > 0
                   && at.plus(SOON).compareTo(to) < 0;
-          return isLoose ? Optional.empty() : Optional.of(since(at, to) + " " + words);
+          boolean recurs =
+              journal.subList(0, i).stream()
+                  .filter(earlier -> earlier.timeNanos() > episode.from().toNanos())
+                  .filter(earlier -> phrase.equals(phrase(earlier, phrases)))
+                  .anyMatch(earlier -> words.equals(words(run, earlier, phrase, path)));
+          String clause = since(at, to) + " " + words + (recurs ? " for the last time" : "");
+          return isLoose ? Optional.empty() : Optional.of(clause);
         }
       }
     }

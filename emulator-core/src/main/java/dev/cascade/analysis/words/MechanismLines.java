@@ -75,7 +75,11 @@ public final class MechanismLines {
           Line.of(Label.valueOf(fact.part().name()), rank, text)
               .withTime(fact.at())
               .withFigure(fact.figure())
-              .numbered(lines.size() + 1, causes));
+              .numbered(
+                  lines.size() + 1,
+                  causes,
+                  fact.precedes(
+                      causes.stream().map(one -> facts.get(told.get(one - 1))).toList())));
     }
     if (!lines.isEmpty()) {
       Rank rank = Collections.min(lines, Comparator.comparing(Line::rank)).rank();
@@ -163,6 +167,9 @@ public final class MechanismLines {
             Words.time(Objects.requireNonNull(line.at())),
             line.text(),
             line.figure().isEmpty() ? "" : " (" + line.figure() + ")",
-            causes.isEmpty() ? "" : ", fed by " + Words.listed(causes, "and"));
+            causes.isEmpty()
+                ? ""
+                : (line.fedLater() ? ", later fed by " : ", fed by ")
+                    + Words.listed(causes, "and"));
   }
 }

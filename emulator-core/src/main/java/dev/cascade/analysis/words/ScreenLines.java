@@ -100,10 +100,15 @@ public record ScreenLines(Answer answer) {
     /** The figure of something new is not worth a row of its own. */
     private Line ofFact(Line line, int indent) {
       int index = told.get(line.number() - 1);
-      List<Integer> causes = new ArrayList<>(numbersOf(facts.get(index).causes()));
-      causes.remove(Integer.valueOf(line.number()));
-      Line whole = line.numbered(line.number(), causes);
-      Reading reading = facts.get(index).reading();
+      Fact fact = facts.get(index);
+      List<Integer> causes = new ArrayList<>(shownOf(fact.causes()));
+      causes.remove(Integer.valueOf(index));
+      Line whole =
+          line.numbered(
+              line.number(),
+              numbersOf(causes),
+              fact.precedes(causes.stream().map(facts::get).toList()));
+      Reading reading = fact.reading();
       Reading.Baseline usual = reading == null ? null : reading.baseline();
       boolean isNew = usual == null || usual.value() == 0;
       return isNew ? shorter(whole, indent) : whole;
@@ -130,15 +135,16 @@ public record ScreenLines(Answer answer) {
                   : fact.causes());
         }
       }
-      return line.numbered(0, numbersOf(causes));
+      return line.numbered(0, numbersOf(shownOf(causes)), false);
     }
 
-    private List<Integer> numbersOf(List<Fact.Cause> causes) {
-      return Fact.nearest(causes, facts, this::isShown).stream()
-          .map(cause -> told.indexOf(cause.fact()) + 1)
-          .distinct()
-          .sorted()
-          .toList();
+    /** The indexes of the shown facts at which the arrows from some causes begin. */
+    private List<Integer> shownOf(List<Fact.Cause> causes) {
+      return Fact.nearest(causes, facts, this::isShown).stream().map(Fact.Cause::fact).toList();
+    }
+
+    private List<Integer> numbersOf(List<Integer> indexes) {
+      return indexes.stream().map(index -> told.indexOf(index) + 1).distinct().sorted().toList();
     }
 
     /** A trigger has no number, but a line that begins with its name. */

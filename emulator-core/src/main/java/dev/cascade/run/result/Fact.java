@@ -48,6 +48,22 @@ public record Fact(
   }
 
   /**
+   * Whether it had begun a second or more before all of some facts. A risen rate has only the time
+   * of its first bin, so that tells nothing.
+   */
+  public boolean precedes(List<Fact> others) {
+    return !others.isEmpty()
+        && reading != null
+        && reading.statistic() != Reading.Statistic.RATE
+        && others.stream().allMatch(other -> other.earliest().minus(at).toSeconds() >= 1);
+  }
+
+  /** A sampled change has begun at some time in the tick before its first sample. */
+  private Duration earliest() {
+    return reading == null || reading.statistic() == Reading.Statistic.COUNT ? at : reading.from();
+  }
+
+  /**
    * Replaces each minor cause by the main fact that leads to nearly all of it, or else drops it.
    * The shares of several steps are added up for that.
    */

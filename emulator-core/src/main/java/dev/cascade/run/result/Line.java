@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     is about the whole run
  * @param number the place of a fact in the order of time, from 1; 0 for other lines
  * @param causes the numbers of the facts that led to it
+ * @param fedLater whether all of those began after it, and so explain only its later part
  * @param branch only in answers of 0.5: whether it does not follow from the line before it,
  *     although both have one label
  */
@@ -27,7 +28,8 @@ public record Line(
     List<Integer> episodes,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean branch,
     @JsonInclude(JsonInclude.Include.NON_DEFAULT) int number,
-    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> causes) {
+    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Integer> causes,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean fedLater) {
 
   /** Stands for the trigger among the causes of a line on a screen. */
   public static final int TRIGGER = 0;
@@ -86,7 +88,7 @@ public record Line(
 
   /** Returns a line about the whole run, without a time or a figure. */
   public static Line of(Label label, Rank rank, String text) {
-    return new Line(label, null, text, "", rank, List.of(), false, 0, List.of());
+    return new Line(label, null, text, "", rank, List.of(), false, 0, List.of(), false);
   }
 
   /** Returns the lines to show beside sentences: all but those that only repeat one. */
@@ -99,25 +101,25 @@ public record Line(
     return causes.isEmpty()
         ? text
         : text
-            + " ←"
+            + (fedLater ? "; later ←" : " ←")
             + String.join(
                 ",", causes.stream().map(one -> one == TRIGGER ? "trigger" : "" + one).toList());
   }
 
   public Line withTime(Duration time) {
-    return new Line(label, time, text, figure, rank, episodes, branch, number, causes);
+    return new Line(label, time, text, figure, rank, episodes, branch, number, causes, fedLater);
   }
 
   public Line withFigure(String other) {
-    return new Line(label, at, text, other, rank, episodes, branch, number, causes);
+    return new Line(label, at, text, other, rank, episodes, branch, number, causes, fedLater);
   }
 
   public Line withEpisodes(List<Integer> indexes) {
-    return new Line(label, at, text, figure, rank, indexes, branch, number, causes);
+    return new Line(label, at, text, figure, rank, indexes, branch, number, causes, fedLater);
   }
 
-  public Line numbered(int own, List<Integer> ofCauses) {
-    return new Line(label, at, text, figure, rank, episodes, false, own, ofCauses);
+  public Line numbered(int own, List<Integer> ofCauses, boolean isFedLater) {
+    return new Line(label, at, text, figure, rank, episodes, false, own, ofCauses, isFedLater);
   }
 
   /** Whether it stands under the label of the line before it. */

@@ -54,7 +54,8 @@ final class Automation extends AbstractBehavior<WireMessage> {
               UpdateJob.spec(
                   config.classifier(), config.disk(), updates, change -> foreground += change)));
     }
-    env.spawn("check", Checker.spec(config, surface, now -> batch = now));
+    List<String> usual = installed.candidates(config.service());
+    env.spawn("check", Checker.spec(config, surface, usual, now -> batch = now));
   }
 
   static ProcessSpec<WireMessage> spec(

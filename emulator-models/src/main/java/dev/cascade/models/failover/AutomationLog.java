@@ -17,16 +17,18 @@ final class AutomationLog {
           new EventInfo("check-started", List.of(), "The automation started a check of its nodes."),
           new EventInfo(
               "classifier-loaded",
-              List.of("profile", "candidates", "serving"),
+              List.of("profile", "candidates", "serving", "usual"),
               "A check read the classifier: the service's profile, the number of candidates for it,"
-                  + " and how many of the nodes that serve now are among them."),
+                  + " how many of the nodes that serve now are among them, and whether they are those of the run's start."),
           new EventInfo(
               "check-failed",
               List.of("reason"),
               "A check ended without moves: unreadable, readings-differ, no-routes, no-candidates"
                   + " or too-many-moves."),
           new EventInfo(
-              "batch-started", List.of("moves"), "The automation started to move addresses."),
+              "batch-started",
+              List.of("moves", "back"),
+              "The automation started to move addresses; back, if all return to the usual candidates from other nodes."),
           new EventInfo(
               "batch-resumed",
               List.of("moves"),
@@ -74,10 +76,12 @@ final class AutomationLog {
 
   private final Env<?> env;
   private final @Nullable Address pager;
+  private final List<String> usual;
 
-  AutomationLog(Env<?> env, @Nullable Address pager) {
+  AutomationLog(Env<?> env, @Nullable Address pager, List<String> usual) {
     this.env = env;
     this.pager = pager;
+    this.usual = usual;
   }
 
   void checkStarted() {
@@ -98,7 +102,9 @@ final class AutomationLog {
         "candidates",
         Integer.toString(candidates.size()),
         "serving",
-        Long.toString(serving));
+        Long.toString(serving),
+        "usual",
+        String.valueOf(candidates.equals(usual)));
   }
 
   void checkFailed(String reason) {
@@ -116,8 +122,11 @@ final class AutomationLog {
         .increment();
   }
 
-  void batchStarted(int moves) {
-    env.event("batch-started", "moves", Integer.toString(moves));
+  void batchStarted(List<Plan.Move> moves) {
+    boolean isBack =
+        moves.stream().allMatch(move -> usual.contains(move.to()) && !usual.contains(move.from()));
+    env.event(
+        "batch-started", "moves", Integer.toString(moves.size()), "back", String.valueOf(isBack));
     checked("moved");
   }
 

@@ -53,13 +53,14 @@ final class Checker extends AbstractBehavior<Checker.Command> {
       TimerScheduler<Command> timers,
       AutomationConfig config,
       Surface surface,
+      List<String> usual,
       Consumer<Boolean> busy) {
     super(env.context());
     this.env = env;
     this.timers = timers;
     this.config = config;
     this.surface = surface;
-    this.log = new AutomationLog(env, surface.pager());
+    this.log = new AutomationLog(env, surface.pager(), usual);
     this.files = new FileClient<>(env, config.disk(), GoOn::new);
     this.mover = new Mover<>(env, config, surface, log, this::after, busy, this::batchEnded);
     if (!mover.resume()) {
@@ -70,12 +71,14 @@ final class Checker extends AbstractBehavior<Checker.Command> {
   /**
    * The job as a child of the program.
    *
+   * @param usual the candidates of the installed classifier; only events use them
    * @param busy called in the job's turn when a batch begins (true) and ends (false)
    */
   static ProcessSpec<Command> spec(
-      AutomationConfig config, Surface surface, Consumer<Boolean> busy) {
+      AutomationConfig config, Surface surface, List<String> usual, Consumer<Boolean> busy) {
     return ProcessSpec.of(
-        env -> Behaviors.withTimers(timers -> new Checker(env, timers, config, surface, busy)));
+        env ->
+            Behaviors.withTimers(timers -> new Checker(env, timers, config, surface, usual, busy)));
   }
 
   @Override

@@ -83,7 +83,7 @@ final class Mover<C> {
   }
 
   void begin(BatchProgress progress) {
-    log.batchStarted(progress.left().size());
+    log.batchStarted(progress.left());
     start(progress);
   }
 

@@ -358,10 +358,20 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
   }
 
   private Behavior<Command> onDeletePod(DeletePod delete) {
-    state.pod(delete.pod()).ifPresent(pod -> causes.lost(List.of(pod), env.cause()));
+    Optional<Pod> deleted = state.pod(delete.pod());
+    deleted.ifPresent(pod -> causes.lost(List.of(pod), env.cause()));
+    deleted
+        .filter(pod -> delete.evictingNode() == null && env.cause().equals(Cause.NONE))
+        .filter(this::isOutdated)
+        .ifPresent(pod -> env.resume(causes.ofEdit(pod.deployment())));
     state.deletePod(delete.pod());
     state.nodes().forEach(this::assign);
     return changed();
+  }
+
+  private boolean isOutdated(Pod pod) {
+    ClusterView.Deployment deployment = state.deployments().view().get(pod.deployment());
+    return deployment != null && deployment.version() != pod.version();
   }
 
   private Behavior<Command> onDeschedulePod(DeschedulePod evict) {

@@ -32,7 +32,8 @@ public final class FindingText {
               one.episodes(),
               one.branch(),
               one.number(),
-              one.causes()));
+              one.causes(),
+              one.fedLater()));
     }
   }
 
