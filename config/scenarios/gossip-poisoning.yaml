@@ -371,7 +371,7 @@ spec:
       symptom: "Consul took up to {} to answer Vault"
       always: orElse(quantile(0.99, 'vault_storage_seconds', '1m'), 0) < 10
     - name: deployments-succeed
-      symptom: "deployments kept failing, up to {} in 10m"
+      symptom: "deployments failed often, up to {}/10m"
       always: orElse(sum(increase('deployments_failed_total', '10m')), 0) < 20   # of some 40
     - name: new-key-cures
       description: The Consul servers know only members with the key.

@@ -2,7 +2,9 @@ package dev.cascade.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,6 +130,52 @@ class OneScreenTest {
         .containsPattern(
             "no recovery at 2m5[01]s: .* they succeed from 3m2[01]s, after `admit` FIX try calm")
         .endsWith("--what-helps ");
+  }
+
+  @Test
+  void arrowsBelongToTheWholeOutageAndItsEndNamesEachRepair() {
+    String scenario =
+        """
+        apiVersion: cascade/v1alpha1
+        kind: Scenario
+        metadata: {name: worse}
+        spec:
+          duration: 3m
+          topology: [{name: app, model: service, config: {threads: 4, queue: {capacity: 9}, endpoints: [{path: /}]}}]
+          load: [{name: users, executor: constant-arrival-rate, target: app, path: /, rate: 9/s, timeout: 1s}]
+          method:
+            - {name: flaky, at: 30s, action: configure, target: app, set: {endpoints.0.errorRate: 40%}}
+            - {name: reboot, at: 60s, action: crash, target: app/server, duration: 20s}
+            - {name: one, at: 90s, action: change-rate, target: users, rate: 10/s}
+            - {name: two, at: 100s, action: change-rate, target: users, rate: 11/s}
+            - {name: three, at: 110s, action: change-rate, target: users, rate: 9/s}
+            - {name: mend, at: 120s, action: configure, target: app, set: {endpoints.0.errorRate: 0%}}
+        """;
+
+    assertThat(fitting("run --no-report --no-causes", scenario))
+        .containsPattern(
+            "all requests fail [^←]* right after `reboot` in all, [^←]* fail [^←A-Z]*←")
+        .contains("after `one`, 2 more steps and `mend` those are `two` and `three`");
+  }
+
+  @Test
+  void aCauseThatBeganAfterItsEffectIsMarked() throws IOException {
+    String scenario = Files.readString(Path.of("../examples/cookbook/retries.yaml"));
+
+    // The pause makes the first time-outs, and the retries fill the threads only after it.
+    assertThat(fitting("run --no-report --no-causes --no-why", scenario))
+        .containsPattern("time out; later ←(\\d+) .* \\1 the threads of api")
+        .containsOnlyOnce("later ←");
+  }
+
+  @Test
+  void aBacklogNearTheLimitOfOneIsNoChance() throws IOException {
+    String scenario = Files.readString(Path.of("../examples/cookbook/consumer-lag.yaml"));
+
+    // 14 messages a second exceed the 8 that two consumers take, whatever the seed.
+    assertThat(fitting("run --no-report --no-why", scenario))
+        .contains("(proved)", "the threads of billing (1 each)")
+        .doesNotContain("chance");
   }
 
   @Test

@@ -94,7 +94,10 @@ public final class Digest {
     }
   }
 
-  /** Items that belong together. After one that has no room, only doubts and deviations follow. */
+  /**
+   * Items that belong together. After one that has no room, only doubts and deviations follow;
+   * those that take turns can be skipped.
+   */
   public static final class Section {
     private final List<String> heading;
     private final int indent;
@@ -322,7 +325,7 @@ public final class Digest {
         hasGrown = true;
       } else {
         item.isShown = false;
-        item.section.isCut = true;
+        item.section.isCut |= item.turn == 0 || item.turn == Integer.MAX_VALUE;
         hidesWarning |= isWarning;
       }
     }

@@ -27,7 +27,7 @@ public final class RunDigest {
   /** A fix or a loop gets room after this many facts of each incident. */
   private static final int FIX_TURN = 6;
 
-  /** Further victims and candidates follow all facts with a place, and precede the other facts. */
+  /** Further victims, candidates and repairs come after the facts with a place, before others. */
   private static final int FURTHER_TURN = 100;
 
   private final Digest digest = new Digest();
@@ -190,13 +190,15 @@ public final class RunDigest {
     if (line.number() == 0 && line.label() == Label.LOOP) {
       return FIX_TURN; // beside a single incident, it always has room
     }
+    if (ScreenLines.isFurther(line)) {
+      return FURTHER_TURN;
+    }
     boolean isFrame =
         line.rank() != Line.Rank.MAJOR || line.label() == Label.CHAIN || line.label() == Label.END;
     if (line.number() > 0) {
       return lines.placeOf(line) > 0 ? lines.placeOf(line) : FURTHER_TURN + 1;
     }
-    boolean isFurther = line.label() == Label.TRIGGER || line.label().isHarm();
-    return isFrame ? 0 : isFurther ? FURTHER_TURN : Integer.MAX_VALUE;
+    return isFrame ? 0 : Integer.MAX_VALUE;
   }
 
   private void notes() {

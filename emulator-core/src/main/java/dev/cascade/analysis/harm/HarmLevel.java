@@ -11,6 +11,7 @@ import dev.cascade.run.result.Episode;
 import dev.cascade.run.result.LoadRequests;
 import dev.cascade.run.result.LoadRequests.Latency;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -87,11 +88,15 @@ public record HarmLevel(
     if (property != null) {
       return violatedTicks(run.result().property(property), run, span) / Math.max(1, span.ticks());
     }
-    if (episode.messages() != null) {
-      MessageHistory queue = new MessageHistory(run, episode.messages().node());
+    Episode.Messages messages = episode.messages();
+    if (messages != null) {
+      MessageHistory queue = new MessageHistory(run, messages.node());
+      // A backlog that is barely one in this run must not be none with the next seed.
+      Duration least = Collections.min(List.of(Judge.BACKLOG, messages.longestWait().dividedBy(2)));
+      boolean isBacklog = queue.longestWait(run.measured()).compareTo(least) >= 0;
       return episode.kind() == Episode.Kind.LOST_MESSAGES
           ? (double) queue.lost(span) / Math.max(1, span.ticks())
-          : queue.isBacklog(run.measured()) ? RunSeries.share(span, queue::isLateAt) : 0;
+          : isBacklog ? RunSeries.share(span, queue::isLateAt) : 0;
     }
     double amount = 0;
     for (LoadRequests load : episode.byLoad()) {

@@ -147,7 +147,7 @@ final class MessageHistory {
     return longestWait(span).compareTo(Judge.BACKLOG) >= 0;
   }
 
-  private Duration longestWait(Span span) {
+  Duration longestWait(Span span) {
     return Duration.ofSeconds((long) ticks(span).mapToDouble(tick -> waits[tick]).max().orElse(0));
   }
 

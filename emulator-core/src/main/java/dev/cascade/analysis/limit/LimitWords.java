@@ -22,6 +22,8 @@ final class LimitWords {
   /** Share from which a line also names the second holder; a guess. */
   private static final double SECOND = 0.25;
 
+  private static final double MOST = 0.5;
+
   /** Part of the largest holder's share from which another one is substantial; a guess. */
   private static final double RIVAL = 1.0 / 3;
 
@@ -51,7 +53,7 @@ final class LimitWords {
     }
     String node = use.node();
     String thing = thing(use.limit(), node);
-    String size = isCounted() ? " (" + Words.count(use.capacity()) + ")" : "";
+    String size = size();
     String state =
         switch (use.kind()) {
           case MEMORY -> container() + " is out of memory";
@@ -94,11 +96,12 @@ final class LimitWords {
         + starved();
   }
 
-  /** Short work that is most of the queue of a thing whose holders wait for nothing else. */
+  /** Short work that is most of the queue, where no other work hogs the thing or waits in it. */
   private Optional<Holder> burst() {
     return use.mostOfQueue()
         .filter(one -> isCounted() && use.share(key -> key.awaited() != null) < NAMED)
-        .filter(one -> use.shareOf(one) < SECOND);
+        .filter(one -> use.shareOf(one) < SECOND)
+        .filter(_ -> use.holders().stream().allMatch(other -> use.shareOf(other) < MOST));
   }
 
   /** The largest of a few small holders is not what fills a CPU, and a lone "/" says nothing. */
@@ -179,6 +182,13 @@ final class LimitWords {
     return use.kind() == Occupancy.Kind.MEMORY && occupancies.lackedHostMemory(use.limit().name());
   }
 
+  private String size() {
+    boolean hasReplicas = use.mostReplicas(_ -> true) > 1;
+    return isCounted()
+        ? " (%s%s)".formatted(Words.count(use.capacity()), hasReplicas ? " each" : "")
+        : "";
+  }
+
   private boolean isCounted() {
     return use.capacity() > 0 && use.fullness().isSlots();
   }
@@ -243,7 +253,6 @@ final class LimitWords {
     if (use.kind() == Occupancy.Kind.MEMORY) {
       return "the memory of %s ran out".formatted(container());
     }
-    long all = use.mostReplicas(key -> true);
     String verb =
         switch (use.kind()) {
           case LOCK -> "was contended";
@@ -254,10 +263,8 @@ final class LimitWords {
           default -> "ran out";
         };
     String thing = use.isOfProgram() ? ofProgram(use.limit()) : thing(use.limit(), use.node());
-    boolean isCounted = isCounted();
-    String size =
-        isCounted ? " (%s%s)".formatted(Words.count(use.capacity()), all > 1 ? " each" : "") : "";
-    double held = isCounted ? use.heldShareWhileAwaited() : 1;
+    String size = size();
+    double held = isCounted() ? use.heldShareWhileAwaited() : 1;
     if (held < LimitDetector.BUSY) {
       return "work waited for %s%s, with %s in use"
           .formatted(thing, size, held == 0 ? "none" : "only " + Words.percent(held));

@@ -117,9 +117,9 @@ public final class AnswerLines {
               .orElse(last.to());
       boolean isKnown =
           !last.lastsToEnd() || violated.stream().anyMatch(properties::isStillViolated);
-      EndLines.ofViolation(last, to, reach.steps())
-          .filter(any -> isKnown && !properties.mayEndByClock(last))
-          .ifPresent(lines::add);
+      if (isKnown && !properties.mayEndByClock(last)) {
+        lines.addAll(EndLines.ofViolation(last, to, reach.steps()));
+      }
     } else {
       String subject =
           incident.episodes().stream().filter(one -> one.kind() != Episode.Kind.VIOLATION).count()

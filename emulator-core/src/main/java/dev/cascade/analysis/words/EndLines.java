@@ -37,7 +37,12 @@ final class EndLines {
   /** A gap in which this many failures were due is no chance. */
   private static final int FAILURES_DUE = 10;
 
+  static final String BETWEEN = "those are ";
+
   private static final int STEPS_TOLD = 3;
+
+  /** Up to this many steps, a second line names those that the first only counts. */
+  private static final int STEPS_NAMED = 10;
 
   /** The time within which an end directly follows an event; a guess. */
   private static final Duration SOON = Duration.ofSeconds(5);
@@ -72,7 +77,7 @@ final class EndLines {
           && episode.end().kind() == End.Reason.STEP
           && !episode.end().proved()
           && repairs.size() > 1) {
-        lines.add(after(subject, repairs).withTime(episode.to()));
+        lines.addAll(after(subject, repairs, episode.to()));
       } else if (event.isEmpty() || episode.end().kind() != End.Reason.UNKNOWN) {
         String text =
             (event.isEmpty() ? subject + " ends " : "that is ")
@@ -170,30 +175,32 @@ final class EndLines {
    *
    * @param to the end of those that are told, which may lie before the episode's
    */
-  static Optional<Line> ofViolation(Episode episode, Duration to, List<DoneStep> steps) {
+  static List<Line> ofViolation(Episode episode, Duration to, List<DoneStep> steps) {
     if (episode.lastsToEnd() && to.equals(episode.to())) {
-      return Optional.of(Line.of(Label.END, Rank.MAJOR, "no recovery by the end of the run"));
+      return List.of(Line.of(Label.END, Rank.MAJOR, "no recovery by the end of the run"));
     }
     List<String> names =
         namesOf(steps, step -> step.intervenesIn(episode) && step.at().compareTo(to) <= 0);
-    if (names.isEmpty()) {
-      return Optional.empty();
-    }
-    Line line = after("it", names);
-    return Optional.of(to.equals(episode.to()) ? line.withTime(to) : line);
+    return names.isEmpty() ? List.of() : after("it", names, to.equals(episode.to()) ? to : null);
   }
 
   private static List<String> namesOf(List<DoneStep> steps, Predicate<DoneStep> isMeant) {
     return steps.stream().filter(isMeant).map(DoneStep::name).distinct().toList();
   }
 
-  private static Line after(String subject, List<String> steps) {
+  private static List<Line> after(String subject, List<String> steps, @Nullable Duration end) {
     String listed =
         steps.size() <= STEPS_TOLD
             ? Words.names(steps, "and")
             : "`%s`, %d more steps and `%s`"
                 .formatted(steps.getFirst(), steps.size() - 2, steps.getLast());
-    return Line.of(Label.END, Rank.MAJOR, "%s ends after %s".formatted(subject, listed));
+    Line first = Line.of(Label.END, Rank.MAJOR, "%s ends after %s".formatted(subject, listed));
+    List<Line> lines = new ArrayList<>(List.of(end == null ? first : first.withTime(end)));
+    if (steps.size() > STEPS_TOLD && steps.size() <= STEPS_NAMED) {
+      String others = Words.names(steps.subList(1, steps.size() - 1), "and");
+      lines.add(Line.of(Label.END, Rank.MAJOR, BETWEEN + others));
+    }
+    return lines;
   }
 
   private static String measured(Episode.Sustainer sign, Aftermath aftermath) {

@@ -23,6 +23,8 @@ import java.util.Optional;
 
 /** The harm of an episode as labelled lines. */
 final class HarmLines {
+  static final String IN_ALL = "in all, ";
+
   private static final int LOADS_TOLD = 3;
 
   /** The least time without a success that is told beside the mean; as for a stall. */
@@ -215,7 +217,7 @@ final class HarmLines {
     Label label = Label.ofFailures(worst.failedShare());
     List<Line> lines = new ArrayList<>();
     boolean leads = total.filter(line -> line.rank() == Rank.ESSENTIAL).isPresent();
-    lines.add(failed(worst, leads && worst.failed() < worst.requests() ? "in all, " : "", until));
+    lines.add(failed(worst, leads && worst.failed() < worst.requests() ? IN_ALL : "", until));
     total.ifPresent(line -> lines.add(leads ? 0 : 1, line));
     List<LoadRequests> others = new ArrayList<>(loads.subList(1, loads.size()));
     others.removeIf(load -> load.failed() == 0);

@@ -78,8 +78,9 @@ public final class MechanismLines {
               .numbered(
                   lines.size() + 1,
                   causes,
-                  fact.precedes(
-                      causes.stream().map(one -> facts.get(told.get(one - 1))).toList())));
+                  fact.isFedLater(
+                      facts,
+                      one -> told.contains(one) && (fact.minor() || !facts.get(one).minor()))));
     }
     if (!lines.isEmpty()) {
       Rank rank = Collections.min(lines, Comparator.comparing(Line::rank)).rank();

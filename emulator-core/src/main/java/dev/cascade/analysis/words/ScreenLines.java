@@ -22,6 +22,14 @@ public record ScreenLines(Answer answer) {
     return episode.mechanism().get(told(episode).get(line.number() - 1)).place();
   }
 
+  /** Whether a line adds further victims, candidates or repairs to the line before it. */
+  public static boolean isFurther(Line line) {
+    return line.rank() == Line.Rank.MAJOR
+        && (line.label().isHarm()
+            || line.label() == Label.TRIGGER
+            || (line.label() == Label.END && line.text().startsWith(EndLines.BETWEEN)));
+  }
+
   private Episode episodeOf(Line line) {
     return answer.episodes().get(line.episodes().getFirst());
   }
@@ -90,7 +98,15 @@ public record ScreenLines(Answer answer) {
                     .withEpisodes(line.episodes()))
             .filter(_ -> members.size() > 1);
       }
-      return Optional.of(line.equals(shown.getFirst()) && isOfUsers(line) ? ofHarm(line) : line);
+      return Optional.of(line.equals(wholeHarm()) && isOfUsers(line) ? ofHarm(line) : line);
+    }
+
+    /** The arrows are those of all failures, and need not hold for a total outage among them. */
+    private Line wholeHarm() {
+      return shown.stream()
+          .filter(line -> line.label().isHarm() && line.text().startsWith(HarmLines.IN_ALL))
+          .findFirst()
+          .orElse(shown.getFirst());
     }
 
     private boolean isOfUsers(Line line) {
@@ -101,13 +117,9 @@ public record ScreenLines(Answer answer) {
     private Line ofFact(Line line, int indent) {
       int index = told.get(line.number() - 1);
       Fact fact = facts.get(index);
-      List<Integer> causes = new ArrayList<>(shownOf(fact.causes()));
-      causes.remove(Integer.valueOf(index));
-      Line whole =
-          line.numbered(
-              line.number(),
-              numbersOf(causes),
-              fact.precedes(causes.stream().map(facts::get).toList()));
+      List<Integer> causes = new ArrayList<>(numbersOf(fact.causes()));
+      causes.remove(Integer.valueOf(line.number()));
+      Line whole = line.numbered(line.number(), causes, fact.isFedLater(facts, this::isShown));
       Reading reading = fact.reading();
       Reading.Baseline usual = reading == null ? null : reading.baseline();
       boolean isNew = usual == null || usual.value() == 0;
@@ -135,16 +147,15 @@ public record ScreenLines(Answer answer) {
                   : fact.causes());
         }
       }
-      return line.numbered(0, numbersOf(shownOf(causes)), false);
+      return line.numbered(0, numbersOf(causes), false);
     }
 
-    /** The indexes of the shown facts at which the arrows from some causes begin. */
-    private List<Integer> shownOf(List<Fact.Cause> causes) {
-      return Fact.nearest(causes, facts, this::isShown).stream().map(Fact.Cause::fact).toList();
-    }
-
-    private List<Integer> numbersOf(List<Integer> indexes) {
-      return indexes.stream().map(index -> told.indexOf(index) + 1).distinct().sorted().toList();
+    private List<Integer> numbersOf(List<Fact.Cause> causes) {
+      return Fact.nearest(causes, facts, this::isShown).stream()
+          .map(cause -> told.indexOf(cause.fact()) + 1)
+          .distinct()
+          .sorted()
+          .toList();
     }
 
     /** A trigger has no number, but a line that begins with its name. */

@@ -48,14 +48,16 @@ public record Fact(
   }
 
   /**
-   * Whether it had begun a second or more before all of some facts. A risen rate has only the time
-   * of its first bin, so that tells nothing.
+   * Whether each of its arrows from the shown facts passes one that began after it. A risen rate
+   * has only the time of its first bin, so that tells nothing.
    */
-  public boolean precedes(List<Fact> others) {
-    return !others.isEmpty()
-        && reading != null
+  public boolean isFedLater(List<Fact> facts, IntPredicate isShown) {
+    IntPredicate isLater = index -> facts.get(index).earliest().minus(at).toSeconds() >= 1;
+    return reading != null
         && reading.statistic() != Reading.Statistic.RATE
-        && others.stream().allMatch(other -> other.earliest().minus(at).toSeconds() >= 1);
+        && !nearest(causes, facts, isShown).isEmpty()
+        && nearest(causes, facts, isShown.or(isLater)).stream()
+            .allMatch(cause -> isLater.test(cause.fact));
   }
 
   /** A sampled change has begun at some time in the tick before its first sample. */

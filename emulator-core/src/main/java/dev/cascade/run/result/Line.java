@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     is about the whole run
  * @param number the place of a fact in the order of time, from 1; 0 for other lines
  * @param causes the numbers of the facts that led to it
- * @param fedLater whether all of those began after it, and so explain only its later part
+ * @param fedLater whether those explain only its later part
  * @param branch only in answers of 0.5: whether it does not follow from the line before it,
  *     although both have one label
  */

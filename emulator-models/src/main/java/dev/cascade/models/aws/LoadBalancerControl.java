@@ -7,6 +7,7 @@ import dev.cascade.node.ProcessSpec;
 import dev.cascade.node.ReplyTo;
 import dev.cascade.node.WireMessage;
 import dev.cascade.node.WireRequest;
+import dev.cascade.random.DurationText;
 import java.util.List;
 import java.util.TreeSet;
 import org.apache.pekko.actor.typed.Behavior;
@@ -118,7 +119,15 @@ final class LoadBalancerControl extends AbstractBehavior<LoadBalancerControl.Com
     boolean known = targets.contains(host);
     boolean accepted = known || targets.size() < config.quota();
     if (accepted && targets.add(host)) {
-      env.event("target-registered", "load_balancer", loadBalancer, "target", host);
+      HealthCheckConfig check = config.healthCheck();
+      env.event(
+          "target-registered",
+          "load_balancer",
+          loadBalancer,
+          "target",
+          host,
+          "spread",
+          check.enabled() ? DurationText.format(check.spread()) : "none");
       changed();
     }
     if (!accepted) {

@@ -181,7 +181,10 @@ public final class LoadBalancerModel implements Model<LoadBalancerConfig> {
     List<String> target = List.of("load_balancer", "target");
     List<String> health = List.of("load_balancer", "target_group", "target");
     return List.of(
-        new EventInfo("target-registered", target, "A host was registered as a target."),
+        new EventInfo(
+            "target-registered",
+            List.of("load_balancer", "target", "spread"),
+            "A host was registered as a target. A node begins its checks of all targets within the spread."),
         new EventInfo("target-deregistered", target, "A host was deregistered as a target."),
         new EventInfo(
             "target-healthy", health, "A node considers a target healthy and sends it requests."),

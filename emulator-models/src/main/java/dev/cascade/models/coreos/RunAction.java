@@ -68,9 +68,8 @@ final class RunAction implements Action<MachineConfig, RunAction.Parameters> {
                 parameters.commands().get(0),
                 more == 0
                     ? ""
-                    : more == 1
-                        ? " and `%s`".formatted(parameters.commands().get(1))
-                        : " and further commands",
+                    : " %s `%s`"
+                        .formatted(more == 1 ? "and" : "…", parameters.commands().getLast()),
                 parameters.hosts().isEmpty()
                     ? target
                         + (parameters.except().isEmpty()

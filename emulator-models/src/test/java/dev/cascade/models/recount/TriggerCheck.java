@@ -44,6 +44,13 @@ record TriggerCheck(StoredRun run, Episode episode) {
     if (text.says(" until \\d")) {
       text.expect(run.times(JournalEntry.Kind.UNDO, entry.name()).getFirst());
     }
+    if (text.says("and again from")) {
+      require(
+          run.steps().stream()
+              .filter(one -> one.timeNanos() > at.toNanos())
+              .anyMatch(one -> text.accept(Duration.ofNanos(one.timeNanos()))),
+          "no step follows then");
+    }
     settings(run, entry.name()).forEach(text::quote);
     text.requireNoneOpen();
   }

@@ -14,7 +14,9 @@ final class Forwards {
 
   private static final Counts NO_COPY = new Counts(0, 0);
 
-  /** By sender. The own calls and stores of a tested program show what a repeat does to it. */
+  /**
+   * Copies sent to tested programs, by sender. What a repeat does there shows in their own state.
+   */
   private final SortedMap<String, Counts> toTested = new TreeMap<>();
 
   private final SortedMap<String, Counts> toOthers = new TreeMap<>();
