@@ -15,7 +15,7 @@ final class IncidentChains {
   private static final Map<String, String> CHAINS =
       Map.of(
           "healthcheck-storm",
-              "for more nodes; more health checks; checks all within 10ms; threads of cluster/cart (5 each), mostly /health",
+              "for more nodes; more health checks; a round of checks spans 10ms; threads of cluster/cart (5 each), mostly /health",
           "version-rollback",
               "commits from a stale copy; goes back to an older version; leaves the ring; drops requests",
           "journald-restart",

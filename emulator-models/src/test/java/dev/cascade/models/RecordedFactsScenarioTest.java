@@ -55,6 +55,11 @@ class RecordedFactsScenarioTest {
     assertThat(episode.resource()).isNull();
     assertThat(causes(episode, shown(episode, "places a new pod")))
         .containsExactly("a rollout replaces the pods of billing");
+    assertThat(episode.mechanism())
+        .filteredOn(fact -> fact.text().contains("stop a deleted pod"))
+        .singleElement()
+        .extracting(stop -> causes(episode, stop))
+        .isEqualTo(List.of("a rollout replaces the pods of billing"));
   }
 
   @Test

@@ -142,6 +142,7 @@ final class WaitLinks {
     if (use.kind() != Occupancy.Kind.MEMORY && use.share(key -> key.awaited() != null) > MOST) {
       return;
     }
+    Optional<Holder> mostOfQueue = use.mostOfQueue();
     for (Holder holder : use.works()) {
       if (use.shareOf(holder) > MessageLinks.SHARE && isSent(holder)) {
         List<Row> work =
@@ -151,7 +152,7 @@ final class WaitLinks {
         messages.linkWork(
             limit, work.isEmpty() && use.shareOf(holder) > MOST ? kills(limit) : work);
         linkCostlyWork(limit, holder, use.shareOf(holder));
-      } else if (isSent(holder) && use.mostOfQueue().equals(Optional.of(holder))) {
+      } else if (isSent(holder) && mostOfQueue.equals(Optional.of(holder))) {
         // Short work that comes in bursts holds little, but the others wait behind it.
         messages.linkWork(limit, requests(use.node(), holder.name()));
       }

@@ -91,8 +91,11 @@ public record HarmLevel(
     Episode.Messages messages = episode.messages();
     if (messages != null) {
       MessageHistory queue = new MessageHistory(run, messages.node());
-      // A backlog that is barely one in this run must not be none with the next seed.
-      Duration least = Collections.min(List.of(Judge.BACKLOG, messages.longestWait().dividedBy(2)));
+      // A backlog that is barely one in this run must not be none with the next seed; two thirds is
+      // a guess.
+      Duration least =
+          Collections.min(
+              List.of(Judge.BACKLOG, messages.longestWait().multipliedBy(2).dividedBy(3)));
       boolean isBacklog = queue.longestWait(run.measured()).compareTo(least) >= 0;
       return episode.kind() == Episode.Kind.LOST_MESSAGES
           ? (double) queue.lost(span) / Math.max(1, span.ticks())

@@ -5,6 +5,7 @@ import dev.cascade.engine.host.Space;
 import dev.cascade.node.Awaited;
 import dev.cascade.node.Holder;
 import dev.cascade.node.Occupancy;
+import dev.cascade.node.OccupancyMeter.Measure;
 import dev.cascade.node.OccupancyMeter.SampleKey;
 import dev.cascade.node.Reference;
 import dev.cascade.run.result.ChainLink;
@@ -100,6 +101,7 @@ final class LimitWords {
   private Optional<Holder> burst() {
     return use.mostOfQueue()
         .filter(one -> isCounted() && use.share(key -> key.awaited() != null) < NAMED)
+        .filter(one -> use.sum(Measure.WAITING, key -> key.holder().equals(one)) > 0)
         .filter(one -> use.shareOf(one) < SECOND)
         .filter(_ -> use.holders().stream().allMatch(other -> use.shareOf(other) < MOST));
   }

@@ -78,7 +78,7 @@ final class EndLines {
           && !episode.end().proved()
           && repairs.size() > 1) {
         lines.addAll(after(subject, repairs, episode.to()));
-      } else if (event.isEmpty() || episode.end().kind() != End.Reason.UNKNOWN) {
+      } else if (event.isEmpty() || !yieldsToWords(episode.end())) {
         String text =
             (event.isEmpty() ? subject + " ends " : "that is ")
                 + when(episode)
@@ -222,14 +222,15 @@ final class EndLines {
 
   /**
    * Tells the last event on the path in the second half of an episode, of a kind that does not
-   * occur afterwards. It stands in for an end that is unknown, or no more than an untested step in
-   * the first half. If slow requests outlast the failures, it may precede the end of those.
+   * occur afterwards. It stands in for an end that is unknown, has only an event's name, or is no
+   * more than an untested step in the first half. If slow requests outlast the failures, it may
+   * precede the end of those.
    */
   private static Optional<Line> lastEvent(RunSeries run, Episode episode, String subject) {
     End end = episode.end();
     Duration middle = episode.from().plus(episode.to()).dividedBy(2);
     Duration stepAt = end.kind() == End.Reason.STEP && !end.proved() ? end.at() : null;
-    if (end.kind() != End.Reason.UNKNOWN && (stepAt == null || stepAt.compareTo(middle) >= 0)) {
+    if (!yieldsToWords(end) && (stepAt == null || stepAt.compareTo(middle) >= 0)) {
       return Optional.empty();
     }
     Duration lastFailure = episode.lastFailure();
@@ -247,6 +248,10 @@ final class EndLines {
         .map(text -> Line.of(Label.END, Rank.MAJOR, text).withTime(episode.to()));
   }
 
+  private static boolean yieldsToWords(End end) {
+    return end.kind() == End.Reason.UNKNOWN || end.kind() == End.Reason.EVENT;
+  }
+
   /** The same for the part of an episode up to some time, as a clause that relates the two. */
   private static Optional<String> lastEventUpTo(RunSeries run, Episode episode, Duration to) {
     long middleNanos = episode.from().plus(to).dividedBy(2).toNanos();
@@ -261,7 +266,7 @@ final class EndLines {
       Phrase phrase = phrase(entry, phrases);
       if (phrase != null && at.compareTo(latest) > 0) {
         afterwards.add(phrase);
-      } else if (phrase != null && !afterwards.contains(phrase)) {
+      } else if (phrase != null && !afterwards.contains(phrase) && mayBeEnd(entry, episode.end())) {
         String words = words(run, entry, phrase, path);
         if (words != null) {
           // Slowness with a few failures has two causes, and a late event may have ended only one.
@@ -280,6 +285,12 @@ final class EndLines {
       }
     }
     return Optional.empty();
+  }
+
+  /** An end that names events gets the words of no other. */
+  private static boolean mayBeEnd(JournalEntry event, End end) {
+    return end.kind() != End.Reason.EVENT
+        || List.of(String.valueOf(end.change()).split(", ")).contains(event.name());
   }
 
   /** The mean time between two failures if it is below a tick: the last one is that early. */

@@ -104,6 +104,7 @@ public record ScreenLines(Answer answer) {
     /** The arrows are those of all failures, and need not hold for a total outage among them. */
     private Line wholeHarm() {
       return shown.stream()
+          .limit(2)
           .filter(line -> line.label().isHarm() && line.text().startsWith(HarmLines.IN_ALL))
           .findFirst()
           .orElse(shown.getFirst());

@@ -188,18 +188,18 @@ final class TriggerLines {
     // The harm of a fault's end would else seem to come from nowhere.
     Duration undone = step.undone();
     if (runs.size() == 1 && undone != null && undone.compareTo(episode.from()) < 0) {
-      text += " until " + Words.time(undone) + repeated(step);
+      text += " until " + Words.time(undone) + repeated(step, undone);
     }
     return Line.of(Label.TRIGGER, rank, "`%s` %s".formatted(name, text)).withTime(step.at());
   }
 
   /** The next candidate that did the same before the harm, as when a link flaps. */
-  private String repeated(DoneStep first) {
+  private String repeated(DoneStep first, Duration undone) {
     return reach.steps().stream()
         .filter(step -> !episode.proved() && episode.causes().contains(step.name()))
         .filter(step -> step.deed().equals(first.deed()))
         .map(DoneStep::at)
-        .filter(at -> at.compareTo(first.at()) > 0 && at.compareTo(episode.from()) < 0)
+        .filter(at -> at.compareTo(undone) > 0 && at.compareTo(episode.from()) < 0)
         .findFirst()
         .map(at -> ", and again from " + Words.time(at))
         .orElse("");

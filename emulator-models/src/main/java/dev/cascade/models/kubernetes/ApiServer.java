@@ -363,7 +363,7 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
     deleted
         .filter(pod -> delete.evictingNode() == null && env.cause().equals(Cause.NONE))
         .filter(this::isOutdated)
-        .ifPresent(pod -> env.resume(causes.ofEdit(pod.deployment())));
+        .ifPresent(pod -> env.resume(causes.ofRollout(pod.deployment())));
     state.deletePod(delete.pod());
     state.nodes().forEach(this::assign);
     return changed();
@@ -549,6 +549,7 @@ final class ApiServer extends AbstractBehavior<ApiServer.Command> {
       if (before.getOrDefault(after.name(), after).version() != after.version()) {
         env.event(event, "deployment", after.name());
         causes.edited(after.name(), after.replicas(), env.cause());
+        causes.rolloutBegins(after.name(), env.cause());
       }
     }
     keepManifests();

@@ -19,7 +19,7 @@ final class ClusterCauses {
   private final Map<String, Cause> unreadyNodes = new TreeMap<>();
 
   private final Map<String, ArrayDeque<Cause>> vacancies = new TreeMap<>(); // by deployment
-  private final Map<String, Cause> edits = new TreeMap<>(); // by deployment
+  private final Map<String, Cause> rollouts = new TreeMap<>(); // by deployment
   private final Map<String, Cause> pendingPods = new TreeMap<>();
   private final Map<String, Cause> unschedulablePods = new TreeMap<>();
 
@@ -37,14 +37,17 @@ final class ClusterCauses {
 
   /** Notes the cause of a deployment's next pods; later ones replace pods for other reasons. */
   void edited(String deployment, int pods, Cause cause) {
-    edits.put(deployment, cause);
     vacancies.put(
         deployment, new ArrayDeque<>(Collections.nCopies(Math.min(pods, PODS_MAX), cause)));
   }
 
+  void rolloutBegins(String deployment, Cause cause) {
+    rollouts.put(deployment, cause);
+  }
+
   /** The cause for which a deployment's older pods go. */
-  Cause ofEdit(String deployment) {
-    return edits.getOrDefault(deployment, Cause.NONE);
+  Cause ofRollout(String deployment) {
+    return rollouts.getOrDefault(deployment, Cause.NONE);
   }
 
   /** Notes that pods are taken from their deployments; a controller's own deletion has no cause. */
