@@ -164,7 +164,8 @@ class AnswerScenarioTest {
         .doesNotContain("incidents")
         .containsOnlyOnce("Trigger at")
         .contains("change its classifier (recorded)")
-        .contains("It ends 31s after an address of vips is routed back for the last time.");
+        .contains(
+            "It ends 31s after an address of vips is routed to a usual node for the last time.");
   }
 
   @Test
